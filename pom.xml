@@ -180,6 +180,9 @@
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <!-- One argument: NullAway over all that is @NullMarked, picocli sets some fields, and no kernel result may be dropped. -->
             <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec -XepOpt:CheckReturnValue:Packages=tern.kernel</arg>
+            <!-- javac ends before the optimising compiler has earned its time. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>

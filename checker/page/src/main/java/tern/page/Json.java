@@ -78,7 +78,8 @@ final class Json {
         var object = new LinkedHashMap<String, Object>();
         for (int i = 0; i < function.size(); i++) {
           var key = function.keys().get(i);
-          object.put(key instanceof Str name ? name.text() : key.toString(), function.values().get(i));
+          object.put(
+              key instanceof Str name ? name.text() : key.toString(), function.values().get(i));
         }
         yield object;
       }

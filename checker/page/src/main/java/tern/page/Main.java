@@ -33,8 +33,7 @@ public final class Main {
             "repairs",
                 Arrays.stream(Repair.values())
                     .map(it ->
-                        object(
-                            "name", it.toString(), "sentence", it.sentence(), "ceph", it.ceph()))
+                        object("name", it.toString(), "sentence", it.sentence(), "ceph", it.ceph()))
                     .toList(),
             "properties",
                 Invariants.mustHold()
@@ -52,7 +51,8 @@ public final class Main {
   /// @param config its configuration, as TLC reads it
   /// @param repairs those in force: names with blanks between them, `all`, or `all -NAME ...`
   /// @param rules the promises that the network breaks: `order`, `loss`, `duplication`
-  /// @param remedies which repair removes which violation, `PROPERTY=REPAIR` with blanks between them
+  /// @param remedies which repair removes which violation, `PROPERTY=REPAIR` with blanks between
+  ///   them
   @JSExport
   public static String begin(
       String name, String config, String repairs, String rules, String remedies) {
@@ -136,8 +136,7 @@ public final class Main {
   @JSExport
   public static String complete(String text) {
     return answer(() -> {
-      var completion =
-          Situation.complete(text, Vocabulary.of(current().run().setting().model()));
+      var completion = Situation.complete(text, Vocabulary.of(current().run().setting().model()));
       return object("from", completion.from(), "words", completion.words());
     });
   }

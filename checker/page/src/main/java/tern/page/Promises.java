@@ -13,8 +13,8 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 
-/// What can happen when the network breaks some of its promises to the ranks. The kernel knows of no
-/// such network: what it does comes before an event, which is then taken as ever.
+/// What can happen when the network breaks some of its promises to the ranks. The kernel knows of
+/// no such network: what it does comes before an event, which is then taken as ever.
 ///
 /// @param broken the promises that it breaks
 record Promises(EnumSet<Promise> broken) {
@@ -29,7 +29,8 @@ record Promises(EnumSet<Promise> broken) {
     DUPLICATION
   }
 
-  /// Names with blanks between them, `order loss`; an [IllegalArgumentException] names what is none.
+  /// Names with blanks between them, `order loss`; an [IllegalArgumentException] names what is
+  /// none.
   static Promises broken(String names) {
     var broken = EnumSet.noneOf(Promise.class);
     for (var name : names.strip().split("\\s+")) {

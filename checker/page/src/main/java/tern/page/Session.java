@@ -120,8 +120,8 @@ final class Session {
     return letters;
   }
 
-  /// What is wrong, if anything is. Why is told of a run in which the network has kept its promises:
-  /// causes are followed through a network that does.
+  /// What is wrong, if anything is. Why is told of a run in which the network has kept its
+  /// promises: causes are followed through a network that does.
   private @Nullable Map<String, Object> ending(int at) {
     var breaches = Breach.in(model, run.state(Math.max(0, at - 1)), run.state(at));
     if (breaches.isEmpty()) {

@@ -54,8 +54,8 @@ record Setting(Model model, Promises promises) {
     return name;
   }
 
-  /// Where a situation is the case, in the language of `tern find`; the empty one: where anything is
-  /// wrong.
+  /// Where a situation is the case, in the language of `tern find`; the empty one: where anything
+  /// is wrong.
   Predicate<Cluster> situation(String text) {
     return text.isBlank()
         ? cluster -> !Breach.in(model, cluster, cluster).isEmpty()

@@ -17,8 +17,8 @@ import tern.kernel.session.Call;
 import tern.words.codec.Anatomy;
 import tern.words.codec.JavaType;
 
-/// Writes down what [Anatomy] finds by reflection, as the source of a class with the same methods: a
-/// browser has no reflection.
+/// Writes down what [Anatomy] finds by reflection, as the source of a class with the same methods:
+/// a browser has no reflection.
 final class AnatomySource {
   /// What is asked for by name; all else is found from here.
   private static final List<Class<?>> ROOTS =
@@ -97,7 +97,8 @@ final class AnatomySource {
     var methods = new StringBuilder();
     int number = 0;
     for (var entry : records.entrySet()) {
-      puts.append("    RECORDS.put(%s, Anatomy::r%d);\n".formatted(literal(entry.getKey()), number));
+      puts.append(
+          "    RECORDS.put(%s, Anatomy::r%d);\n".formatted(literal(entry.getKey()), number));
       methods.append(
           "\n  private static Parts r%d() {\n    return %s;\n  }\n"
               .formatted(number++, entry.getValue()));

@@ -9,7 +9,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// Ceph's words for the page, from `docs/glossary.md`. Tern's own are left out: most of them are
 /// everyday words, such as step.
 final class Glossary {
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| (?<terms>.+?) \\| (?<meaning>.+) \\|$");
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| (?<terms>.+?) \\| (?<meaning>.+) \\|$");
   private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)\\]\\([^)]*\\)");
 
   /// What follows is about Tern.
@@ -24,7 +25,7 @@ final class Glossary {
         .results()
         .filter(row -> !row.group("terms").equals("term"))
         .forEach(row -> {
-          for (var term : plain(row.group("terms")).split(", ")) {
+          for (var term : plain(row.group("terms")).split(", ", -1)) {
             glossary.addObject().put("word", term).put("meaning", plain(row.group("meaning")));
           }
         });

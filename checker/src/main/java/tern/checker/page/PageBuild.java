@@ -74,9 +74,27 @@ public final class PageBuild {
             .map(module -> "\"%s\":\"%s\"".formatted(module.getKey(), url(module.getValue())))
             .collect(Collectors.joining(","));
     var page = PageFile.with(index, "data", data);
-    page = element(page, "<link rel=\"stylesheet\" href=\"style.css\">", "<style>", read("style.css"), "</style>");
-    page = element(page, "<script type=\"importmap\">.*?</script>", "<script type=\"importmap\">", "{\"imports\":{" + imports + "}}", "</script>");
-    page = element(page, "<script id=\"kernel\"[^>]*></script>", "<script id=\"kernel\">", kernel, "</script>");
+    page =
+        element(
+            page,
+            "<link rel=\"stylesheet\" href=\"style.css\">",
+            "<style>",
+            read("style.css"),
+            "</style>");
+    page =
+        element(
+            page,
+            "<script type=\"importmap\">.*?</script>",
+            "<script type=\"importmap\">",
+            "{\"imports\":{" + imports + "}}",
+            "</script>");
+    page =
+        element(
+            page,
+            "<script id=\"kernel\"[^>]*></script>",
+            "<script id=\"kernel\">",
+            kernel,
+            "</script>");
     return element(
         page,
         "<script type=\"module\"[^>]*></script>",

@@ -35,9 +35,9 @@ final class PageData {
   static ObjectNode of(Path home) {
     var data = new PageData(home);
     return JSON.objectNode()
-        .<ObjectNode>set("models", data.models())
-        .<ObjectNode>set("findings", data.findings())
-        .<ObjectNode>set("actions", data.actions())
+        .set("models", data.models())
+        .set("findings", data.findings())
+        .set("actions", data.actions())
         .set("glossary", Glossary.read(home.resolve("docs/glossary.md")));
   }
 

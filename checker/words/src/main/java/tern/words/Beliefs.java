@@ -54,7 +54,9 @@ public record Beliefs(
 
   /// What every rank believes in a state, of these directories.
   public static List<Beliefs> in(Value state, List<String> dirs) {
-    return Story.ranks(state).stream().map(rank -> of(rank, Story.rank(state, rank), dirs)).toList();
+    return Story.ranks(state).stream()
+        .map(rank -> of(rank, Story.rank(state, rank), dirs))
+        .toList();
   }
 
   private static Beliefs of(Node rank, Value mds, List<String> dirs) {

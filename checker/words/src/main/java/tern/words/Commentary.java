@@ -7,8 +7,8 @@ import tern.tla.trace.Behaviour;
 
 /// Tells a run while it goes on, one step after the other, and knows which messages are in flight.
 ///
-/// The network may do what the spec knows nothing of: it is told here before the step that takes the
-/// message.
+/// The network may do what the spec knows nothing of: it is told here before the step that takes
+/// the message.
 public final class Commentary {
 
   /// A message in flight.
@@ -16,7 +16,8 @@ public final class Commentary {
   /// @param name its type and number
   /// @param about what it is about
   /// @param sentIn the step that sent it; 0 for the start
-  public record InFlight(Node from, Node to, Value message, String name, String about, int sentIn) {}
+  public record InFlight(
+      Node from, Node to, Value message, String name, String about, int sentIn) {}
 
   private final Mail mail;
   private int steps;
@@ -36,10 +37,7 @@ public final class Commentary {
   ///
   /// @param place its place in its channel, from 1
   public void overtake(Node from, Node to, int place) {
-    mail.arrange(
-        from,
-        to,
-        letters -> letters.addFirst(letters.remove(place - 1)));
+    mail.arrange(from, to, letters -> letters.addFirst(letters.remove(place - 1)));
   }
 
   /// The next message comes once more.

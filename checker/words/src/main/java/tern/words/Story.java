@@ -77,8 +77,7 @@ public record Story(
   }
 
   /// Tells one step.
-  static Scene scene(
-      int number, Value before, Behaviour.Move move, Mail.Delivery delivery) {
+  static Scene scene(int number, Value before, Behaviour.Move move, Mail.Delivery delivery) {
     Node actor = actor(before, move.next(), delivery);
     Optional<Call> call =
         Deduction.call(Optional.ofNullable(move.call()), before, move.next(), actor, delivery);

@@ -184,7 +184,8 @@ final class Reporter {
               call(event),
               new Doer(world).text(event),
               List.of());
-      case Root.Nobody _ -> new Ending(Verdict.NOBODY, "", "", "nothing: it waits for ever", List.of());
+      case Root.Nobody _ ->
+          new Ending(Verdict.NOBODY, "", "", "nothing: it waits for ever", List.of());
       case Root.Deadlock(var cycle) ->
           new Ending(
               Verdict.DEADLOCK,
