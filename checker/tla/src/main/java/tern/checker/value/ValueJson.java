@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tern.tla.json.JacksonTokens;
+import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
@@ -47,21 +49,26 @@ public final class ValueJson {
   /// Reads the value that begins at the parser's current token, up to its last one. Where an
   /// [IllegalArgumentException] says what is no value, the parser still stands there.
   public static Value fromJson(JsonParser json) {
+    return fromTokens(new JacksonTokens(json));
+  }
+
+  /// The same with any parser. Internal: this method may change with any release.
+  public static Value fromTokens(JsonTokens json) {
     return switch (json.currentToken()) {
       case VALUE_TRUE -> Value.of(true);
       case VALUE_FALSE -> Value.of(false);
-      case VALUE_STRING -> new Str(json.getString());
-      case VALUE_NUMBER_INT -> integer(json.getString());
+      case VALUE_STRING -> new Str(json.text());
+      case VALUE_NUMBER_INT -> integer(json.text());
       case START_ARRAY -> Tuple.of(elements(json));
       case START_OBJECT -> fromObject(json);
       case null, default -> throw new IllegalArgumentException("not a TLA+ value: " + found(json));
     };
   }
 
-  private static Value fromObject(JsonParser json) {
+  private static Value fromObject(JsonTokens json) {
     Map<Value, Value> fields = new TreeMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = json.currentName();
+      String name = json.text();
       if (name.startsWith("#")) {
         if (!fields.isEmpty()) {
           throw new IllegalArgumentException("not a TLA+ value: " + name + " beside other fields");
@@ -69,13 +76,13 @@ public final class ValueJson {
         return special(name, json);
       }
       json.nextToken();
-      fields.put(new Str(name), fromJson(json));
+      fields.put(new Str(name), fromTokens(json));
     }
     return Fn.of(fields);
   }
 
   /// What ITF writes as an object with one field.
-  private static Value special(String name, JsonParser json) {
+  private static Value special(String name, JsonTokens json) {
     json.nextToken();
     Value value =
         switch (name) {
@@ -90,12 +97,12 @@ public final class ValueJson {
         };
     if (json.nextToken() != JsonToken.END_OBJECT) {
       throw new IllegalArgumentException(
-          "not a TLA+ value: " + brief(json.currentName()) + " beside " + name);
+          "not a TLA+ value: " + brief(json.text()) + " beside " + name);
     }
     return value;
   }
 
-  private static Value function(JsonParser json) {
+  private static Value function(JsonTokens json) {
     Map<Value, Value> mappings = new TreeMap<>();
     requireArray(json);
     while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -111,27 +118,27 @@ public final class ValueJson {
     return Fn.of(mappings);
   }
 
-  private static List<Value> elements(JsonParser json) {
+  private static List<Value> elements(JsonTokens json) {
     requireArray(json);
     List<Value> elements = new ArrayList<>();
     while (json.nextToken() != JsonToken.END_ARRAY) {
-      elements.add(fromJson(json));
+      elements.add(fromTokens(json));
     }
     return elements;
   }
 
-  private static void requireArray(JsonParser json) {
+  private static void requireArray(JsonTokens json) {
     if (json.currentToken() != JsonToken.START_ARRAY) {
       throw new IllegalArgumentException("expected an array, found " + found(json));
     }
   }
 
-  private static String string(String name, JsonParser json) {
+  private static String string(String name, JsonTokens json) {
     if (json.currentToken() != JsonToken.VALUE_STRING) {
       throw new IllegalArgumentException(
           "expected a string for " + name + ", found " + found(json));
     }
-    return json.getString();
+    return json.text();
   }
 
   private static Value integer(String digits) {
@@ -147,12 +154,12 @@ public final class ValueJson {
   }
 
   /// What the parser stands at, in a few characters.
-  private static String found(JsonParser json) {
+  private static String found(JsonTokens json) {
     return switch (json.currentToken()) {
       case START_OBJECT -> "an object";
       case START_ARRAY -> "an array";
       case null -> "nothing";
-      default -> brief(json.getString());
+      default -> brief(json.text());
     };
   }
 

@@ -51,7 +51,8 @@ public record Call(String action, Map<String, Value> parameters) {
             .collect(Collectors.joining(", ", action + "(", ")"));
   }
 
-  private static String show(String name, Value value) {
+  /// One parameter, as in the diagram.
+  public static String show(String name, Value value) {
     return switch (value) {
       case Int number when name.equals("r") || name.equals("p") -> "r" + number.number();
       case Str string -> string.text();

@@ -70,13 +70,14 @@ final class HeadJson {
     if (member != null) {
       member
           .value()
-          .properties()
+          .members()
+          .entrySet()
           .forEach(bound ->
               set.put(
                   member.plain(bound.getKey(), "a bound"),
                   member.plain(
                       bound.getValue().isString()
-                          ? bound.getValue().stringValue()
+                          ? bound.getValue().text()
                           : bound.getValue().toString(),
                       bound.getKey())));
     }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
-import tools.jackson.core.JsonParser;
+import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -34,13 +34,13 @@ public final class ItfTrace {
   private final String file;
   private final TraceSpec spec;
   private final Set<String> constants;
-  private final JsonParser json;
+  private final JsonTokens json;
   private final List<Step> steps = new ArrayList<>();
   private int line = 1;
   private TraceHead head = TraceHead.UNKNOWN;
   private @Nullable JsonMember loop;
 
-  private ItfTrace(String file, TraceSpec spec, Set<String> constants, JsonParser json) {
+  private ItfTrace(String file, TraceSpec spec, Set<String> constants, JsonTokens json) {
     this.file = file;
     this.spec = spec;
     this.constants = constants;
@@ -54,13 +54,13 @@ public final class ItfTrace {
   }
 
   /// What is told in the initial state beside the variables, wherever in the file it is named.
-  private static Set<String> constants(String file, JsonParser json) {
+  private static Set<String> constants(String file, JsonTokens json) {
     start(json);
     JsonMember params = JsonMember.read(file, json, PARAMS::equals).get(PARAMS);
     return params == null ? Set.of() : new HashSet<>(params.texts("a constant", PARAMS));
   }
 
-  private static void start(JsonParser json) {
+  private static void start(JsonTokens json) {
     while (json.nextToken() == JsonToken.START_ARRAY) {
       // The trace may be in an array.
     }
@@ -71,12 +71,12 @@ public final class ItfTrace {
     start(json);
     boolean found = false;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = json.currentName();
+      String name = json.text();
       Optional<String> slip = Slip.of(name, KEYS);
       if (slip.isPresent()) {
         throw new IllegalArgumentException(JsonMember.unknown("ITF", name, List.of(slip.get())));
       }
-      int place = json.currentTokenLocation().getLineNr();
+      int place = json.line();
       JsonToken token = json.nextToken();
       switch (name) {
         case "states" -> {
@@ -84,7 +84,7 @@ public final class ItfTrace {
           states();
         }
         case META -> meta(token);
-        case LOOP -> loop = new JsonMember(file, place, name, json.readValueAsTree());
+        case LOOP -> loop = new JsonMember(file, place, name, JsonTree.read(json));
         default -> json.skipChildren();
       }
     }
@@ -109,7 +109,7 @@ public final class ItfTrace {
   }
 
   private void meta(@Nullable JsonToken token) {
-    line = json.currentTokenLocation().getLineNr();
+    line = json.line();
     if (token != JsonToken.START_OBJECT) {
       json.skipChildren();
       return;
@@ -134,23 +134,23 @@ public final class ItfTrace {
       throw new IllegalArgumentException("expected a list of states");
     }
     while (json.nextToken() != JsonToken.END_ARRAY) {
-      int place = json.currentTokenLocation().getLineNr();
+      int place = json.line();
       steps.add(new Step(place, null, state(json, spec, constants)));
     }
   }
 
   /// The variables of the state that the parser stands at, without `others` and those that have
   /// nothing to do with the spec.
-  static Value state(JsonParser json, TraceSpec spec, Set<String> others) {
+  static Value state(JsonTokens json, TraceSpec spec, Set<String> others) {
     JsonMember.requireObject(json);
     Map<String, Value> variables = new TreeMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = json.currentName();
+      String name = json.text();
       json.nextToken();
       if (name.startsWith("#") || others.contains(name) || name.equals(TraceSpec.COUNTER)) {
         json.skipChildren();
       } else {
-        variables.put(name, LooseValue.fit(spec.form(name), ValueJson.fromJson(json)));
+        variables.put(name, LooseValue.fit(spec.form(name), ValueJson.fromTokens(json)));
       }
     }
     return Value.record(variables);

@@ -8,23 +8,22 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.tla.config.Nearest;
-import tools.jackson.core.JsonParser;
+import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.JsonNode;
 
 /// A member of an object in a trace, with its place for messages.
-record JsonMember(String file, int line, String name, JsonNode value) {
+record JsonMember(String file, int line, String name, JsonTree value) {
 
   /// Reads the wanted ones of the object that the parser stands at.
-  static Map<String, JsonMember> read(String file, JsonParser json, Predicate<String> wanted) {
+  static Map<String, JsonMember> read(String file, JsonTokens json, Predicate<String> wanted) {
     requireObject(json);
     Map<String, JsonMember> members = new LinkedHashMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = json.currentName();
-      int line = json.currentTokenLocation().getLineNr();
+      String name = json.text();
+      int line = json.line();
       json.nextToken();
       if (wanted.test(name)) {
-        members.put(name, new JsonMember(file, line, name, json.readValueAsTree()));
+        members.put(name, new JsonMember(file, line, name, JsonTree.read(json)));
       } else {
         json.skipChildren();
       }
@@ -33,10 +32,10 @@ record JsonMember(String file, int line, String name, JsonNode value) {
   }
 
   /// Requires that the parser stands at an object.
-  static void requireObject(JsonParser json) {
+  static void requireObject(JsonTokens json) {
     if (json.currentToken() != JsonToken.START_OBJECT) {
       throw new IllegalArgumentException(
-          "expected an object, found " + JsonSource.brief(json.readValueAsTree().toString()));
+          "expected an object, found " + JsonSource.brief(JsonTree.read(json).toString()));
     }
   }
 
@@ -64,7 +63,7 @@ record JsonMember(String file, int line, String name, JsonNode value) {
     if (!value.isNull() && !value.isString()) {
       throw error("expected a string for " + name + ", found " + brief(value));
     }
-    return value.isNull() ? null : value.stringValue();
+    return value.isNull() ? null : value.text();
   }
 
   /// A list of texts; `what` is one of them, `all` are all of them.
@@ -73,7 +72,7 @@ record JsonMember(String file, int line, String name, JsonNode value) {
       throw error("expected a list of " + all + ", found " + brief(value));
     }
     List<String> texts = new ArrayList<>();
-    value.forEach(element -> texts.add(text(element, what)));
+    value.elements().forEach(element -> texts.add(text(element, what)));
     return texts;
   }
 
@@ -86,11 +85,11 @@ record JsonMember(String file, int line, String name, JsonNode value) {
     return value.intValue();
   }
 
-  private String text(JsonNode text, String what) {
+  private String text(JsonTree text, String what) {
     if (!text.isString()) {
       throw error("expected a string for " + what + ", found " + brief(text));
     }
-    return plain(text.stringValue(), what);
+    return plain(text.text(), what);
   }
 
   /// A text that a terminal shows as it is.
@@ -101,7 +100,7 @@ record JsonMember(String file, int line, String name, JsonNode value) {
     return text;
   }
 
-  static String brief(JsonNode value) {
+  static String brief(JsonTree value) {
     return JsonSource.brief(value.toString());
   }
 }

@@ -1,56 +1,21 @@
 package tern.tla.trace;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.TokenStreamLocation;
-import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.exc.UnexpectedEndOfInputException;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
-import tools.jackson.databind.json.JsonMapper;
+import tern.tla.json.JsonTokens;
 
 /// The text of a trace in JSON. A [BadTrace] names the line of what is wrong in it.
 ///
 /// Colours of a terminal, the fence of a block in Markdown and a comma after the last element are
-/// passed over. The limits are far beyond any state: brackets 500 deep, 10,000 characters a string.
+/// passed over.
 final class JsonSource {
-  private static final int DEEPEST = 500;
-  private static final int LONGEST_TEXT = 10_000;
-
-  private static final JsonMapper JSON =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder()
-                          .maxNestingDepth(DEEPEST)
-                          .maxStringLength(LONGEST_TEXT)
-                          .maxNameLength(LONGEST_TEXT)
-                          .maxNumberLength(LONGEST_TEXT)
-                          .build())
-                  .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                  .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-                  .build())
-          .build();
-
   private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
   private static final Pattern FENCE = Pattern.compile("(?m)^[ \t]*(?:```|~~~).*$");
   private static final Pattern START = Pattern.compile("\\s*(?:\\{|\\[\\s*[{\\[])");
   private static final Pattern TRACE =
       Pattern.compile("\\{\\s*\"(?:tern|#meta|vars|states|counterexample)\"\\s*:");
-  private static final String CUT_OFF = "cut off in the middle of an object";
-  private static final Pattern DUPLICATE = Pattern.compile("Duplicate Object property (\".*\")");
-
-  private static final Pattern STEP = Pattern.compile("\\s*\\{\\s*\"(?:action|state|tern)\".*");
-
-  /// Where a message of the parser turns to the parser itself.
-  private static final Pattern ASIDE =
-      Pattern.compile(
-          "(?s) \\((?:start marker|for \\w+ starting|not recognized).*|, from `[^`]*`|\n.*");
 
   /// The most characters of a text that a message repeats.
   private static final int LONGEST = 60;
@@ -90,8 +55,9 @@ final class JsonSource {
 
   private void requireStart() {
     if (!START.matcher(text).lookingAt()) {
-      int line = 1 + (int) text.lines().takeWhile(String::isBlank).count();
-      String first = line(line);
+      List<String> lines = List.of(text.split("\r\n?|\n", -1));
+      int line = 1 + (int) lines.stream().takeWhile(String::isBlank).count();
+      String first = lines.get(line - 1);
       Matcher trace = TRACE.matcher(first);
       throw new BadTrace(
           file,
@@ -107,70 +73,8 @@ final class JsonSource {
 
   /// What `reader` makes of it; an [IllegalArgumentException] of the reader's is about the token
   /// that it stands at.
-  <T> T read(Function<JsonParser, T> reader) {
-    try (JsonParser json = JSON.createParser(text)) {
-      try {
-        return reader.apply(json);
-      } catch (IllegalArgumentException e) {
-        int line = json.currentTokenLocation().getLineNr();
-        requireWhole(line);
-        throw new BadTrace(file, line, String.valueOf(e.getMessage()));
-      } catch (JacksonException e) {
-        TokenStreamLocation place =
-            e.getLocation() == null ? json.currentLocation() : e.getLocation();
-        requireWhole(place.getLineNr());
-        throw new BadTrace(
-            file, place.getLineNr(), problem(e, place, json.streamReadContext().inRoot()));
-      }
-    }
-  }
-
-  /// A step that is cut off takes the next one for a part of itself, and what is wrong is found
-  /// only there or one line later.
-  private void requireWhole(int found) {
-    for (int line = Math.max(1, found - 2); line < found; line++) {
-      if (STEP.matcher(line(line)).matches()
-          && STEP.matcher(line(line + 1)).matches()
-          && !isWhole(line(line))) {
-        throw new BadTrace(file, line, CUT_OFF);
-      }
-    }
-  }
-
-  private static boolean isWhole(String line) {
-    try {
-      JSON.readTree(line);
-      return true;
-    } catch (JacksonException _) {
-      return false;
-    }
-  }
-
-  private String line(int number) {
-    return text.lines().skip(number - 1L).findFirst().orElse("");
-  }
-
-  private static String problem(JacksonException e, TokenStreamLocation place, boolean outside) {
-    String message = ASIDE.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
-    Matcher duplicate = DUPLICATE.matcher(message);
-    if (e instanceof UnexpectedEndOfInputException) {
-      return CUT_OFF;
-    }
-    if (message.contains("CTRL-CHAR, code 10)") || message.contains("CTRL-CHAR, code 13)")) {
-      return "the line ends in the middle of a text";
-    }
-    if (e instanceof StreamConstraintsException) {
-      return message.contains("nesting")
-          ? "brackets more than " + DEEPEST + " deep"
-          : "a text or a number of more than " + LONGEST_TEXT + " characters";
-    }
-    if (duplicate.matches()) {
-      return brief(duplicate.group(1)) + " is there twice";
-    }
-    if (outside && message.startsWith("Unexpected character (','")) {
-      return "a comma between two objects that are not in an array";
-    }
-    return "not JSON, character " + place.getColumnNr() + ": " + message;
+  <T> T read(Function<JsonTokens, T> reader) {
+    return new JsonParsing(file, text).read(reader);
   }
 
   /// The beginning of a text, on one line.

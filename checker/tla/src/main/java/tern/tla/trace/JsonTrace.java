@@ -3,7 +3,7 @@ package tern.tla.trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JsonParser;
+import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
 /// A trace in JSON: Tern's own NDJSON, ITF, or what TLC's `-dumpTrace json` writes.
@@ -37,17 +37,17 @@ final class JsonTrace {
     };
   }
 
-  private static Format format(String file, JsonParser json) {
+  private static Format format(String file, JsonTokens json) {
     JsonToken token = json.nextToken();
     while (token == JsonToken.START_ARRAY) {
       token = json.nextToken();
     }
     JsonMember.requireObject(json);
-    int line = json.currentTokenLocation().getLineNr();
+    int line = json.line();
     List<String> names = new ArrayList<>();
     boolean headless = false;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = json.currentName();
+      String name = json.text();
       Format format = format(name, json.nextToken() == JsonToken.START_ARRAY);
       if (format != Format.UNKNOWN && format != Format.HEADLESS) {
         return format;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
-import tools.jackson.core.JsonParser;
+import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,23 +33,23 @@ public final class NdjsonTrace {
   private static final List<String> STEP = List.of("action", "params", "state");
 
   private final String file;
-  private final JsonParser json;
+  private final JsonTokens json;
   private final TraceSpec spec;
   private final List<Step> steps = new ArrayList<>();
 
-  private NdjsonTrace(String file, JsonParser json, TraceSpec spec) {
+  private NdjsonTrace(String file, JsonTokens json, TraceSpec spec) {
     this.file = file;
     this.json = json;
     this.spec = spec;
   }
 
-  static Trace read(String file, JsonParser json, TraceSpec spec) {
+  static Trace read(String file, JsonTokens json, TraceSpec spec) {
     return new NdjsonTrace(file, json, spec).trace();
   }
 
   private Trace trace() {
     nextObject();
-    int line = json.currentTokenLocation().getLineNr();
+    int line = json.line();
     Map<String, JsonMember> members = JsonMember.read(file, json, _ -> true);
     for (JsonMember member : members.values()) {
       if (!HEAD.contains(member.name())) {
@@ -93,12 +93,12 @@ public final class NdjsonTrace {
   }
 
   private Step step() {
-    int line = json.currentTokenLocation().getLineNr();
+    int line = json.line();
     String action = null;
     Map<String, Value> parameters = Map.of();
     Value state = null;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = json.currentName();
+      String name = json.text();
       if (action == null && state == null && HeadJson.KEYS.contains(name)) {
         throw new BadTrace(file, line, JsonTrace.SECOND);
       }
@@ -109,7 +109,7 @@ public final class NdjsonTrace {
       switch (name) {
         case "action" -> action = action();
         case "params" -> parameters = parameters();
-        default -> state = ValueJson.fromJson(json);
+        default -> state = ValueJson.fromTokens(json);
       }
     }
     if (action == null && !parameters.isEmpty()) {
@@ -140,18 +140,18 @@ public final class NdjsonTrace {
     if (json.currentToken() != JsonToken.VALUE_STRING) {
       throw new IllegalArgumentException(
           "expected a string for action, found "
-              + JsonSource.brief(json.readValueAsTree().toString()));
+              + JsonSource.brief(JsonTree.read(json).toString()));
     }
-    return name("no action is called ", json.getString());
+    return name("no action is called ", json.text());
   }
 
   private Map<String, Value> parameters() {
     JsonMember.requireObject(json);
     Map<String, Value> parameters = new LinkedHashMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = name("no parameter is called ", json.currentName());
+      String name = name("no parameter is called ", json.text());
       json.nextToken();
-      parameters.put(name, ValueJson.fromJson(json));
+      parameters.put(name, ValueJson.fromTokens(json));
     }
     return parameters;
   }

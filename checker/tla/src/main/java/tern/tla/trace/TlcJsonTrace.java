@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
+import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
 /// What TLC writes with `-dumpTrace json`: the numbered states, and the steps between them.
@@ -21,8 +21,10 @@ import tools.jackson.core.JsonToken;
 /// functions are texts. Where the last step goes back to an earlier state, it is repeated from
 /// there.
 final class TlcJsonTrace {
+  private static final int MOST_STATES = 999_999_999;
+
   private final String file;
-  private final JsonParser json;
+  private final JsonTokens json;
   private final TraceSpec spec;
   private final TreeMap<Integer, Step> states = new TreeMap<>();
   private final Map<Integer, Call> calls = new HashMap<>();
@@ -30,13 +32,13 @@ final class TlcJsonTrace {
   private int loopTo;
   private int loopLine;
 
-  private TlcJsonTrace(String file, JsonParser json, TraceSpec spec) {
+  private TlcJsonTrace(String file, JsonTokens json, TraceSpec spec) {
     this.file = file;
     this.json = json;
     this.spec = spec;
   }
 
-  static Trace read(String file, JsonParser json, TraceSpec spec) {
+  static Trace read(String file, JsonTokens json, TraceSpec spec) {
     TlcJsonTrace trace = new TlcJsonTrace(file, json, spec);
     while (json.nextToken() == JsonToken.START_ARRAY) {
       // The trace may be in an array.
@@ -48,7 +50,7 @@ final class TlcJsonTrace {
   private void object() {
     JsonMember.requireObject(json);
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = json.currentName();
+      String name = json.text();
       json.nextToken();
       switch (name) {
         case "counterexample" -> object();
@@ -77,7 +79,7 @@ final class TlcJsonTrace {
 
   /// `1, {...}`
   private void state() {
-    int line = json.currentTokenLocation().getLineNr();
+    int line = json.line();
     int number = number();
     json.nextToken();
     states.put(number, new Step(line, null, ItfTrace.state(json, spec, Set.of())));
@@ -86,7 +88,7 @@ final class TlcJsonTrace {
 
   /// `[1, {...}], {"name": ...}, [2, {...}]`
   private void action() {
-    int line = json.currentTokenLocation().getLineNr();
+    int line = json.line();
     int from = end();
     Call call = call();
     int to = end();
@@ -119,7 +121,8 @@ final class TlcJsonTrace {
 
   private int number() {
     require(JsonToken.VALUE_NUMBER_INT, "the number of a state");
-    return json.getIntValue();
+    return new JsonMember(file, json.line(), "the number of a state", JsonTree.read(json))
+        .number(MOST_STATES);
   }
 
   private @Nullable Call call() {

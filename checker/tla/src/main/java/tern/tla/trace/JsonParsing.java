@@ -1,0 +1,116 @@
+package tern.tla.trace;
+
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tern.tla.json.JacksonTokens;
+import tern.tla.json.JsonTokens;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Parses a text with Jackson, and says what is no JSON. The page has another class in its place.
+///
+/// The limits are far beyond any state: brackets 500 deep, 10,000 characters a string.
+record JsonParsing(String file, String text) {
+  private static final int DEEPEST = 500;
+  private static final int LONGEST_TEXT = 10_000;
+
+  private static final JsonMapper JSON =
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxNestingDepth(DEEPEST)
+                          .maxStringLength(LONGEST_TEXT)
+                          .maxNameLength(LONGEST_TEXT)
+                          .maxNumberLength(LONGEST_TEXT)
+                          .build())
+                  .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                  .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+                  .build())
+          .build();
+
+  private static final String CUT_OFF = "cut off in the middle of an object";
+  private static final Pattern DUPLICATE = Pattern.compile("Duplicate Object property (\".*\")");
+
+  private static final Pattern STEP = Pattern.compile("\\s*\\{\\s*\"(?:action|state|tern)\".*");
+
+  /// Where a message of the parser turns to the parser itself.
+  private static final Pattern ASIDE =
+      Pattern.compile(
+          "(?s) \\((?:start marker|for \\w+ starting|not recognized).*|, from `[^`]*`|\n.*");
+
+  <T> T read(Function<JsonTokens, T> reader) {
+    try (JsonParser json = JSON.createParser(text)) {
+      try {
+        return reader.apply(new JacksonTokens(json));
+      } catch (IllegalArgumentException e) {
+        int line = json.currentTokenLocation().getLineNr();
+        requireWhole(line);
+        throw new BadTrace(file, line, String.valueOf(e.getMessage()));
+      } catch (JacksonException e) {
+        TokenStreamLocation place =
+            e.getLocation() == null ? json.currentLocation() : e.getLocation();
+        requireWhole(place.getLineNr());
+        throw new BadTrace(
+            file, place.getLineNr(), problem(e, place, json.streamReadContext().inRoot()));
+      }
+    }
+  }
+
+  /// A step that is cut off takes the next one for a part of itself, and what is wrong is found
+  /// only there or one line later.
+  private void requireWhole(int found) {
+    for (int line = Math.max(1, found - 2); line < found; line++) {
+      if (STEP.matcher(line(line)).matches()
+          && STEP.matcher(line(line + 1)).matches()
+          && !isWhole(line(line))) {
+        throw new BadTrace(file, line, CUT_OFF);
+      }
+    }
+  }
+
+  private static boolean isWhole(String line) {
+    try {
+      JSON.readTree(line);
+      return true;
+    } catch (JacksonException _) {
+      return false;
+    }
+  }
+
+  private String line(int number) {
+    return text.lines().skip(number - 1L).findFirst().orElse("");
+  }
+
+  private static String problem(JacksonException e, TokenStreamLocation place, boolean outside) {
+    String message = ASIDE.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
+    Matcher duplicate = DUPLICATE.matcher(message);
+    if (e instanceof UnexpectedEndOfInputException) {
+      return CUT_OFF;
+    }
+    if (message.contains("CTRL-CHAR, code 10)") || message.contains("CTRL-CHAR, code 13)")) {
+      return "the line ends in the middle of a text";
+    }
+    if (e instanceof StreamConstraintsException) {
+      return message.contains("nesting")
+          ? "brackets more than " + DEEPEST + " deep"
+          : "a text or a number of more than " + LONGEST_TEXT + " characters";
+    }
+    if (duplicate.matches()) {
+      return JsonSource.brief(duplicate.group(1)) + " is there twice";
+    }
+    if (outside && message.startsWith("Unexpected character (','")) {
+      return "a comma between two objects that are not in an array";
+    }
+    return "not JSON, character " + place.getColumnNr() + ": " + message;
+  }
+}
