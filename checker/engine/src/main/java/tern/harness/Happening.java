@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 /// @param received the message that the step took, null if it took none
 /// @param changes what changed at the node, a line each
 /// @param sent what it sent, a line each
-record Happening(
+public record Happening(
     String event, int node, @Nullable Received received, List<String> changes, List<String> sent) {
 
   /// A message that was taken.
   ///
   /// @param sentIn the step that had sent it, from 1
-  record Received(int from, String message, int sentIn) {}
+  public record Received(int from, String message, int sentIn) {}
 
-  Happening {
+  public Happening {
     changes = List.copyOf(changes);
     sent = List.copyOf(sent);
   }

@@ -45,6 +45,12 @@ final class TraceText {
             .max()
             .orElse(0);
     var lanes = new Lanes(names, label, paper.width());
+    for (var happening : happenings) {
+      var received = happening.received();
+      if (received != null) {
+        lanes.sent(received.sentIn(), received.from(), happening.node());
+      }
+    }
     boolean alone = names.size() == 1;
     if (!alone) {
       print(lanes.names(), new Line("", Ink.NORMAL));
@@ -63,7 +69,9 @@ final class TraceText {
       var idle = alone ? ALONE : lanes.idle();
       var lines = lines(happening, paper.width() - idle.length());
       print(row, lines.getFirst());
-      lines.subList(1, lines.size()).forEach(line -> print(idle, line));
+      for (int k = 1; k < lines.size(); k++) {
+        print(alone || k < lines.size() - 1 ? idle : lanes.departures(i + 1), lines.get(k));
+      }
     }
     if (repeated == 0) {
       print(

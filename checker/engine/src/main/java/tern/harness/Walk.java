@@ -61,7 +61,7 @@ public final class Walk<S, N, M, E> {
   }
 
   /// What has happened so far.
-  List<Happening> happenings() {
+  public List<Happening> happenings() {
     return List.copyOf(happenings);
   }
 

@@ -13,9 +13,8 @@ import tern.tla.trace.Fields;
 /// @param epoch the map that it knows
 /// @param died the assertion that it has aborted on, or nothing
 /// @param dirs directory by directory
+/// @param durable what its journal has on disk, a line each
 /// @param journal what is not durable yet, a line each
-/// @param queue what it does next, a line each
-/// @param waiting what it does once something has happened, a line each
 public record Beliefs(
     Node rank,
     String state,
@@ -25,16 +24,14 @@ public record Beliefs(
     List<OfDir> dirs,
     List<Migration> exports,
     List<Migration> imports,
-    List<String> journal,
-    List<String> queue,
-    List<String> waiting) {
+    List<String> durable,
+    List<String> journal) {
   public Beliefs {
     dirs = List.copyOf(dirs);
     exports = List.copyOf(exports);
     imports = List.copyOf(imports);
     journal = List.copyOf(journal);
-    queue = List.copyOf(queue);
-    waiting = List.copyOf(waiting);
+    durable = List.copyOf(durable);
   }
 
   /// A directory in the cache of a rank.
@@ -44,7 +41,16 @@ public record Beliefs(
   /// @param owner who is its authority, as the rank sees it: `(0)`, `(0,1)`; `?` if it cannot know
   /// @param freeze `freezing`, `frozen` or nothing
   /// @param pins how many pins keep it from freezing
-  public record Cached(boolean auth, boolean own, String owner, String freeze, int pins) {}
+  /// @param request whether one of them is that of a client's request
+  /// @param copies the ranks in its replica map
+  public record Cached(
+      boolean auth,
+      boolean own,
+      String owner,
+      String freeze,
+      int pins,
+      boolean request,
+      List<String> copies) {}
 
   /// What a rank knows of a directory; nothing if it is not in its cache.
   public record OfDir(String dir, Optional<Cached> cached) {}
@@ -69,16 +75,19 @@ public record Beliefs(
         dirs.stream().map(dir -> new OfDir(dir, cached(mds, dir))).toList(),
         migrations(mds, "exports"),
         migrations(mds, "imports"),
-        lines(mds, "journal").stream().map(Words::entry).toList(),
-        lines(mds, "contexts").stream().map(Words::context).toList(),
-        lines(mds, "waiting").stream()
-            .map(waiter ->
-                Words.context(Fields.field(waiter, "context")) + " until " + Words.event(waiter))
-            .toList());
+        durable(mds),
+        Fields.sequence(Fields.field(mds, "journal")).stream().map(Speech::entry).toList());
   }
 
-  private static List<Value> lines(Value mds, String field) {
-    return Fields.sequence(Fields.field(mds, field));
+  private static List<String> durable(Value mds) {
+    var lines = new ArrayList<String>();
+    Fields.mappings(Fields.field(mds, "durable"))
+        .forEach((dir, standing) ->
+            lines.add(
+                Fields.text(standing).equals("owned")
+                    ? Fields.text(dir) + " is mine"
+                    : "I am taking " + Fields.text(dir)));
+    return lines;
   }
 
   private static Optional<Cached> cached(Value mds, String dir) {
@@ -89,7 +98,11 @@ public record Beliefs(
                 !Words.auth(Fields.field(it, "dirAuth")).equals(Claims.INHERITED),
                 owner(mds, dir),
                 freeze(mds, dir),
-                Fields.number(Fields.field(it, "authPins"))));
+                Fields.number(Fields.field(it, "authPins")),
+                Claims.works(mds, dir),
+                Fields.mappings(Fields.field(it, "replicas")).keySet().stream()
+                    .map(rank -> "r" + rank)
+                    .toList()));
   }
 
   private static String freeze(Value mds, String dir) {
@@ -124,7 +137,6 @@ public record Beliefs(
 
   /// What the monitor's map says, in a few words.
   public static String map(Value state) {
-    Value map = Fields.field(Fields.field(state, "monitor"), "map");
-    return "map " + Fields.number(Fields.field(map, "epoch")) + ": " + Words.states(map);
+    return Speech.map(Fields.field(Fields.field(state, "monitor"), "map"));
   }
 }

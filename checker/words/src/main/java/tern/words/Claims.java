@@ -125,4 +125,10 @@ final class Claims {
         ? assertionOfClient(Story.client(state, node))
         : assertion(Story.rank(state, node));
   }
+
+  /// Whether a client's request is at work in a directory.
+  static boolean works(Value mds, String dir) {
+    return Fields.texts(Fields.field(mds, "clientPins")).contains(dir)
+        || Fields.get(Fields.field(mds, "requests"), dir).isPresent();
+  }
 }

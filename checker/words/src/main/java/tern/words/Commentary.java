@@ -11,14 +11,6 @@ import tern.tla.trace.Behaviour;
 /// the message.
 public final class Commentary {
 
-  /// A message in flight.
-  ///
-  /// @param name its type and number
-  /// @param about what it is about
-  /// @param sentIn the step that sent it; 0 for the start
-  public record InFlight(
-      Node from, Node to, Value message, String name, String about, int sentIn) {}
-
   private final Mail mail;
   private int steps;
 
@@ -60,15 +52,6 @@ public final class Commentary {
 
   /// All that is in flight, channel by channel, the next message first.
   public List<InFlight> inFlight() {
-    return mail.underWay().stream()
-        .map(letter ->
-            new InFlight(
-                letter.from(),
-                letter.to(),
-                letter.message(),
-                Words.message(letter.message()),
-                Words.about(letter.message()),
-                letter.sentIn()))
-        .toList();
+    return mail.underWay().stream().map(InFlight::of).toList();
   }
 }

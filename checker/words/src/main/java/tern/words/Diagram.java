@@ -38,7 +38,9 @@ public final class Diagram {
       forEver(story, scene.number() - 1, lanes);
       List<Line> lines = text(scene, paper.width() - lanes.width());
       print(row(lanes, story, scene), lines.getFirst());
-      lines.subList(1, lines.size()).forEach(line -> print(lanes.idle(), line));
+      for (int i = 1; i < lines.size(); i++) {
+        print(i < lines.size() - 1 ? lanes.idle() : lanes.departures(scene.number()), lines.get(i));
+      }
       print(lanes.idle(), new Line("", Ink.NORMAL));
     }
     forEver(story, story.scenes().size(), lanes);
@@ -51,7 +53,18 @@ public final class Diagram {
             .mapToInt(arrival -> arrival == null ? 0 : arrival.message().length())
             .max()
             .orElse(0);
-    return new Lanes(story.nodes().stream().map(Node::toString).toList(), label, paper.width());
+    List<Node> nodes = story.nodes();
+    Lanes lanes = new Lanes(nodes.stream().map(Node::toString).toList(), label, paper.width());
+    for (Scene scene : story.scenes()) {
+      Scene.Arrival arrival = scene.arrival();
+      if (arrival != null) {
+        lanes.sent(arrival.sentIn(), nodes.indexOf(arrival.from()), nodes.indexOf(scene.actor()));
+      }
+    }
+    story.inFlight().stream()
+        .filter(it -> !it.from().isMonitor() && nodes.contains(it.to()))
+        .forEach(it -> lanes.sent(it.sentIn(), nodes.indexOf(it.from()), nodes.indexOf(it.to())));
+    return lanes;
   }
 
   private static String row(Lanes lanes, Story story, Scene scene) {
@@ -80,6 +93,9 @@ public final class Diagram {
   private static List<Line> text(Scene scene, int width) {
     List<Line> lines = new ArrayList<>();
     add(lines, scene.title(), Ink.BOLD, width, 2);
+    if (!scene.caption().isEmpty()) {
+      add(lines, scene.caption(), Ink.NORMAL, width, 0);
+    }
     if (!scene.reason().isEmpty()) {
       add(lines, scene.reason(), Ink.FAINT, width, 0);
     }

@@ -2,6 +2,8 @@ package tern.words;
 
 import java.util.List;
 import java.util.stream.Stream;
+import tern.tla.trace.Replay;
+import tern.tla.trace.Trace;
 
 /// How a story ended.
 ///
@@ -27,6 +29,20 @@ public record Ending(
   /// One that says nothing of assertions and properties.
   public Ending(boolean bad, String headline) {
     this(bad, headline, List.of(), List.of());
+  }
+
+  /// That of a trace which is replayed as far as it can be.
+  public static Ending of(Trace trace, Replay.Divergence divergence) {
+    var headline =
+        trace.file()
+            + ":"
+            + divergence.line()
+            + ": step "
+            + divergence.step()
+            + " cannot be taken: "
+            + divergence.what();
+    return new Ending(true, headline)
+        .with(divergence.differences().stream().limit(20).map(Object::toString).toList());
   }
 
   /// The same with more to say.

@@ -24,6 +24,7 @@ public record Situation(String text, Predicate<View> test) {
                 | RANK holds DIR               it has the directory in its cache
                 | RANK owns DIR                it has the auth bit of the directory
                 | DIR is frozen | freezing at RANK
+                | RANK works in DIR            a client's request has a pin there
                 | RANK doubts DIR              its import of the directory is ambiguous
                 | RANK is starting | replay | resolve | reconnect | rejoin | active | stopping | stopped
                 | RANK is halted
@@ -41,7 +42,7 @@ public record Situation(String text, Predicate<View> test) {
 
   /// Reads `text`; a [BadSituation] says where it is wrong and what was expected there.
   public static Situation parse(String text, Vocabulary vocabulary) {
-    return new Situation(text, new SituationParser(text, vocabulary).parse());
+    return new Situation(text, new SituationParser(new SituationWords(text), vocabulary).parse());
   }
 
   /// The same question about the states of a model; for as many threads as there are.

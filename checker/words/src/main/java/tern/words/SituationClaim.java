@@ -11,7 +11,17 @@ import tern.harness.OneLine;
 /// Reads a single claim of the language of [Situation].
 final class SituationClaim {
   private static final List<String> VERBS =
-      List.of("exporting", "importing", "not", "sees", "holds", "owns", "doubts", "is", "aborted");
+      List.of(
+          "exporting",
+          "importing",
+          "not",
+          "sees",
+          "holds",
+          "owns",
+          "doubts",
+          "works",
+          "is",
+          "aborted");
 
   /// The same as `aborted`.
   private static final String DIED = "died";
@@ -28,6 +38,8 @@ final class SituationClaim {
 
   Predicate<View> parse() {
     String first = words.peek().text();
+    names.offerRanks();
+    names.offerDirs();
     if (words.accept("message")) {
       return message();
     }
@@ -91,6 +103,11 @@ final class SituationClaim {
         String dir = names.dir();
         yield any(ranks, (_, mds) -> Claims.owns(mds, dir));
       }
+      case "works" -> {
+        words.expect("in");
+        String dir = names.dir();
+        yield any(ranks, (_, mds) -> Claims.works(mds, dir));
+      }
       case "doubts" -> {
         String dir = names.dir();
         yield any(ranks, (_, mds) -> Claims.doubts(mds, dir));
@@ -143,6 +160,7 @@ final class SituationClaim {
     }
     SituationWords.Word name = words.peek();
     if (name.text().isEmpty()) {
+      words.offer(vocabulary.assertions());
       throw words.expected("a name");
     }
     String assertion =

@@ -40,7 +40,19 @@ final class SituationNames {
         + (clients.isEmpty() ? "" : "a client (" + clientNames() + "), ");
   }
 
+  /// Notes that a rank may stand here.
+  void offerRanks() {
+    words.offer(ranks.stream().map(Node::toString).toList());
+    words.offer(List.of(ANY));
+  }
+
+  /// Notes that a directory may stand here.
+  void offerDirs() {
+    words.offer(names.dirs());
+  }
+
   String dir() {
+    offerDirs();
     SituationWords.Word word = words.peek();
     if (!word.text().startsWith("/")) {
       throw words.expected("a directory: " + String.join(", ", names.dirs()));
@@ -52,6 +64,7 @@ final class SituationNames {
   }
 
   boolean isRank() {
+    offerRanks();
     String text = words.peek().text();
     return text.equalsIgnoreCase(ANY) || RANK.matcher(text).matches();
   }

@@ -14,8 +14,8 @@ final class SituationParser {
   private int depth;
   private int claims;
 
-  SituationParser(String text, Vocabulary vocabulary) {
-    this.words = new SituationWords(text);
+  SituationParser(SituationWords words, Vocabulary vocabulary) {
+    this.words = words;
     this.claim = new SituationClaim(words, vocabulary);
   }
 

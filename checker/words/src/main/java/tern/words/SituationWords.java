@@ -1,8 +1,10 @@
 package tern.words;
 
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tern.harness.OneLine;
 import tern.tla.config.Nearest;
 import tern.words.Situation.BadSituation;
@@ -17,6 +19,7 @@ final class SituationWords {
   record Word(String text, int position) {}
 
   private final String text;
+  private final Set<String> missed = new LinkedHashSet<>();
   private Word next;
 
   SituationWords(String text) {
@@ -72,7 +75,20 @@ final class SituationWords {
 
   /// The one of these that the next word is.
   Optional<String> among(Collection<String> texts) {
+    offer(texts);
     return texts.stream().filter(next.text()::equalsIgnoreCase).findFirst();
+  }
+
+  /// Notes what the next word may be.
+  void offer(Collection<String> texts) {
+    if (next.text().isEmpty()) {
+      missed.addAll(texts);
+    }
+  }
+
+  /// The words that were looked for at the end of the text.
+  List<String> missed() {
+    return List.copyOf(missed);
   }
 
   Word peek() {
@@ -87,6 +103,7 @@ final class SituationWords {
 
   /// Takes the next word if it is this one.
   boolean accept(String word) {
+    offer(List.of(word));
     boolean is = next.text().equalsIgnoreCase(word);
     if (is) {
       take();

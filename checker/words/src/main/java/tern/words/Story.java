@@ -17,14 +17,14 @@ import tern.words.Mail.Letter;
 /// A behaviour as scenes: who did what in each step, and what changed there.
 ///
 /// @param nodes who appears: every rank, and the monitor if it acts
-/// @param underWay the messages that nobody has taken at the end, a line each
+/// @param inFlight the messages that nobody has taken at the end
 /// @param forEver before which scene the part begins that goes on for ever, counted from 0; after
 ///   the last if nothing happens any more
 public record Story(
     Value initial,
     List<Node> nodes,
     List<Scene> scenes,
-    List<String> underWay,
+    List<InFlight> inFlight,
     OptionalInt forEver) {
 
   /// What has changed where nothing has.
@@ -33,7 +33,7 @@ public record Story(
   public Story {
     nodes = List.copyOf(nodes);
     scenes = List.copyOf(scenes);
-    underWay = List.copyOf(underWay);
+    inFlight = List.copyOf(inFlight);
   }
 
   /// Tells `behaviour`; a [BadTrace] says at which step a state is none.
@@ -48,16 +48,19 @@ public record Story(
         scenes.add(scene(number, state, move, mail.follow(number, move)));
         state = move.next();
       }
-      List<String> underWay =
-          mail.underWay().stream()
-              .map(letter ->
-                  title(letter) + " from " + letter.from() + " to " + letter.to() + sentIn(letter))
-              .toList();
+      List<InFlight> inFlight = mail.underWay().stream().map(InFlight::of).toList();
       return new Story(
-          behaviour.initial(), nodes(behaviour, scenes), scenes, underWay, forEver(behaviour));
+          behaviour.initial(), nodes(behaviour, scenes), scenes, inFlight, forEver(behaviour));
     } catch (Fields.Misshapen e) {
       throw new BadTrace("after step " + number + ": " + e.getMessage());
     }
+  }
+
+  /// The messages in flight at the end, a line each.
+  public List<String> underWay() {
+    return inFlight.stream()
+        .map(it -> Words.title(it.message()) + " from " + it.from() + " to " + it.to() + sentIn(it))
+        .toList();
   }
 
   /// The last scene alone.
@@ -66,7 +69,7 @@ public record Story(
         initial,
         nodes,
         scenes.subList(Math.max(0, scenes.size() - 1), scenes.size()),
-        underWay,
+        inFlight,
         OptionalInt.empty());
   }
 
@@ -110,6 +113,8 @@ public record Story(
     return new Scene(
         number,
         call.map(Call::toString).orElse("(a step without a name)"),
+        call.map(Captions::label).orElse(""),
+        call.map(told -> Captions.sentence(told, refused)).orElse(""),
         call.flatMap(told -> Actions.find(told.action()))
             .map(action -> action.reason(refused))
             .orElse(""),
@@ -120,6 +125,7 @@ public record Story(
                 taken.from(),
                 Words.message(taken.message()),
                 Words.about(taken.message()),
+                Speech.message(taken.message()),
                 taken.sentIn()),
         changes,
         sent,
@@ -192,7 +198,7 @@ public record Story(
     return Words.title(letter.message());
   }
 
-  private static String sentIn(Letter letter) {
+  private static String sentIn(InFlight letter) {
     return letter.sentIn() == 0 ? "" : ", sent in step " + letter.sentIn();
   }
 

@@ -1,6 +1,7 @@
 package tern.words;
 
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +29,8 @@ public final class TraceFile {
           Actions::parameters);
 
   /// The variables of the spec.
-  static final Set<String> VARIABLES = new TreeSet<>(SPEC.variables().keySet());
+  public static final Set<String> VARIABLES =
+      Collections.unmodifiableSet(new TreeSet<>(SPEC.variables().keySet()));
 
   private TraceFile() {}
 
@@ -38,7 +40,7 @@ public final class TraceFile {
   }
 
   /// Reads the text of `file`.
-  static Trace parse(String file, String text) {
+  public static Trace parse(String file, String text) {
     Trace trace = TraceReader.parse(file, text, SPEC);
     trace.steps().forEach(step -> checkNames(trace, step));
     return trace;

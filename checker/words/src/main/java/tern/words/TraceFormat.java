@@ -18,7 +18,9 @@ public enum TraceFormat {
   /// A log with vector clocks, for ShiViz.
   SHIVIZ,
   /// A module that TLC checks, with its configuration.
-  TLA;
+  TLA,
+  /// The page with the trace in it. Its text here is the trace that the page is given.
+  HTML;
 
   /// Whether it can be told of a behaviour whose model is not known.
   public boolean isForAnyModel() {
@@ -32,6 +34,7 @@ public enum TraceFormat {
           Diagram.of(Story.of(account.behaviour()), account.legend(), account.ending(), paper);
       case MERMAID -> Mermaid.of(Story.of(account.behaviour()), account.ending());
       case NDJSON -> NdjsonTrace.write(account.head(), account.behaviour(), false);
+      case HTML -> NdjsonTrace.write(account.head(), account.behaviour(), true);
       case ITF -> itf(account);
       case SHIVIZ -> ShiViz.of(account.behaviour());
       case TLA -> TraceModule.module(name, account);

@@ -264,7 +264,7 @@ final class Words {
     return others.isEmpty() ? "all active" : String.join(", ", others);
   }
 
-  private static boolean isMap(Value message) {
+  static boolean isMap(Value message) {
     return Fields.get(message, "targets").isPresent();
   }
 }
