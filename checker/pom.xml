@@ -63,25 +63,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- `target/tern-VERSION.tar.gz`, which runs without a clone and without Maven. -->
-      <plugin>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
-        <executions>
-          <execution>
-            <id>distribution</id>
-            <phase>package</phase>
-            <goals><goal>single</goal></goals>
-            <configuration>
-              <descriptors><descriptor>src/main/assembly/distribution.xml</descriptor></descriptors>
-              <finalName>tern-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- The class path of `checker/tern`: target/lib beside the two target/classes. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

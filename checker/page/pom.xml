@@ -29,22 +29,33 @@
       <groupId>org.teavm</groupId>
       <artifactId>teavm-classlib</artifactId>
       <version>${teavm.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-jso</artifactId>
       <version>${teavm.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-extension-spi</artifactId>
       <version>${teavm.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Compiles class files to JavaScript. Its Maven plugin would run on Maven's JVM, which may be too old for them. -->
+    <dependency>
+      <groupId>org.teavm</groupId>
+      <artifactId>teavm-tooling</artifactId>
+      <version>${teavm.version}</version>
+      <scope>provided</scope>
     </dependency>
     <!-- What draws the page. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-html</artifactId>
       <version>3.3.2</version>
+      <scope>provided</scope>
       <exclusions>
         <!-- Types for TypeScript. -->
         <exclusion>
@@ -77,6 +88,24 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>page</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:+UseParallelGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>tern.page.build.PageBuild</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.build.directory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -91,28 +120,73 @@
           </execution>
         </executions>
       </plugin>
+      <!-- `checker/target/tern-VERSION.tar.gz`, which runs without a clone and without Maven. -->
       <plugin>
-        <groupId>org.teavm</groupId>
-        <artifactId>teavm-maven-plugin</artifactId>
-        <version>${teavm.version}</version>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.7.1</version>
         <executions>
           <execution>
-            <id>kernel</id>
-            <goals><goal>compile</goal></goals>
+            <id>distribution</id>
+            <phase>package</phase>
+            <goals><goal>single</goal></goals>
             <configuration>
-              <mainClass>tern.page.Main</mainClass>
-              <targetDirectory>${project.build.directory}/kernel</targetDirectory>
-              <targetFileName>kernel.js</targetFileName>
-              <jsModuleType>COMMON_JS</jsModuleType>
-              <optimizationLevel>ADVANCED</optimizationLevel>
-              <!-- The substitutes are classes of this JDK, which Maven's own may not read. -->
-              <outOfProcess>true</outOfProcess>
-              <processMemory>2048</processMemory>
-              <jdkToolchain><version>[25,)</version></jdkToolchain>
+              <descriptors><descriptor>src/main/assembly/distribution.xml</descriptor></descriptors>
+              <outputDirectory>${project.basedir}/../target</outputDirectory>
+              <finalName>tern-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- `mvn verify -Pbrowser`: checks the scripts and plays the page. Needs Node.js 20 and Chromium. -->
+    <profile>
+      <id>browser</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>tools</id>
+                <phase>integration-test</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>npm</executable>
+                  <toolchain>none</toolchain>
+                  <commandlineArgs>ci --no-audit --no-fund</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>scripts</id>
+                <phase>integration-test</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>npm</executable>
+                  <toolchain>none</toolchain>
+                  <commandlineArgs>run check</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>browser</id>
+                <phase>integration-test</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>npm</executable>
+                  <toolchain>none</toolchain>
+                  <commandlineArgs>test</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -2,7 +2,7 @@
  * What the reader can do.
  * @import {Notice, Place, Setting} from 'tern/types.js'
  */
-import { START, read, write } from 'tern/address.js';
+import { START, write } from 'tern/address.js';
 import { data, model } from 'tern/data.js';
 import { exerciseOf, findingOf, lessonOf, sameRules } from 'tern/exercise.js';
 import { ask } from 'tern/kernel.js';
@@ -12,11 +12,6 @@ import { changed, state } from 'tern/state.js';
 
 const WAYS_ON = [{ text: 'All lessons', href: '#' }, { text: 'Free play', href: '#lesson=free' }];
 
-/** Opens what the address says. */
-export function openAddress() {
-  open(read(location.hash, data.lessons.map(l => l.id)));
-}
-
 /**
  * @param {Place} asked
  * @param {Notice | null} [notice]
@@ -24,7 +19,7 @@ export function openAddress() {
 export function open(asked, notice = null) {
   const steps = asked.steps;
   state.place = { ...asked, steps: [], at: 0 };
-  Object.assign(state, { seen: null, guess: null, answer: null, plain: null, notice });
+  Object.assign(state, { seen: null, guess: null, answer: null, plain: null, solved: false, notice });
   moment();
   const { place } = state;
   if (place.view === 'start') return arrive();
@@ -34,8 +29,8 @@ export function open(asked, notice = null) {
   const exercise = exerciseOf(place);
   const own = place.model !== '';
   /** @type {Setting} */
-  const setting = own ? place : exercise ?? { model: data.models[0]?.name ?? '', repairs: '', rules: '' };
-  if (own && !place.config && !model(place.model)) {
+  const setting = own ? place : exercise ?? { model: data.models[0]?.name ?? '', set: '', repairs: '', rules: '' };
+  if (own && !/^Shape=/m.test(place.set) && !model(place.model)) {
     return open(START, { text: `This address asks for the model “${place.model}”, which does not exist here.`, links: WAYS_ON });
   }
   const wrong = begin(setting);
@@ -45,7 +40,10 @@ export function open(asked, notice = null) {
   if (problem) {
     const stopped = state.place.steps.length;
     state.notice = { text: `Step ${stopped + 1} of this address cannot be taken: ${way[stopped]}. The run ends before it.`, detail: problem };
-  } else if (own) show(asked.at);
+  } else if (own) {
+    show(asked.at);
+    place.loop = asked.loop;
+  }
   return arrive();
 }
 
@@ -69,7 +67,7 @@ function judge() {
   const exercise = exerciseOf(place);
   state.solved = false;
   if (!exercise || exercise.part === 'predict' || place.at < place.steps.length || !sameRules(exercise, place)) return;
-  state.solved = exercise.goal ? ask('holds', exercise.goal).holds : Boolean(state.seen?.ending);
+  state.solved = ask('holds', exercise.goal).holds;
   if (state.solved) finish(place.id, place.part);
 }
 
@@ -134,7 +132,7 @@ export function replay() {
   const steps = place.steps;
   const back = { text: 'Back to your run', href: write(place) };
   keep();
-  begin({ model: place.model, repairs: 'all', rules: '', config: place.config });
+  begin({ ...place, repairs: 'all', rules: '' });
   const problem = follow(steps);
   const stopped = state.place.steps.length;
   moment();
@@ -157,7 +155,7 @@ export function change(other) {
   if (place.steps.length) keep();
   moment();
   state.notice = null;
-  const problem = begin({ model: place.model, repairs: place.repairs, rules: place.rules, ...other }) || follow(steps);
+  const problem = begin({ ...place, ...other }) || follow(steps);
   if (problem) state.notice = { text: `Under these conditions, your step ${place.steps.length + 1} can no longer happen. The run ends before it.`, detail: problem };
   arrive();
 }

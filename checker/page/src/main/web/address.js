@@ -3,32 +3,34 @@
  * `#lesson=crash&part=break&model=cancel&repairs=all+-X&rules=order&steps=ExportDir(r0,/a,r1);...&at=3`.
  * @import {Part, Place} from 'tern/types.js'
  */
+import { tight } from 'tern/words.js';
 
 /** @type {Place} */
-export const START = { view: 'start', id: '', part: 'try', model: '', repairs: '', rules: '', steps: [], at: 0, expect: '' };
+export const START = { view: 'start', id: '', part: 'try', model: '', set: '', repairs: '', rules: '', steps: [], at: 0, loop: -1, expect: '' };
 
-/** @type {Record<string, Part>} The sketch of this page called one of them `ask`. */
-const PARTS = { try: 'try', ask: 'predict', predict: 'predict', break: 'break' };
+/** @type {Map<string, Part>} Old addresses call one of them `ask`. */
+const PARTS = new Map([['ask', 'predict'], ['predict', 'predict'], ['break', 'break']]);
 
-/** @param {string} step */
-const tight = step => step.replace(/\s/g, '');
+/** What has no meaning in an address stays readable. @param {string} text */
+const coded = text => encodeURIComponent(text).replace(/%(2F|2C|3D)/g, decodeURIComponent).replace(/%20/g, '+');
 
-/**
- * @param {Place} place
- * @param {boolean} [bare] without the steps: where a link leads that begins something
- */
-export function write(place, bare = false) {
-  if (place.view === 'start' || place.view === 'plain') return '#';
-  const words = [place.view === 'free' ? 'lesson=free' : `${place.view}=${place.id}`];
-  if (place.view === 'lesson') words.push(`part=${place.part}`);
-  if (bare) return '#' + words.join('&');
-  words.push(`model=${place.model}`);
-  if (place.repairs) words.push('repairs=' + place.repairs.trim().replace(/\s+/g, '+'));
-  if (place.rules) words.push('rules=' + place.rules.trim().replace(/\s+/g, '+'));
-  if (place.steps.length) words.push('steps=' + place.steps.map(tight).join(';'));
-  if (place.expect) words.push('expect=' + tight(place.expect));
-  if (place.at < place.steps.length || place.steps.length) words.push('at=' + place.at);
-  return '#' + words.join('&');
+/** @param {Place} place */
+export function write(place) {
+  if (place.view === 'start') return '#';
+  if (place.view === 'plain') return `#trace=plain&at=${place.at}`;
+  const words = {
+    [place.view === 'finding' ? 'finding' : 'lesson']: place.view === 'free' ? 'free' : place.id,
+    part: place.view === 'lesson' ? place.part : '',
+    model: coded(place.model),
+    set: place.set.split('\n').map(coded).join(';'),
+    repairs: coded(place.repairs),
+    rules: coded(place.rules),
+    steps: place.steps.map(tight).map(coded).join(';'),
+    loop: place.loop < 0 ? '' : place.loop,
+    expect: coded(tight(place.expect)),
+    at: place.steps.length ? place.at : '',
+  };
+  return '#' + Object.entries(words).filter(([, value]) => value !== '').map(pair => pair.join('=')).join('&');
 }
 
 /**
@@ -37,21 +39,25 @@ export function write(place, bare = false) {
  * @returns {Place}
  */
 export function read(hash, lessons) {
-  const words = new Map(plain(hash.replace(/^#/, '')).split('&').map(pair => {
+  const words = new Map(hash.replace(/^#/, '').split('&').map(pair => {
     const equals = pair.indexOf('=');
     return [pair.slice(0, equals), pair.slice(equals + 1)];
   }));
-  const word = (/** @type {string} */ name) => (words.get(name) ?? '').replace(/\+/g, ' ').trim();
-  const place = { ...START, part: PARTS[word('part')] ?? 'try', model: word('model') };
+  const word = (/** @type {string} */ name) => plain(words.get(name) ?? '');
+  const count = (/** @type {string} */ name, /** @type {number} */ otherwise) => (/^\d+$/.test(word(name)) ? Math.min(Number(word(name)), words.has('trace') ? Infinity : place.steps.length) : otherwise);
+  const place = { ...START, part: PARTS.get(word('part')) ?? 'try', model: word('model') };
   const lesson = word('lesson');
-  if (words.has('finding')) Object.assign(place, { view: 'finding', id: word('finding'), part: 'break' });
+  if (words.has('trace')) place.view = 'plain';
+  else if (words.has('finding')) Object.assign(place, { view: 'finding', id: word('finding'), part: 'break' });
   else if (lesson === 'free' || (!lesson && place.model)) place.view = 'free';
   else if (lesson) Object.assign(place, { view: 'lesson', id: lessons[Number(lesson) - 1] ?? lesson });
   const repairs = word('repairs').split(' ');
   place.repairs = repairs.filter(r => r !== 'unordered').join(' ');
   place.rules = repairs.includes('unordered') ? 'order' : word('rules');
   place.steps = word('steps').split(';').filter(Boolean).map(closed);
-  place.at = words.has('at') ? Math.min(Math.max(0, Number(word('at')) || 0), place.steps.length) : place.steps.length;
+  place.set = (words.get('set') ?? '').split(';').map(plain).join('\n');
+  place.at = count('at', place.steps.length);
+  place.loop = count('loop', -1);
   place.expect = word('expect') && closed(word('expect'));
   return place;
 }
@@ -62,7 +68,7 @@ const closed = step => (step.includes('(') && !step.includes(')') ? step + ')' :
 /** @param {string} text */
 function plain(text) {
   try {
-    return decodeURIComponent(text);
+    return decodeURIComponent(text.replace(/\+/g, ' ')).trim();
   } catch {
     return text;
   }

@@ -6,9 +6,10 @@ import { choose } from 'tern/actions.js';
 import { hintFor } from 'tern/hint.js';
 import { changed, state } from 'tern/state.js';
 import { classroom } from 'tern/classroom.js';
+import { tight } from 'tern/words.js';
 
 /** @param {Offer} offer */
-export const hinted = offer => state.place.expect === offer.title || hintFor() === offer.title.replace(/\s/g, '');
+export const hinted = offer => state.place.expect === offer.title || hintFor() === tight(offer.title);
 
 /**
  * The second click of a double click meets another step where the first was, so it does nothing.

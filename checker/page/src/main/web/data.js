@@ -1,4 +1,4 @@
-/** @import {Data, Model, Setting} from 'tern/types.js' */
+/** @import {Data, Given, Model, Setting} from 'tern/types.js' */
 
 /** @type {Data} */
 const none = { lessons: [], models: [], findings: [], actions: [], glossary: [] };
@@ -6,7 +6,7 @@ const none = { lessons: [], models: [], findings: [], actions: [], glossary: [] 
 /** The lessons, models, findings and words that the page was built with. */
 export const data = { ...none, .../** @type {Data} */ (JSON.parse(text('data') || '{}')) };
 
-/** @type {{name: string, text: string} | null} A trace that the page was made for. */
+/** @type {Given | null} A trace that the page was made for. */
 export const given = JSON.parse(text('trace') || 'null');
 
 /** @param {string} id */
@@ -20,5 +20,5 @@ function text(id) {
  */
 export const model = name => data.models.find(m => m.name === name);
 
-/** The configuration of a model, as TLC reads it. @param {Setting} setting */
-export const configOf = ({ model: name, config }) => config || (model(name)?.config ?? '');
+/** The constants of a model, with those that are changed. @param {Setting} setting */
+export const configOf = ({ model: name, set }) => `${model(name)?.config ?? ''}\n${set}`;

@@ -46,9 +46,9 @@ export function diagram(nodes, scenes, at, open, go) {
         : svg`<circle class=${colour(s.at, lane(s.at)) + later(s.n)} cx=${x(lane(s.at))} cy=${y(s.n)} r="5.5" />`))}
     </svg>
     <ol>${scenes.map(s => html`<li><button type="button" data-key="h${s.n}" class=${'row-step' + later(s.n)} aria-current=${s.n === at ? 'step' : nothing}
-      title="${s.title}: ${s.reason}" @click=${() => go(s.n)}>
-      <span class="n">${s.n}</span><span class="unseen">${s.at}: </span><span class="label">${s.label}</span></button>
-      <p class="paper">${s.at}: ${s.reason}</p></li>`)}</ol>
+      title=${s.title} @click=${() => go(s.n)}>
+      <span class="n">${s.n}</span><span class="unseen">${s.at}: </span><span class="label">${s.label}<span class="paper"> ${s.reason}</span></span>
+      ${s.arrival ? html`<span class="unseen">, sent by ${s.arrival.from} in step ${s.arrival.sentIn}</span>` : nothing}</button></li>`)}</ol>
   </div>`;
 }
 

@@ -3,7 +3,6 @@
  * @import {Exercise, Part, Place, Setting} from 'tern/types.js'
  */
 import { data } from 'tern/data.js';
-import { catalogue } from 'tern/kernel.js';
 
 /** @type {Record<Part, string>} */
 export const PARTS = { try: 'Try it', predict: 'Predict', break: 'Break it' };
@@ -19,24 +18,12 @@ export const findingOf = place => (place.view === 'finding' ? data.findings.find
  * @returns {Exercise | null}
  */
 export function exerciseOf(place) {
-  const lesson = lessonOf(place);
-  if (lesson) {
-    const { part } = place;
-    if (part === 'try') return { rule: '', ...lesson.try, part };
-    if (part === 'break') return { ...lesson.break, goal: lesson.break.situation, part };
-    return { ...lesson.predict, goal: lesson.predict.situation, done: lesson.predict.why, rule: '', part };
-  }
-  const finding = findingOf(place);
-  if (!finding) return null;
-  const repair = catalogue().repairs.find(r => r.name === finding.repair);
-  return {
-    part: 'break', model: finding.model, repairs: `all -${finding.repair}`, rules: '', begin: [], goal: '',
-    text: 'Make it happen.', done: '', rule: repair?.sentence ?? finding.repair,
-  };
+  const task = lessonOf(place)?.parts[place.part] ?? findingOf(place)?.task;
+  return task ? { ...task, part: place.part } : null;
 }
 
 /** Whether a run is still under the rules of the exercise. @param {Setting} a @param {Setting} b */
-export const sameRules = (a, b) => a.model === b.model && a.repairs === b.repairs && a.rules === b.rules;
+export const sameRules = (a, b) => a.model === b.model && a.set === b.set && a.repairs === b.repairs && a.rules === b.rules;
 
 /** What comes after this place. @param {Place} place @returns {{text: string, href: string}} */
 export function after(place) {

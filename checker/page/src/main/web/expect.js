@@ -7,7 +7,7 @@ import { choose } from 'tern/actions.js';
 import { classroom } from 'tern/classroom.js';
 import { line } from 'tern/prose.js';
 import { changed, state } from 'tern/state.js';
-import { capital, node } from 'tern/words.js';
+import { capital, node, tight } from 'tern/words.js';
 
 /** What can come of a step: exactly one of these. */
 const OUTCOMES = [
@@ -20,15 +20,15 @@ const OUTCOMES = [
 /** @param {Scene} scene @param {Look} seen */
 function outcome(scene, seen) {
   if (seen.ending || scene.fate === 'DIED') return 3;
-  if (scene.sent.length) return 0;
-  return scene.changes.length ? 1 : 2;
+  if (scene.sent.length || scene.at === 'monitor') return 0;
+  return scene.changes[0] === 'nothing changes' ? 2 : 1;
 }
 
 /** @param {Look} seen */
 export function expect(seen) {
   const { place } = state;
   if (!place.expect) return told();
-  const offer = seen.offers.find(o => o.title.replace(/\s/g, '') === place.expect.replace(/\s/g, ''));
+  const offer = seen.offers.find(o => tight(o.title) === tight(place.expect));
   if (!offer) return nothing;
   const who = capital(node(offer.at));
   return html`<section class="expect" aria-label="What do you expect?"><h3>What do you expect?</h3><p>${question(seen, offer)}</p>

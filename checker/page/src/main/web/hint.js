@@ -2,6 +2,7 @@
 import { exerciseOf, sameRules } from 'tern/exercise.js';
 import { state } from 'tern/state.js';
 import { distance } from 'tern/tutor.js';
+import { tight } from 'tern/words.js';
 
 /** The exercise, as long as the run is under its rules. */
 export function task() {
@@ -21,5 +22,5 @@ export function toGo() {
 /** The title of the step, without blanks. */
 export function hintFor() {
   const far = state.hint ? toGo() : undefined;
-  return far && 'way' in far ? far.way[0]?.replace(/\s/g, '') : undefined;
+  return far && 'way' in far ? tight(far.way[0]) : undefined;
 }

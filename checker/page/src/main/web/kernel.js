@@ -20,5 +20,5 @@ export function ask(name, ...args) {
 /** @type {ReturnType<Answers['catalogue']> | undefined} */
 let known;
 
-/** The repairs, properties and actions that there are. */
+/** The repairs and properties that there are. */
 export const catalogue = () => (known ??= ask('catalogue'));

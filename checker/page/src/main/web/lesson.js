@@ -25,6 +25,7 @@ function finding() {
   const it = findingOf(state.place);
   if (!it) return nothing;
   return html`<p class="quiet">Error ${data.findings.indexOf(it) + 1} of ${data.findings.length} in Ceph 14.2.9</p>
-    <h2 tabindex="-1">${it.title}</h2><div class="idea">${prose(it.sentence)}<p class="quiet">${line(model(it.model)?.purpose ?? '')}</p></div>
-    <p><a href="#lesson=free&model=${it.model}">Play freely with these servers</a></p>`;
+    <h2 tabindex="-1">${it.title}</h2><div class="idea">${prose(`**An operator sees:** ${it.seen}\n\n**Today’s Ceph:** ${it.today}`)}
+      <p class="quiet">${line(model(it.task.model)?.purpose ?? '')}</p></div>
+    <p><a href="#lesson=free&model=${it.task.model}">Play freely with these servers</a></p>`;
 }

@@ -1,5 +1,5 @@
 /**
- * The messages under way: one pipe for each direction between two servers, the next message at the receiver's end.
+ * The messages in flight: one pipe for each direction between two servers, the next message at the receiver's end.
  * @import {Letter, Look, Offer, Rank} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -12,7 +12,7 @@ import { state } from 'tern/state.js';
 export function mail(seen) {
   const pipes = seen.ranks.flatMap((from, i) => seen.ranks.map((to, j) => pipe(seen, from, to, i, j)));
   const some = pipes.some(p => p !== nothing);
-  return html`<section class="under" aria-label="Messages under way"><h3>Under way</h3>
+  return html`<section class="under" aria-label="Messages in flight"><h3>Messages in flight</h3>
     ${some ? html`<div class="wires n${seen.ranks.length}">${pipes}</div>` : html`<p class="quiet">No messages.</p>`}</section>`;
 }
 
@@ -34,24 +34,27 @@ function pipe(seen, from, to, i, j) {
 /** @param {Look} seen @param {Letter} l @param {boolean} first */
 function letter(seen, l, first) {
   const here = seen.offers.filter(o => o.letter === l.id);
-  const arrives = here.find(o => !/~(lost|again)$/.test(o.title));
+  const arrives = here.find(o => !/~[a-z]+$/.test(o.title));
   const attempt = manyAttempts(seen) ? /\bt\d+/.exec(l.name)?.[0] : undefined;
   const text = html`“${l.says}”${attempt ? html`<sup title="Attempt ${attempt.slice(1)}">${attempt}</sup>` : nothing}`;
   const name = `${l.name} ${l.about}`;
   return html`${arrives
     ? html`<button type="button" class="letter ${hinted(arrives) ? 'hint' : ''}" data-take=${arrives.title} data-key=${'o' + arrives.title} title="${name}: ${arrives.reason}"
-        @click=${(/** @type {MouseEvent} */ e) => pick(arrives, e)}>${text}<span class="unseen"> arrives</span></button>`
+        @click=${(/** @type {MouseEvent} */ e) => pick(arrives, e)}>${text}${arrives.action.startsWith('Handle') ? html`<span class="unseen"> arrives</span>` : html`<small> ${arrives.label}</small>`}</button>`
     : html`<span class="letter" title=${name}>${text}${first && !seen.ending ? html`<small> ${held(l)}</small>` : nothing}</span>`}
     ${here.filter(o => o !== arrives).map(mishap)}`;
 }
 
-/** The network loses a message, or delivers it twice. @param {Offer} offer */
-const mishap = offer => html`<button type="button" class="mishap ${hinted(offer) ? 'hint' : ''}" data-take=${offer.title} data-key=${'o' + offer.title} title=${offer.label}
-  @click=${(/** @type {MouseEvent} */ e) => pick(offer, e)}>${offer.title.endsWith('~lost') ? 'lose it' : 'twice'}</button>`;
+/** @type {Record<string, string>} */
+const MISHAPS = { lost: 'lose it', again: 'deliver it twice', ignored: 'ignore it' };
+
+/** What else can become of a message. @param {Offer} offer */
+const mishap = offer => html`<button type="button" class="mishap ${hinted(offer) ? 'hint' : ''}" data-take=${offer.title} data-key=${'o' + offer.title} title=${offer.reason}
+  @click=${(/** @type {MouseEvent} */ e) => pick(offer, e)}>${MISHAPS[offer.title.split('~')[1]] ?? offer.label}</button>`;
 
 /** Why the next message of a pipe has to wait. @param {Letter} l */
 function held(l) {
   const refusals = ask('whyNot', l.to, state.place.at);
   const one = Array.isArray(refusals) ? refusals.find(r => r.title.startsWith('Handle') && r.title.endsWith(`(${l.to}, ${l.from})`) && /epoch/.test(r.guard)) : undefined;
-  return one ? `waits until ${l.to} has heard from the monitor` : 'has to wait';
+  return one ? `waits until ${l.to} has read the monitor’s news` : 'has to wait';
 }

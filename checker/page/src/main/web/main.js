@@ -1,32 +1,36 @@
 /** Starts the page, and draws it whenever something has changed. */
 import { render } from 'lit-html';
-import { go, openAddress } from 'tern/actions.js';
-import { write } from 'tern/address.js';
+import { go, open } from 'tern/actions.js';
+import { read, write } from 'tern/address.js';
+import { data } from 'tern/data.js';
 import { soFar, task } from 'tern/hint.js';
 import { isThere } from 'tern/kernel.js';
 import { explain } from 'tern/meaning.js';
 import { page } from 'tern/page.js';
 import { onChange, state } from 'tern/state.js';
-import { listen, openGiven } from 'tern/trace.js';
+import { listen, openGiven, reopen } from 'tern/trace.js';
 import { watch } from 'tern/tutor.js';
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
 const said = /** @type {HTMLElement} */ (document.getElementById('said'));
 let shown = '';
+/** @type {Element | null | undefined} */
+let followed;
 
 function draw() {
   const key = focused();
   render(page(), root);
   refocus(key);
+  follow();
   const { place } = state;
   const hash = write(place);
   if ((location.hash || '#') !== hash) history.replaceState(null, '', hash);
-  said.textContent = state.said;
+  if (said.textContent !== state.said) said.textContent = state.said;
   const where = `${place.view} ${place.id} ${place.part}`;
   if (where !== shown) arrived(shown.startsWith(`${place.view} ${place.id} `));
   shown = where;
   const exercise = task();
-  if (exercise && !state.solved) watch(exercise, soFar());
+  if (exercise) watch(exercise, state.solved ? exercise.begin : soFar());
 }
 
 /** @returns {string | undefined} */
@@ -58,7 +62,28 @@ function keys(event) {
   if (event.key === 'Enter' && event.repeat) event.preventDefault();
 }
 
+function openAddress() {
+  const place = read(location.hash, data.lessons.map(l => l.id));
+  if (place.view === 'plain') reopen(place.at);
+  else open(place);
+}
+
+/** The link that skips the header must not change the address. @param {Event} event */
+function skip(event) {
+  event.preventDefault();
+  /** @type {HTMLElement | null} */ (root.querySelector('#stage') ?? root.querySelector('main h2'))?.focus();
+}
+
+/** The history scrolls with the step shown, where it has a column of its own. */
+function follow() {
+  const column = root.querySelector('#history');
+  const row = column?.querySelector('[aria-current]');
+  if (column && column.scrollHeight > column.clientHeight && row !== followed) row?.scrollIntoView({ block: 'nearest' });
+  followed = row;
+}
+
 function begin() {
+  document.querySelector('.skip')?.addEventListener('click', skip);
   root.replaceChildren();
   onChange(draw);
   explain();

@@ -12,6 +12,7 @@ export function notice() {
   const it = state.notice;
   if (!it) return nothing;
   return html`<div class="notice" role="alert"><p>${it.text}</p>${it.detail ? html`<p class="quiet">${it.detail}</p>` : nothing}
+    ${it.more?.length ? html`<details><summary>More</summary>${it.more.map(text => html`<p>${text}</p>`)}</details>` : nothing}
     <div class="row">${links(it.links)}<button type="button" class="act" data-key="close" @click=${close}>Close</button></div></div>`;
 }
 

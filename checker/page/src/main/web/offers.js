@@ -5,11 +5,21 @@
 import { html, nothing } from 'lit-html';
 import { hinted, pick } from 'tern/choice.js';
 import { line } from 'tern/prose.js';
+import { state } from 'tern/state.js';
+
+/** News and what clients say are in no pipe, so the button tells them. @param {Offer} offer */
+function about(offer) {
+  const letters = state.seen?.letters ?? [];
+  const letter = letters[offer.letter ?? -1];
+  if (!letter) return offer.reason;
+  const skips = letters.some(l => l.id < letter.id && l.from === letter.from && l.to === letter.to);
+  return `“${letter.says}”${skips ? ' (skips the older news)' : ''}`;
+}
 
 /** A step of the protocol: what a server does next. @param {Offer} offer */
 const own = offer => html`<button type="button" class="offer ${hinted(offer) ? 'hint' : ''}" data-take=${offer.title} data-key=${'o' + offer.title}
   @click=${(/** @type {MouseEvent} */ e) => pick(offer, e)}>
-  <strong>${offer.label}</strong><small>${line(offer.reason, false)}</small></button>`;
+  <strong>${offer.label}</strong><small>${line(about(offer), false)}</small></button>`;
 
 /** What need never happen: a request, a crash, a decision of the monitor. @param {Offer} offer */
 const outer = offer => html`<button type="button" class="out ${offer.kind} ${hinted(offer) ? 'hint' : ''}" data-take=${offer.title} data-key=${'o' + offer.title}
@@ -20,7 +30,7 @@ export function offers(all) {
   const protocol = all.filter(o => o.kind === 'protocol');
   const outside = all.filter(o => o.kind !== 'protocol');
   return html`${protocol.length ? html`<div class="offers">${protocol.map(own)}</div>` : nothing}
-    ${outside.length ? html`<div class="outside"><p>From outside</p>${outside.map(outer)}</div>` : nothing}`;
+    ${outside.length ? html`<div class="outside"><p>May happen</p>${outside.map(outer)}</div>` : nothing}`;
 }
 
 /** Whether a step takes a message from one server to another; such a step is shown with the message. @param {Look} seen @param {Offer} offer */

@@ -13,7 +13,7 @@ import { isDone } from 'tern/progress.js';
 import { stage } from 'tern/stage.js';
 import { start } from 'tern/start.js';
 import { state } from 'tern/state.js';
-import { ending, more, step } from 'tern/step.js';
+import { ending, step } from 'tern/step.js';
 import { task } from 'tern/task.js';
 import { teacher } from 'tern/teacher.js';
 
@@ -21,7 +21,7 @@ export const page = () => html`${header()}<main class=${state.place.view}>${noti
 
 function header() {
   const { place } = state;
-  return html`<header id="top"><h1><a href="#">Tern <span>how a folder changes hands</span></a></h1>
+  return html`<header id="top"><h1><a href="#">Tern <span>how a directory changes hands</span></a></h1>
     <nav aria-label="Lessons">${data.lessons.map((l, i) => {
       const parts = Object.keys(PARTS).filter(part => isDone(l.id, part)).length;
       return html`<a class="dot ${parts === 3 ? 'all' : ''}" data-key="l${i}" href="#lesson=${l.id}" title=${l.title} aria-current=${l.id === place.id ? 'page' : nothing}><span class="unseen">Lesson </span>${i + 1}<span class="unseen">: ${l.title}, ${parts} of 3 done</span></a>`;
@@ -34,7 +34,7 @@ function body() {
   if (place.view === 'plain') return plain();
   if (place.view === 'start' || !seen) return start();
   return html`<section id="lesson" class="panel" aria-label=${place.view === 'free' ? 'Free play' : 'Lesson'}>${place.view === 'free' ? free() : lesson()}</section>
-    <section id="stage" class="panel" aria-label="The servers" tabindex="-1"><div class="talk">${task()}${step(seen)}${expect(seen)}${ending(seen)}</div>${more(seen)}${stage(seen)}</section>
+    <section id="stage" class="panel" aria-label="The servers" tabindex="-1"><div class="talk">${task()}${step(seen)}${expect(seen)}${ending(seen)}</div>${stage(seen)}</section>
     <section id="history" class="panel" aria-label="What has happened"><h2>What has happened</h2>${history()}</section>`;
 }
 

@@ -1,17 +1,19 @@
 /** A trace of any other protocol: who did what, and which message led to it. */
-import { html } from 'lit-html';
+import { html, nothing } from 'lit-html';
 import { go } from 'tern/actions.js';
 import { diagram } from 'tern/diagram.js';
 import { state } from 'tern/state.js';
+import { bar } from 'tern/step.js';
 
 export function plain() {
   const { plain: trace, place } = state;
   if (!trace) return html``;
   const scene = trace.steps[place.at - 1];
+  const values = scene ? scene.state : trace.initial;
+  const taken = scene?.arrival ? [`receives ${scene.arrival.name} from ${scene.arrival.from}`] : [];
   return html`<section class="panel side" aria-label="The trace">${diagram(trace.nodes, trace.steps, place.at, [], go)}</section>
-    <section id="stage" class="panel" aria-label="The step" tabindex="-1"><div class="bar">
-      <button type="button" class="icon" data-key="back" ?disabled=${!place.at} aria-label="One step back" @click=${() => go(place.at - 1)}>◀</button>
-      <button type="button" class="icon" data-key="on" ?disabled=${place.at === trace.steps.length} aria-label="One step on" @click=${() => go(place.at + 1)}>▶</button>
-      <div class="scene"><p>${scene ? html`<span class="quiet">Step ${scene.n} of ${trace.steps.length}${scene.at ? `, ${scene.at}` : ''}</span> <code>${scene.title}</code>` : 'The beginning'}</p></div></div>
-      ${scene ? html`<ul class="changes">${[...(scene.changes ?? []), ...(scene.sent ?? [])].map(c => html`<li><code>${c}</code></li>`)}</ul>` : ''}</section>`;
+    <section id="stage" class="panel" aria-label="The step" tabindex="-1">
+      ${bar(html`<p>${scene ? html`<span class="quiet">Step ${scene.n} of ${trace.steps.length}${scene.at ? `, ${scene.at}` : ''}</span> <code>${scene.title}</code>` : 'The beginning'}</p>`)}
+      <ul class="changes">${[...taken, ...(scene?.changes ?? []), ...(scene?.sent ?? [])].map(c => html`<li><code>${c}</code></li>`)}</ul>
+      ${values ? html`<pre tabindex="0" role="region" aria-label="The state as JSON">${JSON.stringify(values, null, 1)}</pre>` : nothing}</section>`;
 }

@@ -12,11 +12,11 @@ import { state } from 'tern/state.js';
  * @returns {string} what is wrong, or nothing
  */
 export function begin(setting) {
-  const { model: name, repairs, rules, config } = setting;
+  const { model: name, repairs, rules, set } = setting;
   const remedies = Object.entries(model(name)?.repairs ?? {}).map(([property, repair]) => `${property}=${repair}`);
-  Object.assign(state.place, { model: name, repairs, rules, config, steps: [], at: 0 });
+  Object.assign(state.place, { model: name, repairs, rules, set, steps: [], at: 0, loop: -1 });
   state.before = null;
-  return ask('begin', name, configOf(setting), repairs, rules, remedies.join(' ')).problem ?? '';
+  return ask('begin', configOf(setting), repairs, rules, remedies.join(' ')).problem ?? '';
 }
 
 /**
@@ -35,6 +35,7 @@ export function take(title) {
   }
   place.steps = [...place.steps.slice(0, place.at), title];
   place.at++;
+  place.loop = -1;
   return '';
 }
 

@@ -9,6 +9,7 @@ import { chip } from 'tern/prose.js';
 import { rules } from 'tern/rules.js';
 import { server } from 'tern/server.js';
 import { state } from 'tern/state.js';
+import { more } from 'tern/step.js';
 
 /** @param {Look} seen */
 export const stage = seen => html`
@@ -17,14 +18,14 @@ export const stage = seen => html`
   ${mail(seen)}
   <div class="others">${['monitor', ...seen.clients].map(name => other(seen, name))}</div>
   ${seen.offers.length || seen.ending ? nothing : html`<p class="quiet">Nothing more can happen here.</p>`}
-  ${rules(seen)}`;
+  ${more(seen)}${rules(seen)}`;
 
 /** Who may change a directory: the one that owns it, unless it is frozen. Never two, or all is lost. @param {Look} seen */
 function truth(seen) {
   return html`<p class="truth"><span>Who may change it now</span>${seen.ranks[0]?.dirs.map(({ dir }) => {
     const alive = seen.ranks.filter(r => !r.died && r.state !== 'halted');
     const own = alive.filter(r => r.dirs.some(d => d.dir === dir && d.auth));
-    const free = own.filter(r => r.dirs.some(d => d.dir === dir && d.freeze !== 'frozen'));
+    const free = own.filter(r => r.dirs.some(d => d.dir === dir && (d.freeze !== 'frozen' || state.place.rules.includes('freeze'))));
     return html`<span><code>${dir}</code> ${free.length ? free.map(r => chip(r.name)) : html`<b>nobody</b>${own.length ? html`, it is <b class="ice">frozen</b>` : nothing}`}</span>`;
   })}</p>`;
 }

@@ -12,7 +12,7 @@ export function start() {
   const begun = data.lessons.some(l => parts.some(part => isDone(l.id, part)));
   return html`<div class="start"><section class="hero"><div>
       <h2 tabindex="-1">This software runs in data centres all over the world. You are about to crash it.</h2>
-      <p>Ceph keeps files on many servers at once. To share the work, one server hands a folder over to another, while people go on using it. The servers talk to each other about it, and their messages can cross, come late, or meet a server that has just failed.</p>
+      <p>Ceph keeps files on many servers at once. To share the work, one server hands a directory over to another, while people go on using it. The servers talk to each other about it, and their messages can cross, come late, or meet a server that has just failed.</p>
       <p>Here you decide what happens next. Find out why the rules are as they are, and what goes wrong without them.</p>
       ${open ? html`<p class="row"><a class="go big" data-key="begin" href="#lesson=${open.id}">${begun ? 'Go on' : 'Start'}: ${open.title}</a></p>` : nothing}</div>
       ${crossing()}</section>

@@ -11,7 +11,7 @@ import { predict } from 'tern/predict.js';
 import { line, prose } from 'tern/prose.js';
 import { changed, state } from 'tern/state.js';
 import { closedBy, distance, looking } from 'tern/tutor.js';
-import { capital, plural } from 'tern/words.js';
+import { capital, node, plural, tight } from 'tern/words.js';
 
 export function task() {
   const exercise = exerciseOf(state.place);
@@ -46,8 +46,9 @@ function hint(exercise) {
   if (!far) return html`<p class="verdict" role="status">Trying every order of events … ${(looking() ?? 0).toLocaleString('en')} states</p>`;
   if ('problem' in far) return html`<p class="verdict" role="status">${far.problem}</p>`;
   if (!('way' in far)) return nothing;
-  const next = state.seen?.offers.find(o => o.title.replace(/\s/g, '') === far.way[0]?.replace(/\s/g, ''));
-  return html`<p class="verdict" role="status">${capital(plural(far.way.length, 'step'))} to go. ${next ? html`Next: <b>${next.letter == null ? next.label : `“${next.label}”`}</b>, at ${line(next.at, false)}.` : nothing}</p>`;
+  const next = state.seen?.offers.find(o => tight(o.title) === tight(far.way[0]));
+  const says = state.seen?.letters[next?.letter ?? -1]?.says;
+  return html`<p class="verdict" role="status">${capital(plural(far.way.length, 'step'))} to go. ${next ? html`Next: <b>${says ? `“${says}”` : next.label}</b>, at ${line(node(next.at), false)}; it is outlined below.` : nothing}</p>`;
 }
 
 /** The goal cannot be reached any more: which step is to blame, and the way back. @param {Exercise} exercise */
@@ -59,7 +60,7 @@ function closed(exercise) {
   const before = distance(exercise, place.steps.slice(0, by - 1));
   const lost = before && 'way' in before ? before.way.length : 0;
   return html`<div class="verdict other" role="status"><p>You can no longer get there from here. Step ${by} closed the way:
-      ${scene.arrival ? html`${line(scene.at)} got “${scene.arrival.says}”` : html`“${scene.label}”`}. ${line(scene.reason)}
+      ${scene.arrival ? html`${line(scene.at)} got ${scene.label}` : html`“${scene.label}”`}. ${line(scene.reason)}
       ${lost ? `Before it, ${plural(lost, 'step')} would have been enough.` : nothing}</p>
     <div class="row"><button type="button" class="go" data-key="undo" @click=${() => go(by - 1)}>Go back to before step ${by}</button></div></div>`;
 }
@@ -67,9 +68,10 @@ function closed(exercise) {
 /** @param {Exercise} exercise */
 function solved(exercise) {
   const { place } = state;
-  const taken = place.steps.length - exercise.begin.length;
+  const kept = exercise.begin.every((step, i) => tight(step) === tight(place.steps[i]));
+  const taken = place.steps.length - (kept ? exercise.begin.length : 0);
   const best = distance(exercise, exercise.begin);
-  const least = best && 'way' in best ? best.way.length : undefined;
+  const least = kept && best && 'way' in best ? best.way.length : undefined;
   const compared = least === undefined ? '.' : taken > least ? `; ${least} are enough.` : '. There is no shorter way.';
   const next = after(place);
   return html`<div class="verdict good" role="status"><p><b>${exercise.part === 'break' ? 'You broke it' : 'Done'}</b> in ${plural(taken, 'step')}${compared}</p>${prose(exercise.done)}
@@ -80,9 +82,9 @@ function solved(exercise) {
 /** A long way may begin nearer to its end. @param {Exercise} exercise */
 function skip(exercise) {
   const far = distance(exercise, soFar());
-  if (!far || !('way' in far) || far.way.length < 10) return nothing;
-  const some = far.way.length - 5;
-  return html`<button type="button" class="act" data-key="skip" @click=${() => walk(far.way.slice(0, some))}>Take the first ${some} for me</button>`;
+  if (!far || !('way' in far) || far.way.length < 8 || state.place.at < exercise.begin.length + 3) return nothing;
+  const some = far.way.length - 3;
+  return html`<button type="button" class="act" data-key="skip" @click=${() => walk(far.way.slice(0, some))}>Take the next ${some} for me</button>`;
 }
 
 function replayed() {

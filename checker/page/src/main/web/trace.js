@@ -3,34 +3,50 @@
  * @import {Trace} from 'tern/types.js'
  */
 import { html } from 'lit-html';
-import { open } from 'tern/actions.js';
+import { go, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
-import { data, given, model } from 'tern/data.js';
+import { data, given } from 'tern/data.js';
 import { ask } from 'tern/kernel.js';
 import { changed, state } from 'tern/state.js';
 
-const LARGEST = 50e6;
+const LARGEST = 20e6;
+
+/** @type {{name: string, trace: Trace} | null} The last plain trace: no address can hold it. */
+let last = null;
+
+/** @param {string} name @param {string} text @param {string} [constants] */
+function readTrace(name, text, constants = '') {
+  data.models.forEach(it => ask('know', it.name, it.config));
+  return ask('read', name, text, constants);
+}
 
 /** @param {string} name @param {string} text */
-export function openTrace(name, text) {
-  /** @type {Trace & {problem?: string}} */
-  let trace;
-  try {
-    trace = ask('read', name, text);
-  } catch {
-    trace = { problem: 'Tern cannot read it.' };
-  }
-  if (trace.problem) return refuse(`${name} cannot be opened.`, trace.problem);
-  const notice = { text: trace.headline ? `${name}: ${trace.headline}` : `This is ${name}.` };
-  if (trace.plain) {
-    open(START, notice);
-    state.plain = trace.plain;
-    state.place = { ...START, view: 'plain', steps: trace.plain.steps.map(s => s.title), at: trace.plain.steps.length };
+const openTrace = (name, text) => show(name, readTrace(name, text));
+
+/** @param {string} name @param {Trace & {problem?: string}} trace @param {string[]} [more] */
+function show(name, trace, more = []) {
+  if (trace.problem) return refuse(`${name} cannot be opened. Mend it, or choose another file.`, trace.problem);
+  const { model = '', set = '', repairs = '', steps = [], loop = -1, plain, headline } = trace;
+  const notice = headline ? { text: headline, more } : null;
+  if (state.place.view !== 'start') keep();
+  if (!plain) {
+    open({ ...START, view: 'free', model, set, repairs, steps, at: steps.length, loop }, notice);
+    if (state.seen?.ending?.headline === headline && more.every(text => state.seen?.ending?.lines.includes(text))) state.notice = null;
     return changed();
   }
-  const { model: its = '', config, repairs = '', rules = '', steps = [] } = trace;
-  if (config && !model(its)) data.models.push({ name: its, purpose: `The model of ${name}.`, states: 0, config, repairs: {}, size: 'large' });
-  return open({ ...START, view: 'free', model: its, repairs, rules, steps, at: steps.length }, notice);
+  last = { name, trace };
+  open(START, notice ?? { text: `This is ${name}.` });
+  state.plain = plain;
+  state.place = { ...START, view: 'plain', steps: plain.steps.map(s => s.title), at: plain.steps.length, loop };
+  return changed();
+}
+
+/** Goes back to a plain trace. @param {number} at */
+export function reopen(at) {
+  state.place = { ...START };
+  if (last) show(last.name, last.trace);
+  else if (!openGiven()) open(START, { text: 'This address is of a trace that was dropped onto the page. Drop it here again.' });
+  go(at);
 }
 
 /** The page goes on as it was. @param {string} text @param {string} detail */
@@ -42,8 +58,18 @@ function refuse(text, detail) {
 /** @param {File | undefined | null} file */
 async function openFile(file) {
   if (!file) return;
-  if (file.size > LARGEST) return refuse(`${file.name} is too large for a browser.`, 'On the command line, tern explain reads it.');
-  openTrace(file.name, await file.text());
+  if (file.size > LARGEST) return refuse(`${file.name} is larger than ${LARGEST / 1e6} MB, too large for this page.`, 'On the command line, tern explain reads it.');
+  try {
+    return openTrace(file.name, decoded(new Uint8Array(await file.arrayBuffer())));
+  } catch {
+    return refuse(`${file.name} cannot be read.`, 'Choose a file with a trace in it.');
+  }
+}
+
+/** UTF-8, or UTF-16 where a byte order mark says so. @param {Uint8Array} bytes */
+function decoded(bytes) {
+  const mark = (bytes[0] << 8) | bytes[1];
+  return new TextDecoder(mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8').decode(bytes);
 }
 
 export const opener = () => html`<label class="act file">Choose a file<input type="file" class="unseen" @change=${chosen}></label>
@@ -73,6 +99,8 @@ export function listen() {
 
 /** @returns {boolean} whether the page was made for a trace */
 export function openGiven() {
-  if (given) openTrace(given.name, given.text);
-  return Boolean(given);
+  if (!given) return false;
+  const trace = given.trace ?? readTrace(given.name, given.text ?? '', given.constants);
+  show(given.name, { ...trace, headline: given.headline || trace.headline }, given.lines);
+  return true;
 }

@@ -5,10 +5,11 @@
  */
 import { search } from 'tern/search.js';
 import { changed } from 'tern/state.js';
+import { tight } from 'tern/words.js';
 
 /** @typedef {{way: string[]} | {never: true} | {problem: string}} Distance */
 
-const LIMIT = 60000;
+const LIMIT = 20000;
 
 /** @type {Map<string, Distance>} */
 const known = new Map();
@@ -16,7 +17,7 @@ const known = new Map();
 let asked = null;
 
 /** @param {Exercise} exercise @param {string[]} steps */
-const key = ({ model, repairs, rules, goal }, steps) => [model, repairs, rules, goal, ...steps].join('|').replace(/\s/g, '');
+const key = ({ model, set, repairs, rules, goal }, steps) => [model, set, repairs, rules, goal, ...steps].join('|').replace(/\s/g, '');
 
 /**
  * How far the goal is after these steps, if that is known.
@@ -37,7 +38,7 @@ export function distance(exercise, steps) {
 }
 
 /** @param {string} a @param {string | undefined} b */
-const same = (a, b) => a.replace(/\s/g, '') === b?.replace(/\s/g, '');
+const same = (a, b) => tight(a) === tight(b);
 
 /**
  * After which step the goal was out of reach, if that is known: 1 is the first step.
@@ -98,7 +99,7 @@ function find(exercise, steps) {
 function meaning(answer) {
   if (answer.found) return { way: answer.way };
   if (answer.complete) return { never: true };
-  return { problem: answer.problem ?? 'The goal is too far from here for a search in the browser.' };
+  return { problem: answer.problem ?? 'The search has found no way from here in the time that it has. Go back a few steps, or start again.' };
 }
 
 /** How many states the search has found that runs, if one runs. */

@@ -5,18 +5,23 @@ export interface Arrival { from: string; name: string; says: string; about: stri
 /** A step that was taken. */
 export interface Scene {
   n: number; title: string; label: string; reason: string; at: string;
+  /** The reason in Ceph's terms, as the terminal has it. */
+  exactly?: string;
+  /** In a plain trace: the state after it. */
+  state?: unknown;
   arrival?: Arrival; changes: string[]; sent: string[]; fate?: string;
 }
 
 export interface Dir {
   dir: string; holds: boolean; auth?: boolean; own?: boolean; owner?: string; freeze?: string | null; pins?: number;
+  request?: boolean; copies?: string[];
 }
 
 export interface Migration { dir: string; peer: string; phase: string }
 
 export interface Rank {
   name: string; state: string; instance: number; epoch: number; died: string; dirs: Dir[];
-  exports: Migration[]; imports: Migration[]; journal: string[]; queue: string[]; waiting: string[];
+  exports: Migration[]; imports: Migration[]; durable: string[]; journal: string[];
 }
 
 export interface Letter { id: number; from: string; to: string; name: string; says: string; about: string; sentIn: number }
@@ -27,14 +32,13 @@ export interface Offer {
   letter?: number | null; kind: 'protocol' | 'world' | 'failure';
 }
 
-export interface Ending { headline: string; lines: string[]; violated: string[] }
+export interface Ending { headline: string; lines: string[]; violated: string[]; plainly: string }
 
 export interface Look {
   scenes: Scene[]; ranks: Rank[]; clients: string[]; map: string; letters: Letter[]; offers: Offer[]; ending?: Ending | null;
 }
 
 export interface Repair { name: string; sentence: string; ceph: string }
-export interface Action { name: string; reason: string }
 export interface Rule { name: string; sentence: string; holds?: boolean }
 
 /** Somebody cannot go on with a task. */
@@ -47,22 +51,25 @@ export interface Wait {
 }
 
 /** What might happen, and the guard because of which it cannot. */
-export interface Refusal { title: string; label: string; guard: string }
+export interface Refusal { title: string; guard: string }
 
 export interface Found { found: boolean; way: string[]; states: number; complete?: boolean; ms: number; problem?: string }
 
 /** A trace of a protocol that the kernel does not know. */
-export interface Plain { nodes: string[]; steps: Scene[]; headline?: string }
+export interface Plain { nodes: string[]; steps: Scene[]; initial?: unknown }
 
 export interface Trace {
-  model?: string; config?: string; repairs?: string; rules?: string; steps?: string[]; headline?: string; plain?: Plain;
+  model?: string; set?: string; repairs?: string; steps?: string[]; loop?: number; headline?: string; plain?: Plain;
 }
+
+/** What a command has put into the page: the text of a trace, or the trace itself, and how it ends. */
+export interface Given { name: string; headline: string; lines: string[]; text?: string; constants?: string; trace?: Trace }
 
 /** The functions of the kernel, with the answers parsed. */
 export interface Answers {
-  catalogue(): { repairs: Repair[]; properties: Rule[]; actions: Action[] };
+  catalogue(): { repairs: Repair[]; properties: Rule[] };
   /** `remedies`: which repair removes which violation, `PROPERTY=REPAIR` with blanks between them. */
-  begin(model: string, config: string, repairs: string, rules: string, remedies: string): object;
+  begin(config: string, repairs: string, rules: string, remedies: string): object;
   take(title: string): object;
   back(steps: number): object;
   look(at: number): Look;
@@ -72,26 +79,23 @@ export interface Answers {
   state(at: number): unknown;
   holds(situation: string): { holds: boolean };
   complete(text: string): { from: number; words: string[] };
-  read(name: string, text: string): Trace;
+  know(model: string, config: string): object;
+  read(name: string, text: string, config: string): Trace;
 }
 
-/** A protocol at work: a model, the repairs in force, and the rules of the network that are taken away. */
-export interface Setting { model: string; repairs: string; rules: string; config?: string }
+/** A model, the constants that differ from it (`NAME=VALUE` on a line each), the repairs in force, and the rules taken away. */
+export interface Setting { model: string; set: string; repairs: string; rules: string }
 
-interface Task extends Setting { begin: string[]; text: string }
-export interface Lesson {
-  id: string; title: string; idea: string;
-  try: Task & { goal: string; done: string };
-  predict: Task & { situation: string; answer: boolean; why: string };
-  break: Task & { situation: string; rule: string; done: string };
-}
+/** As `tern.page.build.Task` has it. */
+export interface Task extends Setting { rule: string; begin: string[]; goal: string; steps: number; text: string; done: string }
+export interface Lesson { id: string; title: string; idea: string; parts: Record<Part, Task> }
 export interface Model {
-  name: string; purpose: string; states: number; config: string; size: 'small' | 'large';
+  name: string; purpose: string; states: number; config: string;
   /** Which repair removes which violation. */
   repairs: Record<string, string>;
 }
 export interface Finding {
-  id: string; title: string; model: string; repair: string; breach: string; steps: number; sentence: string; component: string;
+  id: string; title: string; task: Task;
   /** Whether Ceph still has it. */
   today: string;
   /** What an operator sees of it. */
@@ -114,21 +118,15 @@ export interface Place extends Setting {
   steps: string[];
   /** How many of the steps are shown. */
   at: number;
+  /** How many of the last steps are repeated for ever; less than 0 if the run ends. */
+  loop: number;
   /** A step that the class is asked about. */
   expect: string;
 }
 
 /** What the reader is to do. */
-export interface Exercise extends Setting {
-  part: Part; begin: string[]; text: string;
-  /** A situation; the empty one is: anything wrong. */
-  goal: string;
-  /** What is said when it is done. */
-  done: string;
-  /** The rule that is taken away. */
-  rule: string;
-}
+export interface Exercise extends Task { part: Part }
 
-export interface Notice { text: string; detail?: string; links?: { text: string; href: string }[] }
+export interface Notice { text: string; detail?: string; more?: string[]; links?: { text: string; href: string }[] }
 
 export interface Question extends Setting { steps: string[]; situation: string; limit: number }

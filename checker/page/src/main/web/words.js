@@ -3,8 +3,11 @@
 /** @param {number} n @param {string} word */
 export const plural = (n, word) => `${n.toLocaleString('en')} ${word}${n === 1 ? '' : 's'}`;
 
-/** @param {string} text */
-export const capital = text => text.replace(/^./, first => first.toUpperCase());
+/** Names such as r0 stay as they are. @param {string} text */
+export const capital = text => text.replace(/^.(?!\d)/, first => first.toUpperCase());
+
+/** A step without its blanks, as addresses have it. @param {string} [step] */
+export const tight = (step = '') => step.replace(/\s/g, '');
 
 /** @type {Record<string, string>} */
 const STATES = {
@@ -29,10 +32,10 @@ const EXPORT = {
   DISCOVERING: 'waits for an answer',
   FREEZING: 'waits until nobody works in it',
   PREPPING: 'waits until the other is ready',
-  WARNING: 'warns those who have a copy',
+  WARNING: 'warns any bystanders, saves its changes',
   EXPORTING: 'has sent it',
   LOGGINGFINISH: 'writes to its journal that it is gone',
-  CANCELLING: 'turns back',
+  CANCELLING: 'gives up',
   NOTIFYING: 'tells the others',
 };
 
@@ -44,7 +47,7 @@ const IMPORT = {
   PREPPED: 'is ready',
   LOGGINGSTART: 'writes to its journal that it takes it',
   ACKING: 'has it, waits for the last word',
-  FINISHING: 'tells the others',
+  FINISHING: 'waits for the last word',
   ABORTING: 'gives it back',
 };
 

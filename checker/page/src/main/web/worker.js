@@ -6,8 +6,8 @@ self.ternProgress = (done, found) => postMessage({ done, found });
 
 const ask = (name, ...args) => JSON.parse(ternKernel[name](...args) || '{}');
 
-function answer({ model, config, repairs, rules, steps, situation, limit }) {
-  const wrong = ask('begin', model, config, repairs, rules, '').problem ?? steps.map(step => ask('take', step).problem).find(Boolean);
+function answer({ config, repairs, rules, steps, situation, limit }) {
+  const wrong = ask('begin', config, repairs, rules, '').problem ?? steps.map(step => ask('take', step).problem).find(Boolean);
   return wrong ? { problem: wrong } : ask('search', situation, limit);
 }
 

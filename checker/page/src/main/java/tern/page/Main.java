@@ -11,8 +11,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExport;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
-import tern.words.Actions;
-import tern.words.Situation;
+import tern.words.Completion;
 import tern.words.Vocabulary;
 
 /// The functions that JavaScript can call. Each answers with JSON; `{"problem": ...}` says in one
@@ -20,12 +19,14 @@ import tern.words.Vocabulary;
 public final class Main {
   private static @Nullable Session session;
 
+  private static final Opener OPENER = new Opener();
+
   private Main() {}
 
   /// Nothing happens until the page asks.
   public static void main(String[] args) {}
 
-  /// The repairs, the properties and the actions that there are.
+  /// The repairs and the properties that there are.
   @JSExport
   public static String catalogue() {
     return answer(() ->
@@ -38,39 +39,48 @@ public final class Main {
             "properties",
                 Invariants.mustHold()
                     .map(it -> object("name", it.name(), "sentence", it.sentence()))
-                    .toJavaList(),
-            "actions",
-                Actions.all().stream()
-                    .map(it -> object("name", it.name(), "reason", it.reason()))
-                    .toList()));
+                    .toJavaList()));
   }
 
   /// Begins a run anew.
   ///
-  /// @param name of the model
-  /// @param config its configuration, as TLC reads it
+  /// @param config the constants of the model, `NAME=VALUE` on a line each
   /// @param repairs those in force: names with blanks between them, `all`, or `all -NAME ...`
-  /// @param rules the promises that the network breaks: `order`, `loss`, `duplication`
+  /// @param rules those that are taken away, such as `order loss`
   /// @param remedies which repair removes which violation, `PROPERTY=REPAIR` with blanks between
   ///   them
   @JSExport
-  public static String begin(
-      String name, String config, String repairs, String rules, String remedies) {
+  public static String begin(String config, String repairs, String rules, String remedies) {
     return answer(() -> {
-      session = new Session(Setting.of(name, config, repairs, rules), pairs(remedies));
+      session = new Session(Setting.of(config, repairs, rules), pairs(remedies));
       return object();
     });
   }
 
   private static Map<String, String> pairs(String text) {
     var pairs = new HashMap<String, String>();
-    for (var pair : text.split(" ")) {
+    for (var pair : text.split(" ", -1)) {
       int equals = pair.indexOf('=');
       if (equals > 0) {
         pairs.put(pair.substring(0, equals), pair.substring(equals + 1));
       }
     }
     return pairs;
+  }
+
+  /// Makes a model known, so that traces of it can be read.
+  @JSExport
+  public static String know(String name, String config) {
+    OPENER.know(name, config);
+    return "{}";
+  }
+
+  /// Reads a trace in any of Tern's formats.
+  ///
+  /// @param config the constants of its model, if they come with it
+  @JSExport
+  public static String read(String file, String text, String config) {
+    return answer(() -> OPENER.open(file, text, config));
   }
 
   /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`; blanks do not matter.
@@ -136,7 +146,7 @@ public final class Main {
   @JSExport
   public static String complete(String text) {
     return answer(() -> {
-      var completion = Situation.complete(text, Vocabulary.of(current().run().setting().model()));
+      var completion = Completion.of(text, Vocabulary.of(current().run().setting().model()));
       return object("from", completion.from(), "words", completion.words());
     });
   }
@@ -151,13 +161,7 @@ public final class Main {
       var run = current().run();
       var setting = run.setting();
       var result =
-          Search.find(
-              setting.model(),
-              setting.promises(),
-              run.last(),
-              setting.situation(situation),
-              limit,
-              Main::progress);
+          Search.find(setting, run.last(), setting.situation(situation), limit, Main::progress);
       return object(
           "found", result.found(),
           "way", result.way().stream().map(Move::title).toList(),

@@ -1,32 +1,49 @@
 package tern.page;
 
-/// What the network does to a message that an event would take.
+import java.util.Locale;
+
+/// How a step breaks a [Rule].
 ///
-/// @param kind what happens
-/// @param place which message of its channel it happens to, from 1
+/// @param place which message of its channel the step takes, from 1
 record Mishap(Kind kind, int place) {
-  /// The network does what it has promised.
+  /// It breaks none.
   static final Mishap NONE = new Mishap(Kind.NONE, 1);
 
-  /// What a network that keeps no promise can do.
+  /// The ways to do that, with what is said of the step; `@` is what is said of it otherwise.
   enum Kind {
-    /// Nothing.
-    NONE,
-    /// A later message is there first.
-    OVERTAKES,
-    /// The message is gone.
-    LOST,
-    /// The message comes, and will come again.
-    AGAIN
+    NONE("@", "@"),
+    OVERTAKES("@, out of order", "It has overtaken an earlier message. @"),
+    LOST("@, lost", "The network loses the message, and nobody notices."),
+    AGAIN("@, duplicated", "The network keeps a duplicate of it. @"),
+    FROZEN("@, although it is frozen", "@"),
+    IGNORED("@, ignored", "The server answers “Noted”, but notes nothing."),
+    UNSAVED(
+        "Say “it is safe” without writing it down",
+        "The directory is only in this server's memory.");
+
+    private final String label;
+    private final String sentence;
+
+    Kind(String label, String sentence) {
+      this.label = label;
+      this.sentence = sentence;
+    }
   }
 
-  /// What stands behind the title of the event: `~2`, `~lost`, `~again`, or nothing.
+  String label(String usual) {
+    return kind.label.replace("@", usual);
+  }
+
+  String sentence(String usual) {
+    return kind.sentence.replace("@", usual);
+  }
+
+  /// What stands behind the title of the event: `~2`, `~lost`, ..., or nothing.
   String suffix() {
     return switch (kind) {
       case NONE -> "";
       case OVERTAKES -> "~" + place;
-      case LOST -> "~lost";
-      case AGAIN -> "~again";
+      default -> "~" + kind.name().toLowerCase(Locale.ROOT);
     };
   }
 }

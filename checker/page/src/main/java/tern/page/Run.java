@@ -36,7 +36,7 @@ final class Run {
 
   /// What can happen after so many steps.
   List<Move> next(int steps) {
-    return setting.promises().moves(setting.model(), state(steps));
+    return setting.moves(state(steps));
   }
 
   /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`; blanks do not matter.

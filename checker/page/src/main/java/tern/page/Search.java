@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.cluster.Cluster;
-import tern.kernel.cluster.Model;
 
 /// Looks breadth first for a shortest way from a state to one where something holds.
 final class Search {
@@ -41,22 +40,12 @@ final class Search {
 
   /// @param limit how many states are looked at before the search gives up
   static Result find(
-      Model model,
-      Promises promises,
-      Cluster start,
-      Predicate<Cluster> goal,
-      int limit,
-      Progress progress) {
-    return new Search().run(model, promises, start, goal, limit, progress);
+      Setting setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
+    return new Search().run(setting, start, goal, limit, progress);
   }
 
   private Result run(
-      Model model,
-      Promises promises,
-      Cluster start,
-      Predicate<Cluster> goal,
-      int limit,
-      Progress progress) {
+      Setting setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
     var seen = new HashSet<Cluster>();
     seen.add(start);
     states.add(new Reached(start, -1, null));
@@ -68,7 +57,7 @@ final class Search {
       if (i >= limit) {
         return new Result(false, List.of(), states.size(), false);
       }
-      for (var move : promises.moves(model, cluster)) {
+      for (var move : setting.moves(cluster)) {
         if (seen.add(move.next())) {
           states.add(new Reached(move.next(), i, move));
         }

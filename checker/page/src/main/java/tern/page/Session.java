@@ -16,10 +16,9 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.trace.Behaviour;
-import tern.words.Actions;
 import tern.words.Beliefs;
-import tern.words.Commentary.InFlight;
 import tern.words.Endings;
+import tern.words.InFlight;
 import tern.words.causality.Breach;
 import tern.words.codec.Names;
 import tern.words.waiting.WaitingReport;
@@ -81,21 +80,31 @@ final class Session {
         "exports", rank.exports().stream().map(Session::migration).toList(),
         "imports", rank.imports().stream().map(Session::migration).toList(),
         "journal", rank.journal(),
-        "queue", rank.queue(),
-        "waiting", rank.waiting());
+        "durable", rank.durable());
   }
 
   private static Map<String, Object> dir(Beliefs.OfDir dir) {
     return dir.cached()
         .map(it ->
             object(
-                "dir", dir.dir(),
-                "holds", true,
-                "auth", it.auth(),
-                "own", it.own(),
-                "owner", it.owner(),
-                "freeze", it.freeze().isEmpty() ? null : it.freeze(),
-                "pins", it.pins()))
+                "dir",
+                dir.dir(),
+                "holds",
+                true,
+                "auth",
+                it.auth(),
+                "own",
+                it.own(),
+                "owner",
+                it.owner(),
+                "freeze",
+                it.freeze().isEmpty() ? null : it.freeze(),
+                "pins",
+                it.pins(),
+                "request",
+                it.request(),
+                "copies",
+                it.copies()))
         .orElseGet(() -> object("dir", dir.dir(), "holds", false));
   }
 
@@ -120,8 +129,8 @@ final class Session {
     return letters;
   }
 
-  /// What is wrong, if anything is. Why is told of a run in which the network has kept its
-  /// promises: causes are followed through a network that does.
+  /// What is wrong, if anything is. Why is told only of a run that breaks no [Rule]: causes are
+  /// followed through the kernel's own steps.
   private @Nullable Map<String, Object> ending(int at) {
     var breaches = Breach.in(model, run.state(Math.max(0, at - 1)), run.state(at));
     if (breaches.isEmpty()) {
@@ -133,7 +142,22 @@ final class Session {
             ? Endings.of(model, behaviour(at), known, "")
             : Endings.at(told.state(at), breaches, known);
     return object(
-        "headline", ending.headline(), "lines", ending.lines(), "violated", ending.violated());
+        "headline",
+        ending.headline(),
+        "lines",
+        ending.lines(),
+        "violated",
+        ending.violated(),
+        "plainly",
+        plainly(breaches.getFirst()));
+  }
+
+  private static String plainly(Breach breach) {
+    return switch (breach) {
+      case Breach.Death(var assertion) -> assertion.sentence();
+      case Breach.Broken(var property) -> property.withoutIt();
+      case Breach.Forbidden(var property) -> property.withoutIt();
+    };
   }
 
   private boolean isReliable(int steps) {
@@ -166,7 +190,7 @@ final class Session {
     for (var event : new Thinkable(model).at(rank)) {
       if (run.state(at).apply(model, event) instanceof Outcome.Disabled(var guard)) {
         var call = Move.call(event);
-        all.add(object("title", call.toString(), "label", Actions.label(call), "guard", guard));
+        all.add(object("title", call.toString(), "guard", guard));
       }
     }
     return all;

@@ -1,41 +1,42 @@
 package tern.page;
 
 import io.vavr.collection.TreeSet;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import tern.checker.value.Value;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.config.Config;
 import tern.words.Situation;
 import tern.words.Vocabulary;
 import tern.words.causality.Breach;
+import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
 
-/// What a run is a run of: a model with some repairs in force, and a network.
-record Setting(Model model, Promises promises) {
+/// What a run is a run of: a model with some repairs in force, and some rules taken away.
+record Setting(Model model, Set<Rule> broken) {
   private static final String ALL = "all";
 
   /// Reads one; an exception says what is wrong.
   ///
-  /// @param name of the model, for what is said of its configuration
-  /// @param config the configuration as TLC reads it
+  /// @param config the constants, as [ConstantLines]
   /// @param repairs names with blanks between them, `all`, or `all -NAME ...`; none: as in the
   ///   configuration
-  /// @param rules the promises that the network breaks, with blanks between them
-  static Setting of(String name, String config, String repairs, String rules) {
-    var constants = new TreeMap<>(Config.parse(name, config).constants());
+  /// @param rules those that are taken away, with blanks between them
+  static Setting of(String config, String repairs, String rules) {
+    var constants = ConstantLines.read(config);
     if (!repairs.isBlank()) {
       constants.put("Repairs", inForce(repairs));
     }
-    return new Setting(ModelCodec.decode(constants), Promises.broken(rules));
+    return new Setting(ModelCodec.decode(constants), Rule.named(rules));
   }
 
   private static Value inForce(String repairs) {
     TreeSet<String> inForce = TreeSet.empty();
-    for (var word : repairs.strip().split("\\s+")) {
+    for (var word : repairs.strip().split(" +", -1)) {
       if (word.equals(ALL)) {
         inForce = TreeSet.ofAll(Arrays.stream(Repair.values()).map(Repair::toString).toList());
       } else if (word.startsWith("-")) {
@@ -52,6 +53,19 @@ record Setting(Model model, Promises promises) {
       throw new IllegalArgumentException("there is no repair “" + name + "”");
     }
     return name;
+  }
+
+  /// All that can happen.
+  List<Move> moves(Cluster cluster) {
+    var moves = new ArrayList<Move>();
+    for (var step : cluster.steps(model)) {
+      moves.add(new Move(step.event(), Mishap.NONE, cluster, step.next()));
+    }
+    if (!broken.isEmpty() && cluster.isAlive()) {
+      moves.addAll(new Sloppiness(broken).moves(model, cluster, moves));
+      moves.addAll(new Network(broken).moves(model, cluster));
+    }
+    return moves;
   }
 
   /// Where a situation is the case, in the language of `tern find`; the empty one: where anything

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.tla.trace.Behaviour;
-import tern.words.Actions;
+import tern.words.Captions;
 import tern.words.Commentary;
-import tern.words.Commentary.InFlight;
+import tern.words.InFlight;
 import tern.words.Node;
 import tern.words.Scene;
 import tern.words.codec.ClusterCodec;
 
 /// A run as it is told: its scenes, and what is in flight after each.
 final class Told {
-  private static final ClusterCodec CLUSTERS = new ClusterCodec();
+  private static final ClusterCodec CLUSTERS = ClusterCodec.remembering();
 
   private final Run run;
   private Commentary commentary;
@@ -69,16 +69,22 @@ final class Told {
         case LOST -> {
           return lost(move, at, from);
         }
-        case NONE -> {}
+        case NONE, FROZEN, IGNORED, UNSAVED -> {}
       }
     }
     var next = new Behaviour.Move(move.call(), CLUSTERS.encode(move.next()));
     var scene = commentary.follow(CLUSTERS.encode(move.from()), next);
+    return scene(scene, move.mishap());
+  }
+
+  /// A scene as the page reads it.
+  static Map<String, Object> scene(Scene scene, Mishap mishap) {
     return object(
         "n", scene.number(),
-        "title", move.title(),
-        "label", scene.label(),
-        "reason", scene.reason(),
+        "title", scene.title() + mishap.suffix(),
+        "label", mishap.label(scene.caption().isEmpty() ? scene.title() : scene.caption()),
+        "reason", mishap.sentence(scene.plainly()),
+        "exactly", scene.reason(),
         "at", scene.actor().toString(),
         "arrival", arrival(scene.arrival()),
         "changes", scene.changes(),
@@ -91,8 +97,8 @@ final class Told {
     return object(
         "n", scenes.size() + 1,
         "title", move.title(),
-        "label", "The network loses “" + letter.says() + "”",
-        "reason", "The message from " + from + " to " + at + " is lost.",
+        "label", move.mishap().label("“" + letter.says() + "”"),
+        "reason", move.mishap().sentence(""),
         "at", at.toString(),
         "changes", List.of(letter.name() + " is lost"),
         "sent", List.of(),
@@ -124,11 +130,23 @@ final class Told {
     return object(
         "title", move.title(),
         "action", call.action(),
-        "label", Actions.label(call),
-        "reason", Actions.find(call.action()).map(Actions.Action::reason).orElse(""),
+        "label", move.mishap().label(Captions.label(call)),
+        "reason", move.mishap().sentence(sentence(move)),
         "at", at(move.event()).toString(),
         "letter", letter(move, letters),
         "kind", kind(move));
+  }
+
+  /// Whether a step refuses is known only when it has been tried.
+  private static String sentence(Move move) {
+    var usual = Captions.sentence(move.call(), false);
+    if (usual.equals(Captions.sentence(move.call(), true)) || !move.mishap().equals(Mishap.NONE)) {
+      return usual;
+    }
+    var from = CLUSTERS.encode(move.from());
+    return new Commentary(from)
+        .follow(from, new Behaviour.Move(move.call(), CLUSTERS.encode(move.next())))
+        .plainly();
   }
 
   private static String kind(Move move) {

@@ -1,8 +1,8 @@
 /// What the page asks of the kernel. All of it is compiled to JavaScript, and runs on a JVM, too.
 ///
 /// ```text
-/// page ──Main──▶ Run ──▶ Look ──▶ Json ──▶ page
-///                 │  Promises: what the network does when it breaks one
+/// page ──Main──▶ Run ──▶ Told ──▶ Json ──▶ page
+///                 │  Network, Sloppiness: the steps that break a rule
 ///                 └──▶ Search: the shortest way from here to a situation
 /// ```
 ///

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import tern.checker.cli.Main;
 import tern.checker.conform.MismatchStory;
 import tern.harness.Plain;
-import tern.kernel.Assertion;
 import tern.words.Actions;
 
 /// What is said of all reports below their table: what is violated, then what is not as it should
@@ -75,25 +74,10 @@ public final class ReportText {
   /// How to see the first violation that the kernel knows.
   private static Optional<String> hint(Report report) {
     return report.violations().stream()
-        .map(Violation::property)
-        .filter(name -> !report.work().properties().has(name))
+        .filter(violation -> !report.work().properties().has(violation.property()))
         .findFirst()
-        .flatMap(name -> hint(report, name));
-  }
-
-  private static Optional<String> hint(Report report, String name) {
-    boolean aborted = Arrays.stream(Assertion.values()).anyMatch(a -> a.toString().equals(name));
-    boolean fails =
-        report.properties().stream()
-            .anyMatch(p -> p.name().equals(name) && p.kind().equals("invariant"));
-    return aborted || fails
-        ? Optional.of(
-            "  %s find %s '%s'"
-                .formatted(
-                    Main.COMMAND,
-                    report.work().words(),
-                    aborted ? "any aborted on " + name : name + " fails"))
-        : Optional.empty();
+        .flatMap(Violation::situation)
+        .map(it -> "  %s find %s '%s'".formatted(Main.COMMAND, report.work().words(), it));
   }
 
   /// What there was no time for.

@@ -1,8 +1,13 @@
 package tern.checker.check;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import tern.checker.tlc.ActionCall;
+import tern.kernel.Assertion;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
 import tern.words.Actions;
 
 /// Something that should hold and does not.
@@ -17,6 +22,17 @@ public record Violation(String property, List<ActionCall> trace) {
   /// How many steps the way has.
   public int steps() {
     return trace.size();
+  }
+
+  /// The same in the language of `tern find`, which knows assertions and the kernel's invariants.
+  public Optional<String> situation() {
+    if (Arrays.stream(Assertion.values()).anyMatch(it -> it.toString().equals(property))) {
+      return Optional.of("any aborted on " + property);
+    }
+    return Invariants.mustHold()
+            .exists(it -> it.kind() == Property.Kind.INV && it.name().equals(property))
+        ? Optional.of(property + " fails")
+        : Optional.empty();
   }
 
   /// Its name and its steps, a line each.

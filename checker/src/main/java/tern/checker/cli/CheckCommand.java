@@ -23,6 +23,7 @@ import tern.checker.check.ReportTable;
 import tern.checker.check.ReportText;
 import tern.checker.check.Verdict;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.page.PageHint;
 import tern.kernel.Repair;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
@@ -129,6 +130,11 @@ final class CheckCommand implements Callable<Integer> {
     var table = new ReportTable(cases);
     var reports = check(cases, deadline, report -> print(table.next(report)), _ -> {});
     print(ReportText.of(reports));
+    reports.stream()
+        .filter(report -> !report.violations().isEmpty())
+        .findFirst()
+        .ifPresent(
+            it -> PageHint.of(it.work().words(), it.violations(), spec.commandLine().getOut()));
     return reports;
   }
 

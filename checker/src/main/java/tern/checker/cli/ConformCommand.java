@@ -12,6 +12,7 @@ import tern.checker.check.Case;
 import tern.checker.check.Conforming;
 import tern.checker.conform.Outcome;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.page.PageHint;
 import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
@@ -46,12 +47,14 @@ final class ConformCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    var conforming = compare(models.chooseForSpec(name, TraceHead.UNKNOWN));
+    var chosen = models.chooseForSpec(name, TraceHead.UNKNOWN);
+    var conforming = compare(chosen);
     var out = spec.commandLine().getOut();
     if (json) {
       out.println(conforming.json());
     } else {
       conforming.lines().forEach(out::println);
+      PageHint.of(chosen.head().words(), conforming.violations(), out);
     }
     out.flush();
     return switch (conforming.outcome()) {

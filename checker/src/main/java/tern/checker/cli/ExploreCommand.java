@@ -15,6 +15,7 @@ import tern.checker.engine.CheckpointException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
 import tern.checker.model.Manifest.Expected;
+import tern.checker.page.PageHint;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 import tern.tla.UserError;
@@ -104,6 +105,7 @@ final class ExploreCommand implements Callable<Integer> {
           .stopped()
           .map(why -> "%nStopped by %s. %s".formatted(limits.words(why), onward(chosen, why)))
           .ifPresent(out::println);
+      PageHint.of(chosen.head().words(), exploring.violations(), out);
     }
     out.flush();
     return exploring.violations().isEmpty() ? Main.HOLDS : Main.VIOLATED;

@@ -4,7 +4,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import tern.checker.page.Browser;
+import tern.checker.page.PageFile;
+import tern.checker.page.PageHint;
 import tern.harness.Paper;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
@@ -20,7 +25,7 @@ final class FormatOptions {
       description = {
         "terminal: a sequence diagram (the default); mermaid: one for Markdown; ndjson: the steps, as replay"
             + " reads them; itf: the states, as Apalache writes them; shiviz: a log with vector clocks; tla: a"
-            + " module that TLC checks.",
+            + " module that TLC checks; html: a page to step through it, opened if this is a terminal.",
       })
   private TraceFormat format = TraceFormat.TERMINAL;
 
@@ -36,6 +41,11 @@ final class FormatOptions {
       paramLabel = "COLUMNS",
       description = "How wide the diagram may be, from 80 up; by default, as the terminal.")
   private @Nullable Integer width;
+
+  @Spec(Spec.Target.MIXEE)
+  private @Nullable CommandSpec command;
+
+  private boolean hinted;
 
   TraceFormat format() {
     return format;
@@ -90,9 +100,17 @@ final class FormatOptions {
   }
 
   void print(Account account, PrintWriter out) {
+    if (format == TraceFormat.HTML) {
+      Browser.deliver(PageFile.of(account), output, out);
+      return;
+    }
     if (output == null) {
       out.print(format.text(account, "", paper()));
       out.flush();
+      if (forReader() && account.ending().bad() && command != null && !hinted) {
+        PageHint.again(command);
+      }
+      hinted = true; // the page shows only the first trace of a command
       return;
     }
     var config = account.config();

@@ -1,11 +1,14 @@
 package tern.checker.cli;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +20,7 @@ import tern.checker.liveness.FairSource;
 import tern.checker.liveness.LivenessReport;
 import tern.checker.liveness.LivenessRun;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.page.PageHint;
 import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
@@ -72,7 +76,8 @@ final class LivenessCommand implements Callable<Integer> {
     }
     var deadline = time.deadline();
     var reports = new ArrayList<LivenessReport>();
-    for (var chosen : chosen()) {
+    var all = chosen();
+    for (var chosen : all) {
       var report = check(chosen, deadline);
       reports.add(report);
       if (json) {
@@ -83,6 +88,13 @@ final class LivenessCommand implements Callable<Integer> {
     }
     if (!json && names.size() != 1) {
       print(LivenessReport.table(reports));
+      var unfair = without.stream().map(source -> " --without " + source).collect(joining());
+      IntStream.range(0, all.size())
+          .filter(i -> !reports.get(i).holds())
+          .findFirst()
+          .ifPresent(i ->
+              PageHint.html(
+                  "liveness " + all.get(i).head().words() + unfair, spec.commandLine().getOut()));
     }
     return reports.stream().allMatch(LivenessReport::holds) ? Main.HOLDS : Main.VIOLATED;
   }

@@ -44,6 +44,8 @@ import tern.tla.config.Nearest;
       KillpointsCommand.class,
       ReplayCommand.class,
       ExplainCommand.class,
+      PageCommand.class,
+      ServeCommand.class,
       CoverageCommand.class,
       BenchCommand.class,
       ModelsCommand.class,

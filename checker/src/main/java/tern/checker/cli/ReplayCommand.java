@@ -3,6 +3,7 @@ package tern.checker.cli;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -11,6 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tern.checker.liveness.TraceEnding;
+import tern.checker.page.Browser;
+import tern.checker.page.PageHint;
 import tern.checker.value.Difference;
 import tern.checker.value.Value;
 import tern.harness.Plain;
@@ -19,6 +23,8 @@ import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
+import tern.words.Account;
+import tern.words.Ending;
 import tern.words.KernelMachine;
 import tern.words.TraceFile;
 import tern.words.causality.Breach;
@@ -63,10 +69,17 @@ final class ReplayCommand implements Callable<Integer> {
   private boolean json;
 
   @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private FormatOptions formats = new FormatOptions();
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {
+    formats.check();
+    if (files.size() > 1) {
+      formats.checkTable("name one file");
+    } else if (json) {
+      formats.checkJson();
+    }
     var written = test == null ? null : new TestFile(test);
     int agreeing = 0;
     for (var file : files) {
@@ -104,8 +117,15 @@ final class ReplayCommand implements Callable<Integer> {
       }
       if (json) {
         printJson(trace, chosen, outcome);
-      } else {
+      } else if (formats.forReader()) {
         print(trace, chosen, outcome);
+        if (files.size() == 1
+            && Browser.isWatched()
+            && account(trace, chosen, outcome).ending().bad()) {
+          PageHint.again(spec);
+        }
+      } else {
+        formats.print(account(trace, chosen, outcome), out());
       }
       if (written != null && outcome instanceof Replay.Agreement(var behaviour)) {
         requireEnd(file, chosen, behaviour);
@@ -115,6 +135,16 @@ final class ReplayCommand implements Callable<Integer> {
     } catch (BadTrace e) {
       throw new UserError(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /// The steps that are the kernel's, and how they end.
+  private static Account account(Trace trace, ChosenModel chosen, Replay.Outcome outcome) {
+    var behaviour = outcome.behaviour().withoutStuttering();
+    return chosen.account(
+        behaviour,
+        outcome instanceof Replay.Divergence divergence
+            ? Ending.of(trace, divergence)
+            : new TraceEnding(chosen.model(), Set.of(), chosen.repairs()).of(behaviour));
   }
 
   /// A test ends with a state, and can say what is wrong there, but not what is repeated for ever.

@@ -56,9 +56,20 @@ final class Exploring {
       OwnProtocol protocol,
       List<Property<Object>> properties,
       Result<Object, Object> result) {
+    if (OwnPage.isWanted(request) && !result.holds()) {
+      OwnPage.deliver(request, protocol, result.violations().getFirst());
+      return Main.VIOLATED;
+    }
     var out = request.out();
     out.println(request.json() ? json(protocol, properties, result) : result);
     out.flush();
+    if (!request.json()) {
+      properties.stream()
+          .filter(it -> it.kind() != Kind.SOMETIMES)
+          .filter(it -> result.violations().stream().anyMatch(v -> v.property().equals(it.name())))
+          .findFirst()
+          .ifPresent(it -> OwnPage.hint(request, protocol, it));
+    }
     return result.holds() ? Main.HOLDS : Main.VIOLATED;
   }
 

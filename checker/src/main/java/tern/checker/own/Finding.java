@@ -12,11 +12,13 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.page.PageHint;
 import tern.harness.OneLine;
 import tern.harness.Walk;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.NdjsonTrace;
+import tern.words.Ending;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `find`: the shortest trace to a state that a predicate is true of.
@@ -46,10 +48,16 @@ final class Finding {
     } else {
       var walk = Walk.along(protocol.system(), found.get());
       int steps = found.get().length();
-      out.print(walk.diagram(-1, request.paper()));
-      out.println(
+      var headline =
           "Found, %d step%s from the start: %s"
-              .formatted(steps, steps == 1 ? "" : "s", OneLine.of(text)));
+              .formatted(steps, steps == 1 ? "" : "s", OneLine.of(text));
+      if (OwnPage.isWanted(request)) {
+        OwnPage.deliver(request, protocol, walk, -1, new Ending(false, headline));
+      } else {
+        out.print(walk.diagram(-1, request.paper()));
+        out.println(headline);
+        PageHint.again(request.options().commandSpec());
+      }
     }
     out.flush();
     Path trace = request.options().matchedOptionValue("--trace", null);

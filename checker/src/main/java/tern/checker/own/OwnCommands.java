@@ -42,12 +42,12 @@ public final class OwnCommands {
           "explore",
           new Command(Exploring::explore, EXAMPLE, Set.of("--json", "--max-states", "--time")),
           "liveness",
-          new Command(Exploring::liveness, EXAMPLE, Set.of("--json", "--time", "--width")),
+          new Command(Exploring::liveness, EXAMPLE, withPage("--json", "--time", "--width")),
           "find",
           new Command(
               Finding::find,
               EXAMPLE + " 'tmState = \"COMMITTED\" and rmState[1] # \"ABORTED\"'",
-              Set.of("--json", "--trace", "--width")),
+              withPage("--json", "--trace", "--width")),
           "conform",
           new Command(Conforming::conform, EXAMPLE, Set.of("--json", "--time", "--tlc", SPEC)),
           "diff",
@@ -56,12 +56,19 @@ public final class OwnCommands {
               " org.example.Commit managers=2 managers=3 --class-path target/classes",
               Set.of("--json", "--time", "--width")),
           "replay",
-          new Command(Replaying::replay, " tlc.out --model" + EXAMPLE, Set.of("--json", "--model")),
+          new Command(
+              Replaying::replay, " tlc.out --model" + EXAMPLE, withPage("--json", "--model")),
           "explain",
           new Command(
-              Replaying::explain, " tlc.out --model" + EXAMPLE, Set.of("--model", "--width")));
+              Replaying::explain, " tlc.out --model" + EXAMPLE, withPage("--model", "--width")));
 
   private OwnCommands() {}
+
+  private static Set<String> withPage(String... options) {
+    var all = new TreeSet<>(List.of(options));
+    all.addAll(List.of(OwnPage.FORMAT, OwnPage.OUTPUT));
+    return all;
+  }
 
   /// Adds the options for classes to the commands, and takes over those that name one.
   public static CommandLine addTo(CommandLine tern) {
@@ -181,6 +188,7 @@ public final class OwnCommands {
                 .formatted(given, name, word, String.join(", ", known)));
       }
     }
+    OwnPage.check(options);
     return Blame.guard(name, () -> command.work().applyAsInt(new Request(name, options)));
   }
 }

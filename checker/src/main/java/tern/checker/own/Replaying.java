@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import tern.checker.cli.Main;
+import tern.checker.page.PageHint;
 import tern.checker.value.Difference;
 import tern.harness.Plain;
 import tern.harness.Property.Kind;
@@ -15,6 +16,7 @@ import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
+import tern.words.Ending;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `replay` and `explain`: a trace that TLC or Tern has written, taken step by step.
@@ -27,13 +29,19 @@ final class Replaying {
   static int replay(Request request) {
     var out = request.out();
     boolean agree = true;
-    for (var file : request.options().matchedPositionalValue(0, List.<Path>of())) {
+    var files = request.options().matchedPositionalValue(0, List.<Path>of());
+    if (OwnPage.isWanted(request) && files.size() > 1) {
+      throw new UserError("--format and --output are for one trace: name one file");
+    }
+    for (var file : files) {
       var protocol = protocol(request, file);
       var trace = read(file, protocol);
       var outcome = run(trace, protocol);
       agree &= outcome instanceof Replay.Agreement;
       if (request.json()) {
         out.println(json(protocol, trace, outcome));
+      } else if (OwnPage.isWanted(request)) {
+        show(request, protocol, trace, outcome);
       } else {
         lines(protocol, trace, outcome).stream().map(Plain::of).forEach(out::println);
       }
@@ -47,16 +55,7 @@ final class Replaying {
     var protocol = protocol(request, file);
     var trace = read(file, protocol);
     switch (run(trace, protocol)) {
-      case Replay.Agreement(var behaviour) -> {
-        var walk = OwnMachine.walk(protocol, behaviour);
-        var out = request.out();
-        out.print(
-            walk.diagram(behaviour.withoutStuttering().repeated().orElse(-1), request.paper()));
-        protocol.properties().stream()
-            .filter(it -> it.kind() == Kind.ALWAYS && !it.test().test(walk.state()))
-            .forEach(it -> out.println("✗ " + it.name() + " does not hold at the end"));
-        out.flush();
-      }
+      case Replay.Agreement agreement -> show(request, protocol, trace, agreement);
       case Replay.Divergence divergence ->
           throw new UserError(
               "%s:%d: step %d is not one of %s: %s (tern replay shows more)"
@@ -68,6 +67,33 @@ final class Replaying {
                       divergence.what()));
     }
     return Main.HOLDS;
+  }
+
+  /// The steps that are the protocol's, as a diagram or as a page.
+  private static void show(
+      Request request, OwnProtocol protocol, Trace trace, Replay.Outcome outcome) {
+    var walk = OwnMachine.walk(protocol, outcome.behaviour());
+    int repeated = outcome.behaviour().withoutStuttering().repeated().orElse(-1);
+    var broken =
+        protocol.properties().stream()
+            .filter(it -> it.kind() == Kind.ALWAYS && !it.test().test(walk.state()))
+            .map(it -> "✗ " + it.name() + " does not hold at the end")
+            .toList();
+    if (OwnPage.isWanted(request)) {
+      var ending =
+          outcome instanceof Replay.Divergence divergence
+              ? Ending.of(trace, divergence)
+              : new Ending(!broken.isEmpty(), String.join(" ", broken));
+      OwnPage.deliver(request, protocol, walk, repeated, ending);
+      return;
+    }
+    var out = request.out();
+    out.print(walk.diagram(repeated, request.paper()));
+    broken.forEach(out::println);
+    out.flush();
+    if (!broken.isEmpty()) {
+      PageHint.again(request.options().commandSpec());
+    }
   }
 
   /// The protocol that a trace is of, with the values that its head may say.

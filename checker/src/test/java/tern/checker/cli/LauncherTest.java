@@ -124,6 +124,28 @@ final class LauncherTest {
   }
 
   @Test
+  void thePageIsBuiltWhenItIsAskedForAndOutOfDate() throws Exception {
+    for (var name :
+        List.of(
+            "spec/findings.json",
+            "docs/glossary.md",
+            "checker/page/pom.xml",
+            "checker/page/src/main/a.js")) {
+      script(home().resolve(name).toString(), "");
+    }
+    run();
+    var page = home().resolve("checker/page/target/page/tern.html");
+    script("bin/mvn", "mkdir -p '%s'; touch '%s'".formatted(page.getParent(), page));
+    var built = new Outcome(0, "", "building the page (about a minute) ...\n");
+    assertEquals(built, outcome(start("--build-page")));
+    assertEquals(new Outcome(0, "", ""), outcome(start("--build-page")));
+    Files.setLastModifiedTime(
+        home().resolve("checker/page/src/main/a.js"), FileTime.from(Instant.now().plusSeconds(1)));
+    assertEquals("", run().err(), "no other command waits for it");
+    assertEquals(built, outcome(start("--build-page")));
+  }
+
+  @Test
   void aBuildThatWasKilledIsMadeAnew() throws Exception {
     var half = home().resolve("kernel/target/classes/A.class");
     script(

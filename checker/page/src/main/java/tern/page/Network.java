@@ -2,9 +2,8 @@ package tern.page;
 
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 import tern.kernel.Event;
 import tern.kernel.Message;
 import tern.kernel.Rank;
@@ -17,51 +16,13 @@ import tern.kernel.cluster.Model;
 /// no such network: what it does comes before an event, which is then taken as ever.
 ///
 /// @param broken the promises that it breaks
-record Promises(EnumSet<Promise> broken) {
-
-  /// What the network promises.
-  enum Promise {
-    /// Messages between two ranks arrive in the order in which they were sent.
-    ORDER,
-    /// No message is lost.
-    LOSS,
-    /// No message arrives twice.
-    DUPLICATION
-  }
-
-  /// Names with blanks between them, `order loss`; an [IllegalArgumentException] names what is
-  /// none.
-  static Promises broken(String names) {
-    var broken = EnumSet.noneOf(Promise.class);
-    for (var name : names.strip().split("\\s+")) {
-      if (!name.isEmpty()) {
-        broken.add(promise(name));
-      }
-    }
-    return new Promises(broken);
-  }
-
-  private static Promise promise(String name) {
-    for (var promise : Promise.values()) {
-      if (promise.name().toLowerCase(Locale.ROOT).equals(name)) {
-        return promise;
-      }
-    }
-    throw new IllegalArgumentException(
-        "the network promises no “" + name + "”, only order, loss and duplication");
-  }
-
-  /// All that can happen.
+record Network(Set<Rule> broken) {
+  /// What can happen only because of that.
   List<Move> moves(Model model, Cluster cluster) {
     var moves = new ArrayList<Move>();
-    for (var step : cluster.steps(model)) {
-      moves.add(new Move(step.event(), Mishap.NONE, cluster, step.next()));
-    }
-    if (!broken.isEmpty() && cluster.isAlive()) {
-      for (var row : cluster.net()) {
-        for (var channel : row._2) {
-          mishaps(model, cluster, new Channel(row._1, channel._1, channel._2), moves);
-        }
+    for (var row : cluster.net()) {
+      for (var channel : row._2) {
+        mishaps(model, cluster, new Channel(row._1, channel._1, channel._2), moves);
       }
     }
     return moves;
@@ -86,7 +47,7 @@ record Promises(EnumSet<Promise> broken) {
 
   private void mishaps(Model model, Cluster cluster, Channel channel, List<Move> moves) {
     var messages = channel.messages();
-    for (int i = 1; i < messages.size() && broken.contains(Promise.ORDER); i++) {
+    for (int i = 1; i < messages.size() && broken.contains(Rule.ORDER); i++) {
       var first = messages.get(i);
       var from = channel.with(cluster, messages.removeAt(i).prepend(first));
       deliver(model, channel, first, new Mishap(Mishap.Kind.OVERTAKES, i + 1), from, moves);
@@ -95,12 +56,12 @@ record Promises(EnumSet<Promise> broken) {
       return;
     }
     var head = messages.head();
-    if (broken.contains(Promise.LOSS)) {
+    if (broken.contains(Rule.LOSS)) {
       var event = Enabled.deliveries(channel.to(), channel.from(), head).head();
       var next = channel.with(cluster, messages.tail());
       moves.add(new Move(event, new Mishap(Mishap.Kind.LOST, 1), cluster, next));
     }
-    if (broken.contains(Promise.DUPLICATION)) {
+    if (broken.contains(Rule.DUPLICATION)) {
       var from = channel.with(cluster, messages.prepend(head));
       deliver(model, channel, head, new Mishap(Mishap.Kind.AGAIN, 1), from, moves);
     }

@@ -1,4 +1,4 @@
-package tern.checker.page;
+package tern.page.build;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;

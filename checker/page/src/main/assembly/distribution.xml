@@ -6,14 +6,14 @@
   <formats><format>tar.gz</format></formats>
   <files>
     <file>
-      <source>tern</source>
+      <source>../tern</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
   </files>
   <fileSets>
     <fileSet>
-      <directory>${project.basedir}/..</directory>
+      <directory>${project.basedir}/../..</directory>
       <outputDirectory>/</outputDirectory>
       <includes>
         <include>LICENSE</include>
@@ -22,11 +22,15 @@
         <include>spec/**</include>
       </includes>
     </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/page</directory>
+      <outputDirectory>page</outputDirectory>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
-      <useProjectArtifact>true</useProjectArtifact>
+      <useProjectArtifact>false</useProjectArtifact>
     </dependencySet>
   </dependencySets>
 </assembly>

@@ -1,18 +1,17 @@
-package tern.checker.page;
+package tern.page.build;
 
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tern.checker.findings.Finding;
-import tern.checker.findings.Findings;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Entry;
 import tern.checker.model.Manifest.Protocol;
-import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
 import tern.checker.readme.ActionSources;
 import tern.words.Actions;
+import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// All that the page shows and the kernel does not know: lessons, models, findings, words.
 final class PageData {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+  private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
   private final Path home;
   private final Manifest manifest;
@@ -36,7 +36,8 @@ final class PageData {
     var data = new PageData(home);
     return JSON.objectNode()
         .set("models", data.models())
-        .set("findings", data.findings())
+        .set("lessons", MAPPER.valueToTree(Lesson.all(home)))
+        .set("findings", MAPPER.valueToTree(Exercise.all(home)))
         .set("actions", data.actions())
         .set("glossary", Glossary.read(home.resolve("docs/glossary.md")));
   }
@@ -52,8 +53,7 @@ final class PageData {
           .put("name", entry.name())
           .put("purpose", entry.purpose())
           .put("states", states(entry))
-          .put("config", file.config().withoutDefaults(ModelCodec.DEFAULTS).text())
-          .put("size", entry.size() == Size.LARGE ? "large" : "small")
+          .put("config", ConstantLines.write(file.config().constants(), ModelCodec.DEFAULTS))
           .set("repairs", repairs);
     }
     return models;
@@ -70,31 +70,6 @@ final class PageData {
   private static Stream<Manifest.Violation> violations(Entry entry) {
     return Optional.ofNullable(entry.protocols().get(Protocol.SEED)).stream()
         .flatMap(expected -> expected.violations().stream());
-  }
-
-  /// An exercise for each repair: what comes back without it.
-  private ArrayNode findings() {
-    var all = Findings.of(home.resolve("spec"));
-    var exercises = JSON.arrayNode();
-    for (var need : all.needs()) {
-      var finding =
-          all.all().stream()
-              .filter(it -> it.repair() == need.repair())
-              .reduce((one, other) -> one.property().equals(need.property()) ? one : other);
-      exercises
-          .addObject()
-          .put("id", need.repair().toString())
-          .put("title", finding.map(Finding::consequence).orElse(need.repair().sentence()))
-          .put("model", need.model())
-          .put("repair", need.repair().toString())
-          .put("breach", need.property())
-          .put("steps", need.steps())
-          .put("sentence", need.repair().sentence())
-          .put("component", finding.map(it -> it.source().component().toString()).orElse(""))
-          .put("today", finding.map(it -> it.source().today().sentence()).orElse(""))
-          .put("seen", finding.map(Finding::seen).orElse(""));
-    }
-    return exercises;
   }
 
   /// Where each action is in the spec, in the kernel and in Ceph.

@@ -1,23 +1,26 @@
-package tern.checker.page;
+package tern.page.build;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.teavm.tooling.TeaVMToolException;
+import tern.checker.page.BuiltPage;
+import tern.checker.page.PageFile;
+import tern.tla.OutputFile;
 
 /// Puts the page together: once as a single file, which works offline, and once as files for a
 /// server, which can forbid the page all that it does not need.
 public final class PageBuild {
-  /// What JavaScript calls the kernel.
-  private static final String KERNEL = "ternKernel";
-
   private static final String LIT = "META-INF/resources/webjars/lit-html/3.3.2/lit-html.js";
+
+  private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}%#\"\\\\<]");
 
   private final Path web;
   private final String index;
@@ -29,21 +32,20 @@ public final class PageBuild {
     this.index = Files.readString(web.resolve("index.html"));
   }
 
-  /// Takes the top of the clone, the compiled kernel, and the directory for the page.
-  public static void main(String[] args) throws IOException {
-    var home = Path.of(args[0]);
-    var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel(Path.of(args[1])));
-    var out = Path.of(args[2]);
-    var data = PageData.of(home).toString();
-    Files.createDirectories(out.resolve("site"));
-    Files.writeString(out.resolve(PageFile.NAME), build.single(data));
-    build.site(out.resolve("site"), data);
+  /// Takes the top of the clone and the directory of the build, where the page goes to `page`.
+  public static void main(String[] args) throws IOException, TeaVMToolException {
+    write(
+        Path.of(args[0]),
+        KernelScript.compile(Path.of(args[1], "kernel")),
+        Path.of(args[1], "page"));
   }
 
-  /// The compiler makes a module of its own kind: its functions become those of one object.
-  private static String kernel(Path file) throws IOException {
-    return "var %s=(function(){var exports={},module={exports:exports};%s%nreturn module.exports;})();%n"
-        .formatted(KERNEL, Files.readString(file));
+  /// The single file comes last: the launcher takes it as the sign of a whole build.
+  private static void write(Path home, String kernel, Path out) throws IOException {
+    var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel);
+    var data = PageData.of(home).toString();
+    build.site(Files.createDirectories(out.resolve(BuiltPage.SITE)), data);
+    OutputFile.write(out.resolve(BuiltPage.FILE), build.single(data));
   }
 
   private static String lit() throws IOException {
@@ -110,9 +112,10 @@ public final class PageBuild {
     return page.replaceFirst("(?s)" + pattern, Matcher.quoteReplacement(open + safe + close));
   }
 
+  /// Only what would end the URL, its string or its element is escaped: Base64 compresses badly.
   private static String url(String script) {
-    var encoded = Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8));
-    return "data:text/javascript;charset=utf-8;base64," + encoded;
+    return "data:text/javascript;charset=utf-8,"
+        + UNSAFE.matcher(script).replaceAll(it -> "%%%02X".formatted((int) it.group().charAt(0)));
   }
 
   private String read(String name) throws IOException {

@@ -1,0 +1,149 @@
+package tern.page;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSBody;
+import tern.tla.config.Excerpt;
+import tern.tla.json.JsonTokens;
+import tools.jackson.core.JsonToken;
+
+/// JSON in a browser. `JSON.parse` tells no lines and takes only one value, so the text is cut into
+/// tokens here; `JSON.parse` judges each outermost value and decodes the strings.
+public final class BrowserTokens implements JsonTokens {
+  private static final int DEEPEST = 500;
+  private static final String MARKS = "{}[]:,";
+
+  private record Piece(String text, int line) {}
+
+  private final String source;
+  private final Deque<Piece> ahead = new ArrayDeque<>();
+
+  /// The names in each object that is open.
+  private final Deque<Set<String>> names = new ArrayDeque<>();
+
+  private int position;
+  private int lines = 1;
+  private Piece piece = new Piece("", 1);
+  private JsonToken token = JsonToken.NOT_AVAILABLE;
+
+  public BrowserTokens(String source) {
+    this.source = source;
+  }
+
+  @Override
+  public @Nullable JsonToken nextToken() {
+    if (ahead.isEmpty() && !readValue()) {
+      token = JsonToken.NOT_AVAILABLE;
+      return null;
+    }
+    piece = ahead.remove();
+    var after = ahead.isEmpty() ? "" : ahead.element().text();
+    if (after.equals(":") || after.equals(",")) {
+      ahead.remove();
+    }
+    token = after.equals(":") ? JsonToken.PROPERTY_NAME : kind(piece.text());
+    if (token == JsonToken.START_OBJECT) {
+      names.push(new HashSet<>());
+    } else if (token == JsonToken.END_OBJECT) {
+      names.pop();
+    } else if (token == JsonToken.PROPERTY_NAME && !names.element().add(text())) {
+      throw new IllegalArgumentException(Excerpt.of(piece.text()) + " is there twice");
+    }
+    return token;
+  }
+
+  private static JsonToken kind(String text) {
+    return switch (text.charAt(0)) {
+      case '{' -> JsonToken.START_OBJECT;
+      case '}' -> JsonToken.END_OBJECT;
+      case '[' -> JsonToken.START_ARRAY;
+      case ']' -> JsonToken.END_ARRAY;
+      case '"' -> JsonToken.VALUE_STRING;
+      case 't' -> JsonToken.VALUE_TRUE;
+      case 'f' -> JsonToken.VALUE_FALSE;
+      case 'n' -> JsonToken.VALUE_NULL;
+      default ->
+          text.chars().allMatch(c -> c == '-' || Character.isDigit(c))
+              ? JsonToken.VALUE_NUMBER_INT
+              : JsonToken.VALUE_NUMBER_FLOAT;
+    };
+  }
+
+  /// Reads the next outermost value, without commas after last elements; false at the end.
+  private boolean readValue() {
+    int depth = 0;
+    for (var next = cut(); next != null; next = depth > 0 ? cut() : null) {
+      var kind = kind(next.text());
+      if (kind.isStructEnd() && !ahead.isEmpty() && ahead.getLast().text().equals(",")) {
+        ahead.removeLast();
+      }
+      ahead.add(next);
+      piece = ahead.element();
+      depth += kind.isStructStart() ? 1 : kind.isStructEnd() ? -1 : 0;
+      if (depth > DEEPEST) {
+        throw new IllegalArgumentException("brackets more than " + DEEPEST + " deep");
+      }
+    }
+    if (depth > 0) {
+      throw new IllegalArgumentException("cut off in the middle of an object");
+    }
+    if (!ahead.isEmpty() && !isJson(ahead.stream().map(Piece::text).collect(joining(" ")))) {
+      throw new IllegalArgumentException("what begins here is not JSON");
+    }
+    return !ahead.isEmpty();
+  }
+
+  private @Nullable Piece cut() {
+    while (position < source.length() && source.charAt(position) <= ' ') {
+      lines += source.charAt(position++) == '\n' ? 1 : 0;
+    }
+    if (position == source.length()) {
+      return null;
+    }
+    int start = position;
+    char first = source.charAt(position++);
+    if (first == '"') {
+      while (position < source.length() && source.charAt(position) != '"') {
+        position += source.charAt(position) == '\\' ? 2 : 1;
+      }
+      position = Math.min(position + 1, source.length());
+    } else if (isOfWord(first)) {
+      while (position < source.length() && isOfWord(source.charAt(position))) {
+        position++;
+      }
+    }
+    return new Piece(source.substring(start, position), lines);
+  }
+
+  private static boolean isOfWord(char c) {
+    return c > ' ' && MARKS.indexOf(c) < 0;
+  }
+
+  @Override
+  public JsonToken currentToken() {
+    return token;
+  }
+
+  @Override
+  public String text() {
+    return piece.text().startsWith("\"") ? decoded(piece.text()) : piece.text();
+  }
+
+  @Override
+  public int line() {
+    return piece.line();
+  }
+
+  @JSBody(
+      params = "text",
+      script = "try { JSON.parse(text); return true; } catch (e) { return false; }")
+  private static native boolean isJson(String text);
+
+  @JSBody(params = "text", script = "return JSON.parse(text);")
+  private static native String decoded(String text);
+}

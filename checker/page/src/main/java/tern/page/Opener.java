@@ -1,0 +1,138 @@
+package tern.page;
+
+import static java.util.stream.Collectors.joining;
+import static tern.page.Json.object;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.BadTrace;
+import tern.tla.trace.Fields;
+import tern.tla.trace.Replay;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceSpec;
+import tern.words.Actions;
+import tern.words.Ending;
+import tern.words.InForce;
+import tern.words.KernelMachine;
+import tern.words.TraceFile;
+import tern.words.codec.ConstantLines;
+
+/// Turns the text of a trace into what the page shows: a run of the kernel where the model can be
+/// found, else a plain list of steps.
+final class Opener {
+  /// Every step is a row of the diagram and a part of the address.
+  private static final int MOST_STEPS = 2_000;
+
+  private static final String REPAIRS = "Repairs";
+
+  private final Map<String, String> models = new LinkedHashMap<>();
+
+  /// A trace, replayed under a model that it may be of.
+  private record Attempt(String name, String config, Model model, Replay.Outcome outcome) {
+    int reach() {
+      return outcome instanceof Replay.Divergence divergence
+          ? divergence.step()
+          : Integer.MAX_VALUE;
+    }
+  }
+
+  void know(String name, String config) {
+    models.put(name, config);
+  }
+
+  /// @param config the constants of its model; empty if the trace has to tell
+  Map<String, Object> open(String file, String text, String config) {
+    var any = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
+    if (any.steps().size() > MOST_STEPS + (any.hasStates() ? 1 : 0)) {
+      throw new BadTrace(
+          file + " has more than " + MOST_STEPS + " steps: tern explain --reduce shortens it");
+    }
+    if (!isOfKernel(any)) {
+      return PlainTrace.ofAnyProtocol(any);
+    }
+    var trace = TraceFile.parse(file, text);
+    var best =
+        config.isEmpty()
+            ? best(trace)
+            : attempt(trace, String.valueOf(trace.head().model()), config, "");
+    if (best == null && !trace.hasStates()) {
+      throw new BadTrace(
+          trace.place()
+              + ": its model is none that this page has. tern explain --format html makes a page that has it");
+    }
+    var problem =
+        best != null && best.outcome() instanceof Replay.Divergence divergence
+            ? Ending.of(trace, divergence).headline()
+            : null;
+    return best == null || (problem != null && trace.hasStates())
+        ? PlainTrace.ofKernel(trace, problem)
+        : run(best, problem);
+  }
+
+  private static boolean isOfKernel(Trace trace) {
+    var state = trace.steps().getFirst().state();
+    return state != null
+        ? Fields.names(state).containsAll(List.of("mds", "net"))
+        : trace.steps().stream()
+            .anyMatch(it -> it.call() != null && Actions.find(it.call().action()).isPresent());
+  }
+
+  /// TLC's traces name neither model nor protocol: the first that they agree with is taken.
+  private @Nullable Attempt best(Trace trace) {
+    var head = trace.head();
+    var changes = head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
+    var named = "sound".equals(head.protocol()) ? "all" : String.join(" ", head.repairs());
+    Attempt best = null;
+    for (var model : models.entrySet()) {
+      if (head.model() == null ? !trace.hasStates() : !head.model().equals(model.getKey())) {
+        continue;
+      }
+      for (var repairs : head.model() == null ? List.of(named, "all") : List.of(named)) {
+        var attempt = attempt(trace, model.getKey(), model.getValue() + changes, repairs);
+        if (attempt.outcome() instanceof Replay.Agreement) {
+          return attempt;
+        }
+        if (attempt.reach() == 0) {
+          break;
+        }
+        best = best == null || attempt.reach() > best.reach() ? attempt : best;
+      }
+    }
+    return best;
+  }
+
+  private static Attempt attempt(Trace trace, String name, String config, String repairs) {
+    var model = Setting.of(config, repairs, "").model();
+    return new Attempt(name, config, model, Replay.run(trace, new KernelMachine(model)));
+  }
+
+  private Map<String, Object> run(Attempt attempt, @Nullable String problem) {
+    var constants = ConstantLines.read(attempt.config());
+    constants.remove(REPAIRS);
+    var behaviour = attempt.outcome().behaviour().withoutStuttering();
+    return object(
+        "model", attempt.name(),
+        "set",
+            ConstantLines.write(
+                constants, ConstantLines.read(models.getOrDefault(attempt.name(), ""))),
+        "repairs", repairs(attempt.model()),
+        "steps", behaviour.moves().stream().map(move -> String.valueOf(move.call())).toList(),
+        "loop", behaviour.repeated().orElse(-1),
+        "headline", problem);
+  }
+
+  /// `sound-X` is `all -X` on the page, and `seed+X` is `X`.
+  private static String repairs(Model model) {
+    return InForce.of(model.repairs())
+        .word()
+        .replace("sound", "all")
+        .replace("seed", "")
+        .replace("-", " -")
+        .replace('+', ' ')
+        .strip();
+  }
+}

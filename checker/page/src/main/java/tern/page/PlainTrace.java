@@ -1,0 +1,82 @@
+package tern.page;
+
+import static tern.page.Json.object;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tern.checker.value.Diff;
+import tern.checker.value.Value;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.Trace;
+import tern.words.Endings;
+import tern.words.Node;
+import tern.words.Story;
+
+/// A trace that the kernel cannot run, as a list of steps with what each has changed.
+final class PlainTrace {
+  private PlainTrace() {}
+
+  /// One with the kernel's states.
+  static Map<String, Object> ofKernel(Trace trace, @Nullable String problem) {
+    var behaviour = Behaviour.of(trace);
+    var story = Story.of(behaviour);
+    var steps = new ArrayList<Map<String, Object>>();
+    for (var scene : story.scenes()) {
+      steps.add(Told.scene(scene, Mishap.NONE));
+      steps.getLast().put("state", behaviour.state(scene.number()));
+    }
+    var nodes = story.nodes().stream().map(Node::toString).toList();
+    return object(
+        "plain", object("nodes", nodes, "steps", steps, "initial", behaviour.initial()),
+        "loop", behaviour.repeated().orElse(-1),
+        "headline", problem != null ? problem : Endings.of(behaviour, "").headline());
+  }
+
+  /// One of which nothing is known but what it says.
+  static Map<String, Object> ofAnyProtocol(Trace trace) {
+    var all = trace.steps();
+    var steps = new ArrayList<Map<String, Object>>();
+    for (int i = trace.hasStates() ? 1 : 0; i < all.size(); i++) {
+      var step = all.get(i);
+      var changes = changes(i == 0 ? null : all.get(i - 1).state(), step.state());
+      var title = step.call() == null ? "" : step.call().toString();
+      var label =
+          !title.isEmpty() ? title : changes.isEmpty() ? "nothing changes" : changes.getFirst();
+      steps.add(
+          object(
+              "n",
+              steps.size() + 1,
+              "title",
+              title,
+              "label",
+              label,
+              "at",
+              "",
+              "changes",
+              changes,
+              "sent",
+              List.of(),
+              "state",
+              step.state()));
+    }
+    return object(
+        "plain", object("nodes", List.of(""), "steps", steps, "initial", all.getFirst().state()),
+        "loop", trace.repeated().orElse(-1));
+  }
+
+  private static List<String> changes(@Nullable Value before, @Nullable Value after) {
+    return before == null || after == null
+        ? List.of()
+        : Diff.between(before, after).stream()
+            .map(it ->
+                it.path()
+                    + ": "
+                    + Objects.toString(it.left(), "nothing")
+                    + " → "
+                    + Objects.toString(it.right(), "nothing"))
+            .toList();
+  }
+}

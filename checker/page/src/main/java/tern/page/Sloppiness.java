@@ -1,0 +1,87 @@
+package tern.page;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.kernel.Mds;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cache.DirAuth;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// What can happen when ranks break some rules of the protocol. The kernel cannot break them: each
+/// such step is one of the kernel's, with one rank's value changed around it.
+record Sloppiness(Set<Rule> broken) {
+  /// What can happen only because of that, beside the `proper` steps.
+  List<Move> moves(Model model, Cluster cluster, List<Move> proper) {
+    var moves = new ArrayList<Move>();
+    for (var move : proper) {
+      if (broken.contains(Rule.WARNING)
+          && move.event() instanceof Event.HandleExportNotify event
+          && isWarning(cluster.input(event))) {
+        moves.add(changed(move, Mishap.Kind.IGNORED, rank(cluster, event.r())));
+      }
+      if (broken.contains(Rule.JOURNAL) && move.event() instanceof Event.ImportLoggedStart(var r)) {
+        moves.add(
+            changed(
+                move,
+                Mishap.Kind.UNSAVED,
+                rank(move.next(), r).withDurably(rank(cluster, r).durably())));
+      }
+    }
+    if (broken.contains(Rule.FREEZE)) {
+      for (var mds : cluster.mds().values()) {
+        mds.cache()
+            .keySet()
+            .forEach(dir -> intrusion(model, cluster, mds, dir).ifPresent(moves::add));
+      }
+    }
+    return moves;
+  }
+
+  private static boolean isWarning(Input input) {
+    return input instanceof Input.Mail(Message.MExportDirNotify news)
+        && !news.newAuth().equals(DirAuth.sole(news.newAuth().first()));
+  }
+
+  /// A request begins as if the directory were not frozen.
+  private static Optional<Move> intrusion(Model model, Cluster cluster, Mds mds, Dir dir) {
+    var frozen = mds.dirfrag(dir);
+    if (!frozen.frozen()) {
+      return Optional.empty();
+    }
+    var event = new Event.AuthPin(mds.rank(), dir);
+    var thawed = with(cluster, mds.withDirfrag(dir, it -> it.withFreeze(Dir.NONE, false)));
+    if (!(thawed.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
+      return Optional.empty();
+    }
+    var pinned =
+        rank(next, mds.rank()).withDirfrag(dir, it -> it.withFreeze(frozen.freeze(), true));
+    return Optional.of(
+        new Move(event, new Mishap(Mishap.Kind.FROZEN, 1), cluster, with(next, pinned)));
+  }
+
+  private static Move changed(Move move, Mishap.Kind kind, Mds after) {
+    return new Move(move.event(), new Mishap(kind, 1), move.from(), with(move.next(), after));
+  }
+
+  private static Mds rank(Cluster cluster, Rank rank) {
+    return cluster.mds().get(rank).get();
+  }
+
+  private static Cluster with(Cluster cluster, Mds mds) {
+    return new Cluster(
+        cluster.mds().put(mds.rank(), mds),
+        cluster.net(),
+        cluster.maps(),
+        cluster.monitor(),
+        cluster.clients(),
+        cluster.calls(),
+        cluster.budget());
+  }
+}

@@ -1,0 +1,46 @@
+package tern.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Shape;
+import tern.words.codec.Anatomy;
+import tern.words.codec.JavaType;
+
+/// The generated source says of every type what reflection says.
+final class AnatomyTest {
+  private final Set<Class<?>> seen = new HashSet<>();
+
+  private static List<List<Object>> shape(Anatomy.Parts parts) {
+    return parts.components().stream().map(it -> List.<Object>of(it.name(), it.type())).toList();
+  }
+
+  private void compare(JavaType type) {
+    type.arguments().forEach(this::compare);
+    var raw = type.raw();
+    if (!seen.add(raw)) {
+      return;
+    }
+    assertEquals(Anatomy.isRecord(raw), tern.page.instead.Anatomy.isRecord(raw), raw.getName());
+    if (Anatomy.isRecord(raw)) {
+      assertEquals(shape(Anatomy.parts(raw)), shape(tern.page.instead.Anatomy.parts(raw)));
+      Anatomy.parts(raw).components().forEach(it -> compare(it.type()));
+    } else {
+      assertEquals(Anatomy.alternatives(raw), tern.page.instead.Anatomy.alternatives(raw));
+      Anatomy.alternatives(raw).forEach(it -> compare(JavaType.of(it)));
+    }
+  }
+
+  @Test
+  void ofStatesEventsAndTopologies() {
+    List.of(Cluster.class, Event.class, Shape.class).forEach(it -> compare(JavaType.of(it)));
+    assertTrue(seen.contains(Message.MExportDir.class));
+  }
+}

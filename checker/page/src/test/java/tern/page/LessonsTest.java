@@ -1,0 +1,120 @@
+package tern.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import tern.kernel.Repair;
+import tern.page.build.Exercise;
+import tern.page.build.Lesson;
+import tern.page.build.Task;
+import tern.tla.UserError;
+
+/// The kernel decides every goal, answer and number of the lessons and the exercises.
+final class LessonsTest {
+  private static Session begun(Task task, String repairs, String rules) {
+    var session =
+        new Session(
+            Setting.of(Clone.config(task.model()) + "\n" + task.set(), repairs, rules), Map.of());
+    task.begin().forEach(step -> assertTrue(session.take(step), step));
+    return session;
+  }
+
+  private static Search.Result search(Session session, String goal) {
+    var setting = session.run().setting();
+    return Search.find(
+        setting, session.run().last(), setting.situation(goal), 20_000, (_, _) -> {});
+  }
+
+  /// How many steps the goal takes. The page can show each of them.
+  private static int distance(Task task, String repairs, String rules) {
+    var session = begun(task, repairs, rules);
+    var result = search(session, task.goal());
+    assertTrue(result.found() || result.complete(), "too large for a browser");
+    for (var move : result.way()) {
+      assertTrue(session.take(move.title()));
+      int at = session.run().moves().size();
+      assertTrue(Json.text(session.look(at)).contains(move.title()));
+    }
+    return result.found() ? result.way().size() : Task.NEVER;
+  }
+
+  @TestFactory
+  Stream<DynamicTest> eachGoalIsAsFarAsItsLessonSays() {
+    return Lesson.all(Clone.HOME).stream()
+        .flatMap(lesson ->
+            lesson.parts().entrySet().stream()
+                .map(part -> {
+                  var task = part.getValue();
+                  return DynamicTest.dynamicTest(
+                      lesson.id() + " " + part.getKey(),
+                      () ->
+                          assertEquals(task.steps(), distance(task, task.repairs(), task.rules())));
+                }));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> nothingBreaksWithTheRuleBack() {
+    return Lesson.all(Clone.HOME).stream()
+        .map(lesson ->
+            DynamicTest.dynamicTest(
+                lesson.id(),
+                () -> {
+                  var task = Objects.requireNonNull(lesson.parts().get("break"));
+                  assertEquals(
+                      Task.NEVER,
+                      distance(task, task.rules().isEmpty() ? "all" : task.repairs(), ""));
+                }));
+  }
+
+  /// So the page can always tell a dead end, wherever the reader goes.
+  @TestFactory
+  Stream<DynamicTest> everyStateOfABrokenProtocolCanBeSearched() {
+    return Lesson.all(Clone.HOME).stream()
+        .map(lesson ->
+            DynamicTest.dynamicTest(
+                lesson.id(),
+                () -> {
+                  var task = Objects.requireNonNull(lesson.parts().get("break"));
+                  assertTrue(
+                      search(
+                              begun(task, task.repairs(), task.rules()),
+                              "r0 owns / and not r0 owns /")
+                          .complete());
+                }));
+  }
+
+  @Test
+  void eachRepairHasAnExerciseThatCanBeSolved() {
+    var exercises = Exercise.all(Clone.HOME);
+    assertEquals(
+        Arrays.stream(Repair.values()).map(Repair::toString).sorted().toList(),
+        exercises.stream().map(Exercise::id).sorted().toList());
+    for (var exercise : exercises) {
+      var task = exercise.task();
+      int steps = distance(task, task.repairs(), "");
+      assertTrue(steps > 0 && steps <= task.steps(), exercise.id() + ": " + steps);
+    }
+  }
+
+  @Test
+  void aMisspeltSettingIsNamed(@TempDir Path directory) throws IOException {
+    var text = Files.readString(Clone.HOME.resolve("checker/page/src/main/lessons/01-copy.md"));
+    var file =
+        Files.writeString(directory.resolve("01-x.md"), text.replace("- rules:", "- ruels:"));
+    assertEquals(
+        file + ", Break it: no such setting: - ruels: order",
+        assertThrows(UserError.class, () -> Lesson.read(file)).getMessage());
+  }
+}

@@ -1,0 +1,152 @@
+package tern.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Witness;
+import tern.checker.model.Manifest;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// What the page is told equals what the kernel has and the terminal prints. Every question is
+/// recorded with its answer, and `kernel.test.js` asks the compiled kernel the same.
+final class SameWordsTest {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final Path SPEC = Clone.HOME.resolve("spec");
+  private static final Path FILES = Clone.HOME.resolve("checker/src/test/resources");
+  private static final List<List<Object>> ASKED = new ArrayList<>();
+
+  private static JsonNode ask(String name, Object... arguments) throws Exception {
+    var types =
+        Arrays.stream(arguments)
+            .map(it -> it instanceof Integer ? int.class : String.class)
+            .toArray(Class<?>[]::new);
+    var answer = JSON.readTree((String) Main.class.getMethod(name, types).invoke(null, arguments));
+    ASKED.add(List.of(name, List.of(arguments), answer));
+    return answer;
+  }
+
+  private static JsonNode read(Path file) throws Exception {
+    return ask("read", String.valueOf(file.getFileName()), Files.readString(file), "");
+  }
+
+  @BeforeAll
+  static void knowModels() throws Exception {
+    for (var entry : Manifest.read(SPEC.resolve("models/manifest.json")).models()) {
+      ask("know", entry.name(), Clone.config(entry.name()));
+    }
+  }
+
+  @AfterAll
+  static void keepAnswers() {
+    JSON.writeValue(Clone.HOME.resolve("checker/page/target/answers.json"), ASKED);
+  }
+
+  /// Without lanes and line breaks.
+  private static String bare(String text) {
+    return text.replaceAll("[\\s\\p{InBox_Drawing}]", "");
+  }
+
+  @Test
+  void everyFindingHasTheKernelsStatesAndTheTerminalsTexts() throws Exception {
+    for (var witness : Witness.all(SPEC, Findings.of(SPEC))) {
+      var finding = witness.finding();
+      var trace = read(Witness.trace(SPEC.resolve("findings"), finding));
+      ask(
+          "begin",
+          Clone.config(finding.model()) + "\n" + trace.get("set").asString(),
+          trace.get("repairs").asString(),
+          "",
+          "");
+      int at = 0;
+      for (var step : trace.get("steps")) {
+        assertTrue(ask("take", step.asString()).isEmpty(), finding.name());
+        at++;
+        assertEquals(JSON.readTree(Json.text(witness.behaviour().state(at))), ask("state", at));
+      }
+      assertEquals(witness.length(), at);
+      assertTrue(
+          ask("waits", at).isArray() && ask("whyNot", "r0", at / 2).isArray(), finding.name());
+      var terminal = bare(Files.readString(Witness.text(SPEC.resolve("findings"), finding)));
+      for (var text : texts(ask("look", at))) {
+        assertTrue(terminal.contains(bare(text.asString())), finding.name() + ": " + text);
+      }
+    }
+  }
+
+  private static List<JsonNode> texts(JsonNode look) {
+    var texts = new ArrayList<>(List.of(look.at("/ending/headline"), look.at("/ending/lines/0")));
+    for (var scene : look.get("scenes")) {
+      List.of("title", "label", "exactly").forEach(name -> texts.add(scene.get(name)));
+      List.of("changes", "sent").forEach(name -> scene.get(name).forEach(texts::add));
+    }
+    return texts;
+  }
+
+  @Test
+  void releasedTracesOpenAsRunsInEveryFormat() throws Exception {
+    for (var name : List.of("cancel.ndjson", "cancel.itf.json", "cancel.tlc.txt")) {
+      var trace = read(FILES.resolve("released").resolve(name));
+      assertEquals("cancel", trace.path("model").asString(), name);
+      assertEquals("FindStaleExportFreeze(r0, /a)", trace.at("/steps/2").asString(), name);
+    }
+  }
+
+  @Test
+  void aTraceAsPeopleSaveItIsTheSame() throws Exception {
+    var text = Files.readString(FILES.resolve("released/cancel.ndjson"));
+    for (var saved :
+        List.of(
+            "\uFEFF" + text.replace("\n", "\r\n"),
+            "```json\n" + text + "```\n",
+            "[" + text.replace("\n", ",\n") + "]")) {
+      assertEquals(ask("read", "a", text, ""), ask("read", "a", saved, ""));
+    }
+  }
+
+  @Test
+  void anotherProtocolIsPlain() throws Exception {
+    var text = "State 1: <Initial predicate>\nx = 1\n\nState 2: <Tick line 3, col 1>\nx = 2\n";
+    var step = ask("read", "a", text, "").at("/plain/steps/0");
+    assertEquals("Tick", step.get("title").asString());
+    assertEquals("x: 1 → 2", step.at("/changes/0").asString());
+  }
+
+  @Test
+  void whatIsWrongWithATraceIsSaidWithItsLine() throws Exception {
+    assertTrue(
+        read(FILES.resolve("traces/cut-off.ndjson"))
+            .get("problem")
+            .asString()
+            .matches("cut-off.ndjson:\\d: .*"));
+    assertTrue(
+        read(FILES.resolve("traces/not-enabled.ndjson"))
+            .get("headline")
+            .asString()
+            .contains("cannot be taken"));
+    assertEquals(
+        "a:1: \"tern\" is there twice",
+        ask("read", "a", "{\"tern\":1,\"tern\":1}", "").get("problem").asString());
+    var endless = "{\"tern\":1}" + "{\"action\":\"A\"}".repeat(2001);
+    assertTrue(
+        ask("read", "a", endless, "").get("problem").asString().contains("more than 2000 steps"));
+  }
+
+  @Test
+  void aSituationIsCompletedByWhatItsParserTakes() throws Exception {
+    ask("begin", Clone.config("cancel"), "", "", "");
+    assertEquals("{\"from\":3,\"words\":[\"exporting\"]}", ask("complete", "r0 ex").toString());
+    assertEquals("[\"/\",\"/a\"]", ask("complete", "(r0 works in ").get("words").toString());
+    assertEquals("[\"and\",\"or\"]", ask("complete", "r0 owns /a ").get("words").toString());
+    assertTrue(ask("complete", "r0 flies ").get("words").isEmpty());
+  }
+}

@@ -1,0 +1,9 @@
+/** The page that the build has made, and the clone around it. */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+export const home = path => fileURLToPath(new URL(`../../../../../${path}`, import.meta.url));
+export const text = path => readFileSync(home(path), 'utf8');
+
+export const FILE = pathToFileURL(home('checker/page/target/page/tern.html')).href;
+export const data = JSON.parse(/id="data">([^<]*)</.exec(text('checker/page/target/page/site/index.html'))[1]);

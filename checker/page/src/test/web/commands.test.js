@@ -1,0 +1,81 @@
+/** From the command line to the page. */
+import assert from 'node:assert/strict';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import test, { after } from 'node:test';
+import { click, key, launch, says, step, visit } from './browser.js';
+import { home, text } from './built.js';
+
+const browser = await launch();
+const cwd = mkdtempSync(join(tmpdir(), 'tern-'));
+after(() => browser.close());
+after(() => rmSync(cwd, { recursive: true }));
+
+/** As on a terminal, with a browser that does nothing. */
+const env = { TERN: home('checker/tern'), ...process.env, TERN_OPTS: '-Dtern.paper=100', BROWSER: 'true' };
+
+function tern(words, expected) {
+  const { stdout, stderr } = spawnSync('bash', ['-c', `"$TERN" ${words}`], { cwd, env, encoding: 'utf8' });
+  assert.match(stdout + stderr, expected);
+  return expected.exec(stdout + stderr)[1];
+}
+
+const opened = words => tern(words, /The page is at (\S+)/);
+const hinted = words => opened(tern(words, /in a browser:\n {2}checker\/tern (.*)/));
+
+test('the line of check opens its counterexample, to step back, branch and reopen', () => visit(browser, hinted('check cancel --protocol seed'), async page => {
+  await says(page, '.ending', 'r1 crashed');
+  await page.keyboard.press('ArrowLeft');
+  await click(page, step('HandleMdsMap(r0, 1)'));
+  await visit(browser, page.url(), other => says(other, '.scene', /Step 7\s+From the monitor to r0/));
+  await page.goBack();
+  await click(page, key('on'));
+  await says(page, '.ending', 'r1 crashed');
+}));
+
+test('so do the lines of the other commands', async () => {
+  writeFileSync(join(cwd, 'a trace'), text('spec/findings/unknown-cancel.ndjson'));
+  for (const [words, seen] of [
+    ['replay "a trace"', 'r1 crashed'],
+    ['explain "a trace" --format terminal --reduce', 'r1 crashed'],
+    ['explore cancel --set MaxLocks=0', 'MaxLocks=0'],
+    ['liveness handover --without channels', '∞'],
+  ]) await visit(browser, hinted(words), page => says(page, 'main', seen));
+});
+
+test('a protocol in Java has a plain view', async () => {
+  const address = hinted(`explore tern.examples.LeaseLock --set clients=2 --set lease=2 --class-path "${home('checker/examples/target/classes')}"`);
+  await visit(browser, address, async page => {
+    await click(page, key('h2'));
+    await page.reload();
+    await says(page, '.scene', 'Step 2 of');
+  });
+});
+
+test('a model of your own goes into the page and its address, whatever its name', async () => {
+  writeFileSync(join(cwd, '<!--<script> & 5%.cfg'), text('spec/models/cancel.cfg'));
+  writeFileSync(join(cwd, 'tern.html'), 'mine');
+  await visit(browser, opened(`page '<!--<script> & 5%.cfg' --steps 'ExportDir(r0, /a, r1)'`), async page => {
+    await says(page, '.scene', 'Step 1');
+    await page.reload();
+    assert.equal(await page.inputValue(key('model')), '<!--<script> & 5%.cfg');
+  });
+  assert.equal(readFileSync(join(cwd, 'tern.html'), 'utf8'), 'mine');
+  tern('page cancel --steps "Halt(r0)"', /^tern: --steps: step 1, Halt\(r0\), is not enabled; .*\n$/);
+});
+
+test('the served page searches under its security policy', { timeout: 300000 }, async () => {
+  const server = spawn(env.TERN, ['serve', '--port', '0'], { env });
+  try {
+    const [address] = /http\S+/.exec(await once(server.stdout, 'data'));
+    await visit(browser, `${address}#model=cancel`, async page => {
+      await click(page, key('find'));
+      await says(page, '.ending', 'r1 crashed');
+    });
+  } finally {
+    server.kill();
+  }
+});

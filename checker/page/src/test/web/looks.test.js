@@ -1,0 +1,38 @@
+/** Accessibility and layout, from a phone to a projector. */
+import assert from 'node:assert/strict';
+import test, { after } from 'node:test';
+import axe from 'axe-core';
+import { click, key, launch, step, visit } from './browser.js';
+import { FILE } from './built.js';
+
+const browser = await launch();
+after(() => browser.close());
+
+const CRASH = 'model=cancel&rules=order+loss&steps=ExportDir(r0,/a,r1);RemoteWaiter(r0,/a);FindStaleExportFreeze(r0,/a);HandleExportCancel(r1,r0)~2';
+
+for (const [width, colorScheme] of [[320, 'light'], [390, 'dark'], [800, 'light'], [1280, 'dark'], [1920, 'light']]) {
+  test(`${width} pixels, ${colorScheme}: axe finds nothing serious, nothing scrolls sideways`, () => visit(browser, FILE, async page => {
+    await page.evaluate(axe.source);
+    for (const address of ['', 'lesson=bystanders&part=break', 'lesson=journal', CRASH]) {
+      await page.goto(`${FILE}#${address}`);
+      if (address === CRASH) for (const fold of ['.more', '.rules', '.code']) await page.locator(`${fold} > summary`).press('Enter');
+      const { violations } = await page.evaluate(() => window.axe.run({ resultTypes: ['violations'] }));
+      assert.deepEqual(violations.filter(it => /serious|critical/.test(it.impact)).map(it => `${address} ${it.id} ${it.nodes[0].target}`), []);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, address);
+    }
+  }, { viewport: { width, height: 800 }, colorScheme }));
+}
+
+test('on a phone, the verdict is in sight of the last click', () => visit(browser, `${FILE}#lesson=freeze`, async page => {
+  await click(page, step('AuthUnpin(r0, /a)'));
+  await click(page, step('HandleExportDiscoverAck(r0, r1)'));
+  const { y, height } = await page.locator(key('next')).boundingBox();
+  assert.ok(y >= 0 && y + height <= 844 && height >= 44);
+}, { viewport: { width: 390, height: 844 } }));
+
+test('the first key skips the header and keeps the run', () => visit(browser, `${FILE}#${CRASH}`, async page => {
+  await page.waitForSelector('#stage');
+  for (const name of ['Tab', 'Enter']) await page.keyboard.press(name);
+  assert.equal(await page.evaluate(() => document.activeElement.id), 'stage');
+  assert.match(page.url(), /at=4$/);
+}));

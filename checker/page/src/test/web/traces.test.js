@@ -1,0 +1,76 @@
+/** Free play, addresses and dropped traces. */
+import assert from 'node:assert/strict';
+import test, { after } from 'node:test';
+import { click, key, launch, says, step, visit } from './browser.js';
+import { FILE, text } from './built.js';
+
+const browser = await launch();
+after(() => browser.close());
+
+const drop = (page, bytes) => page.evaluate(content => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([Uint8Array.from(atob(content), c => c.charCodeAt(0))], 'trace'));
+  dispatchEvent(new DragEvent('drop', { dataTransfer }));
+}, Buffer.from(bytes).toString('base64'));
+
+test('a search completes words, keeps the run after a typo, finds, and stops', () => visit(browser, `${FILE}#model=cancel&steps=ExportDir(r0,/a,r1)`, async page => {
+  await page.fill('#situation', 'r0 crashed');
+  await page.keyboard.press('Enter');
+  await says(page, '.find', 'Your run is still here');
+  assert.match(page.url(), /at=1$/);
+  await page.fill('#situation', 'r1 ab');
+  for (const name of ['ArrowDown', 'Enter', 'Enter']) await page.keyboard.press(name);
+  await says(page, '.ending', 'r1 crashed');
+  await click(page, '.more summary');
+  await says(page, '.more', 'handle_export_cancel');
+  await page.selectOption(key('model'), 'detour-large');
+  await page.fill('#situation', 'SingleWriterInv fails');
+  await page.keyboard.press('Enter');
+  await says(page, '.find', /… [1-9]/);
+  await click(page, key('find'));
+  await says(page, '.find', 'Stopped.');
+}));
+
+test('the network loses a message, or delivers it twice', () => visit(browser, `${FILE}#model=cancel&steps=ExportDir(r0,/a,r1)`, async page => {
+  await page.uncheck(key('loss'));
+  await page.uncheck(key('duplication'));
+  await click(page, step('HandleExportDiscover(r1, r0)~again'));
+  await click(page, step('HandleExportDiscover(r1, r0)~lost'));
+  await page.reload();
+  await says(page, '.scene', 'The network loses');
+}));
+
+test('an old address opens, and a wrong one says what is wrong', () => visit(browser, FILE, async page => {
+  const steps = 'ExportDir(r0,/a,r1);RemoteWaiter(r0,/a);FindStaleExportFreeze(r0,/a);HandleExportCancel(r1,r0)~2';
+  for (const [address, words] of [
+    [`lesson=1&part=break&model=handover&repairs=unordered&steps=${steps}`, 'r1 crashed'],
+    ['model=<i>none</i>', '“<i>none</i>”, which does not exist'],
+    ['lesson=gone', 'There is no lesson “gone”'],
+    ['model=cancel&steps=ExportDir(r0,/a,r1);Halt(r0)', 'Step 2 of this address cannot be taken'],
+    ['model=cancel&repairs=Nothing', 'no repair “Nothing”'],
+    ['model=cancel&set=MaxPinz=1', 'no such constant'],
+    ['trace=plain&at=2', 'Drop it here again'],
+  ]) {
+    await page.goto(`${FILE}#${address}`);
+    await says(page, '[role=alert]', words);
+  }
+}));
+
+test('a dropped trace opens, and a damaged one leaves the run alone', () => visit(browser, FILE, async page => {
+  await drop(page, Buffer.from('\uFEFF' + text('checker/src/test/resources/released/cancel.tlc.txt'), 'utf16le'));
+  await says(page, '.ending', 'r1 crashed');
+  await drop(page, '{"tern": 1}\n{"action" "A"}');
+  await says(page, '.notice', 'trace:2: what begins here is not JSON');
+  assert.match(page.url(), /at=7$/);
+  await drop(page, '{"states": [{"x": 1}, {"x": "<b>"}], "loop": 0}');
+  await says(page, '.changes', 'x: "<b>" → 1');
+  await says(page, '.scene', 'Steps 1 to 2 are repeated for ever');
+  await page.goBack();
+  await says(page, '.ending', 'r1 crashed');
+}));
+
+test('a browser without workers is told so', () => visit(browser, `${FILE}#lesson=free`, async page => {
+  await page.evaluate(() => delete window.Worker);
+  await click(page, key('find'));
+  await says(page, '.find', 'All else works');
+}));

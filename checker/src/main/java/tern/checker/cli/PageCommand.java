@@ -1,0 +1,106 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tern.checker.page.Browser;
+import tern.checker.page.PageFile;
+import tern.tla.OutputFile;
+import tern.tla.UserError;
+import tern.tla.trace.Behaviour;
+import tern.words.Account;
+import tern.words.Endings;
+import tern.words.KernelMachine;
+
+/// `tern page`: the page as one file.
+@Command(
+    name = "page",
+    description = {
+      "Writes the page, with lessons and free play, as one file, and opens it.",
+      "The kernel runs in the browser: the file needs no server and no network.",
+      "Exit code: 0 written, 2 bad input.",
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  tern page",
+      "  tern page --output lessons.html",
+      "  tern page my.cfg --protocol sound",
+      "  tern page cancel --steps 'ExportDir(r0, /a, r1); PublishStopping(r1)'",
+    })
+final class PageCommand implements Callable<Integer> {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "MODEL",
+      completionCandidates = KnownModels.class,
+      description = "Begin with free play in this model, by name or as a .cfg file.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--steps",
+      paramLabel = "EVENTS",
+      description = "Take these events first, with semicolons between them.")
+  private String steps = "";
+
+  @Option(
+      names = "--output",
+      paramLabel = "FILE",
+      description = "Write it there and do not open it; by default, a new tern.html here.")
+  private @Nullable Path output;
+
+  @Mixin private ModelOptions models = new ModelOptions();
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    OutputFile.checkAny(output);
+    for (var option : List.of("--steps", "--protocol", "--repair", "--set")) {
+      if (name == null && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw new UserError(option + " goes with a model: tern page MODEL " + option + " ...");
+      }
+    }
+    var page = name == null ? PageFile.lessons() : PageFile.of(account(models.choose(name)));
+    if (output == null) {
+      Browser.saveAndOpen(page, "tern", spec.commandLine().getOut());
+    } else {
+      OutputFile.write(output, page);
+    }
+    return Main.HOLDS;
+  }
+
+  private Account account(ChosenModel chosen) {
+    var machine = new KernelMachine(chosen.model());
+    var moves = new ArrayList<Behaviour.Move>();
+    for (var step : steps.split(";", -1)) {
+      if (!step.isBlank()) {
+        var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
+        moves.add(among(machine.moves(state), step, moves.size() + 1));
+      }
+    }
+    var behaviour = new Behaviour(machine.initial(), moves);
+    return chosen.account(behaviour, Endings.of(chosen.model(), behaviour, chosen.repairs(), ""));
+  }
+
+  private static Behaviour.Move among(List<Behaviour.Move> enabled, String step, int number) {
+    var titles = enabled.stream().map(move -> String.valueOf(move.call())).toList();
+    int found = titles.stream().map(PageCommand::tight).toList().indexOf(tight(step));
+    if (found < 0) {
+      throw new UserError(
+          "--steps: step %d, %s, is not enabled; enabled: %s"
+              .formatted(
+                  number, step.strip(), titles.isEmpty() ? "nothing" : String.join(", ", titles)));
+    }
+    return enabled.get(found);
+  }
+
+  private static String tight(String title) {
+    return title.replaceAll("\\s", "");
+  }
+}

@@ -1,0 +1,78 @@
+package tern.checker.own;
+
+import picocli.CommandLine.ParseResult;
+import tern.checker.page.Browser;
+import tern.checker.page.PageFile;
+import tern.checker.page.PageHint;
+import tern.harness.Property;
+import tern.harness.Violation;
+import tern.harness.Walk;
+import tern.tla.OutputFile;
+import tern.tla.UserError;
+import tern.tla.trace.TraceHead;
+import tern.words.Ending;
+import tern.words.TraceFormat;
+
+/// `--format html` for a protocol that is a class.
+final class OwnPage {
+  static final String FORMAT = "--format";
+  static final String OUTPUT = "--output";
+
+  private OwnPage() {}
+
+  /// Says what is wrong with the options, before anything takes long.
+  static void check(ParseResult options) {
+    if (!options.hasMatchedOption(FORMAT) && !options.hasMatchedOption(OUTPUT)) {
+      return;
+    }
+    if (options.matchedOptionValue(FORMAT, TraceFormat.TERMINAL) != TraceFormat.HTML) {
+      throw new UserError("with a class, --format and --output are for --format html alone");
+    }
+    if (options.hasMatchedOption("--json")) {
+      throw new UserError("--json goes without --format and --output");
+    }
+    OutputFile.checkAny(options.matchedOptionValue(OUTPUT, null));
+  }
+
+  static boolean isWanted(Request request) {
+    return request.options().hasMatchedOption(FORMAT);
+  }
+
+  /// @param repeated how many of the last steps are repeated for ever; less than 0 if none is
+  static void deliver(
+      Request request,
+      OwnProtocol protocol,
+      Walk<Object, Object, Object, Object> walk,
+      int repeated,
+      Ending ending) {
+    Browser.deliver(
+        PageFile.of(protocol.name(), protocol.system(), walk, repeated, ending),
+        request.options().matchedOptionValue(OUTPUT, null),
+        request.out());
+  }
+
+  /// A behaviour in which something never comes about.
+  static void deliver(Request request, OwnProtocol protocol, Violation<Object, Object> violation) {
+    var walk = Walk.along(protocol.system(), violation.path());
+    violation.cycle().forEach(walk::take);
+    deliver(request, protocol, walk, violation.cycle().size(), new Ending(true, violation.what()));
+  }
+
+  /// Prints the command that opens the counterexample of a property, if it has one.
+  static void hint(Request request, OwnProtocol protocol, Property<Object> violated) {
+    var words = new StringBuilder(TraceHead.quoted(request.name()));
+    String path = request.options().matchedOptionValue(OwnCommands.CLASS_PATH, "");
+    if (!path.isEmpty()) {
+      words.append(" --class-path ").append(TraceHead.quoted(path));
+    }
+    protocol
+        .set()
+        .forEach(
+            (name, value) -> words.append(" --set ").append(TraceHead.quoted(name + "=" + value)));
+    PageHint.html(
+        violated.kind() == Property.Kind.EVENTUALLY
+            ? "liveness " + words
+            : "find " + words + " " + TraceHead.quoted(violated.name() + " fails"),
+        request.out());
+  }
+}

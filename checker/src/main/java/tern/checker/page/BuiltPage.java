@@ -1,0 +1,64 @@
+package tern.checker.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import tern.tla.Cleanup;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+
+/// Where the page is. In a clone, the launcher builds it when it is first needed.
+public final class BuiltPage {
+  /// The page as one file.
+  public static final String FILE = "tern.html";
+
+  /// The directory with the same as files for a server.
+  public static final String SITE = "site";
+
+  private static final String PREFIX = "tern: ";
+
+  private BuiltPage() {}
+
+  /// The directory that has both; a [UserError] says why there is none.
+  static Path directory() {
+    var home = Path.of(System.getProperty("tern.home", "."));
+    if (Files.isRegularFile(home.resolve("page").resolve(FILE))) {
+      return home.resolve("page");
+    }
+    var launcher = System.getProperty("tern.launcher");
+    if (launcher != null) {
+      build(launcher);
+    }
+    var built = home.resolve("checker/page/target/page");
+    if (!Files.isRegularFile(built.resolve(FILE))) {
+      throw new UserError(
+          "the page is missing in " + home + ": in a clone, checker/tern page builds it");
+    }
+    return built;
+  }
+
+  private static void build(String launcher) {
+    var builder = new ProcessBuilder("bash", launcher, "--build-page").redirectErrorStream(true);
+    builder.environment().put(Cleanup.CHILD, "1");
+    try {
+      var process = Cleanup.start(builder);
+      var complaint = "the page could not be built";
+      try (var said = process.inputReader(UTF_8)) {
+        for (var line = said.readLine(); line != null; line = said.readLine()) {
+          if (line.startsWith(PREFIX)) {
+            complaint = line.substring(PREFIX.length());
+          } else {
+            System.err.println(line);
+          }
+        }
+      }
+      if (process.onExit().join().exitValue() != 0) {
+        throw new UserError(complaint);
+      }
+    } catch (IOException e) {
+      throw new UserError("cannot build the page: " + TextFiles.reason(e), e);
+    }
+  }
+}

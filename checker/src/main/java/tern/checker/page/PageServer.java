@@ -1,0 +1,154 @@
+package tern.checker.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+
+/// Serves the page to this machine alone. Its files are read once at the start: a request names an
+/// entry of that table, never a path.
+public final class PageServer implements AutoCloseable {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final String INDEX = "/index.html";
+  private static final Map<String, String> TYPES =
+      Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
+
+  /// The only script that cannot be a file of its own.
+  private static final Pattern IMPORT_MAP =
+      Pattern.compile("<script type=\"importmap\">([^<]*)</script>");
+
+  private final Map<String, String> files;
+  private final String policy;
+  private final HttpServer server;
+
+  private PageServer(Map<String, String> files, HttpServer server) {
+    this.files = files;
+    this.policy = policy(files.getOrDefault(INDEX, ""));
+    this.server = server;
+  }
+
+  /// Starts one; port 0 is any that is free.
+  public static PageServer start(int port) {
+    var files = read(BuiltPage.directory().resolve(BuiltPage.SITE));
+    try {
+      var server =
+          HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);
+      var page = new PageServer(files, server);
+      server.createContext("/", page::answer);
+      server.setExecutor(Thread::startVirtualThread);
+      server.start();
+      return page;
+    } catch (IOException e) {
+      throw new UserError(
+          "cannot listen on port %d (%s): name another with --port, or 0 for any"
+              .formatted(port, TextFiles.reason(e)),
+          e);
+    }
+  }
+
+  private static Map<String, String> read(Path site) {
+    try (var all = Files.list(site)) {
+      return all.collect(Collectors.toMap(file -> "/" + file.getFileName(), TextFiles::read));
+    } catch (IOException e) {
+      throw new UserError("cannot read " + site + ": " + TextFiles.reason(e), e);
+    }
+  }
+
+  private static String policy(String index) {
+    var hashes =
+        IMPORT_MAP.matcher(index).results().map(it -> " 'sha256-" + hash(it.group(1)) + "'");
+    return "default-src 'none'; script-src 'self'"
+        + hashes.collect(joining())
+        + "; style-src 'self'; img-src data:; base-uri 'none'; form-action 'none';"
+        + " frame-ancestors 'none'";
+  }
+
+  private static String hash(String script) {
+    try {
+      return Base64.getEncoder()
+          .encodeToString(MessageDigest.getInstance("SHA-256").digest(script.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// Where the page is.
+  public URI address() {
+    return URI.create("http://" + LOOPBACK + ":" + server.getAddress().getPort() + "/");
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var path = exchange.getRequestURI().getRawPath();
+      var name = path.equals("/") ? INDEX : path;
+      var file = files.get(name);
+      if (!isOwn(exchange.getRequestHeaders())) {
+        refuse(exchange, 403, "This server answers only its own page");
+      } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
+        exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+        refuse(exchange, 405, "Nothing can be sent to this server");
+      } else if (file == null) {
+        refuse(exchange, 404, "There is no such file");
+      } else {
+        send(
+            exchange,
+            200,
+            TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
+            file);
+      }
+    }
+  }
+
+  /// Another site can make a browser ask, under its own name or with its own origin.
+  private boolean isOwn(Headers request) {
+    int port = server.getAddress().getPort();
+    var suffix = port == 80 ? "" : ":" + port;
+    var host = String.valueOf(request.getFirst("Host"));
+    var origin = request.getFirst("Origin");
+    return List.of(LOOPBACK + suffix, "localhost" + suffix).contains(host)
+        && (origin == null || origin.equals("http://" + host));
+  }
+
+  private void refuse(HttpExchange exchange, int status, String why) throws IOException {
+    send(exchange, status, "text/plain", why + ": open " + address() + "\n");
+  }
+
+  private void send(HttpExchange exchange, int status, String type, String text)
+      throws IOException {
+    var headers = exchange.getResponseHeaders();
+    headers.set("Content-Type", type + "; charset=utf-8");
+    headers.set("Content-Security-Policy", policy);
+    headers.set("X-Content-Type-Options", "nosniff");
+    headers.set("Cross-Origin-Resource-Policy", "same-origin");
+    headers.set("Cache-Control", "no-cache");
+    if (exchange.getRequestMethod().equals("HEAD")) {
+      exchange.sendResponseHeaders(status, -1);
+    } else {
+      var body = text.getBytes(UTF_8);
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}
