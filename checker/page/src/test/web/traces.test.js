@@ -58,15 +58,15 @@ test('an old address opens, and a wrong one says what is wrong', () => visit(bro
 
 test('a dropped trace opens, and a damaged one leaves the run alone', () => visit(browser, FILE, async page => {
   await drop(page, Buffer.from('\uFEFF' + text('checker/src/test/resources/released/cancel.tlc.txt'), 'utf16le'));
-  await says(page, '.ending', 'r1 crashed');
+  await says(page, '.scene', 'Give up handing over /a');
   await drop(page, '{"tern": 1}\n{"action" "A"}');
   await says(page, '.notice', 'trace:2: what begins here is not JSON');
-  assert.match(page.url(), /at=7$/);
+  assert.match(page.url(), /at=3$/);
   await drop(page, '{"states": [{"x": 1}, {"x": "<b>"}], "loop": 0}');
   await says(page, '.changes', 'x: "<b>" → 1');
   await says(page, '.scene', 'Steps 1 to 2 are repeated for ever');
   await page.goBack();
-  await says(page, '.ending', 'r1 crashed');
+  await says(page, '.scene', 'Give up handing over /a');
 }));
 
 test('a browser without workers is told so', () => visit(browser, `${FILE}#lesson=free`, async page => {
