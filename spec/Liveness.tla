@@ -27,6 +27,7 @@ LOCAL Message(r, p) ==
        \/ HandleDiscover(r, p) \/ HandleDiscoverReply(r, p)
        \/ HandleCacheExpire(r, p) \/ HandleResolve(r, p)
        \/ HandleGatherCaps(r, p) \/ HandleExportCaps(r, p) \/ HandleExportCapsAck(r, p)
+       \/ HandleOpenIno(r, p) \/ HandleOpenInoReply(r, p)
        \/ HandleCacheRejoin(r, p) \/ HandleCacheRejoinAck(r, p)
        \/ HandleSlaveAuthPin(r, p) \/ HandleSlaveAuthPinAck(r, p)
        \/ HandleExportAuthPin(r, p) \/ HandleExportAuthPinAck(r, p)

@@ -85,7 +85,8 @@ LOCAL HandleMdsFailure(t, who) ==
         forgotten == IF ForgetRejoinedCaps
                      THEN [again EXCEPT !.mds.sessionMap.rejoin.capImports = ForgetCapImports(@, who)]
                      ELSE again
-    IN ForgetSlave(EndSlaveRequestsOf(HandleMdsFailureOrStop(forgotten, who), who), who)
+        ended == ForgetSlave(EndSlaveRequestsOf(HandleMdsFailureOrStop(forgotten, who), who), who)
+    IN KickOpenInoPeers(ended, who)
 
 (* The ranks that are up in the new map with another instance than in the  *)
 (* old one.                                                                *)
@@ -154,7 +155,7 @@ LOCAL EnterState(t, old) ==
     IN CASE state = old.state[t.mds.rank] -> t
          [] state = "resolve" -> [t EXCEPT !.mds.recovery.resolveGather = set]
          [] state = "reconnect" -> ReconnectClients(t)
-         [] state = "rejoin" -> EnterRejoin(t, old.state[t.mds.rank] # "reconnect")
+         [] state = "rejoin" -> OpenMissingInos(EnterRejoin(t, old.state[t.mds.rank] # "reconnect"))
          [] state = "active" -> WakeAll(ForgetRejoin(t), "Active")
          [] OTHER -> t
 
@@ -185,6 +186,16 @@ LOCAL SeeRecovered(t, old) ==
                \/ old.state[q] = "rejoin" /\ new.incarnation[q] # old.incarnation[q]
         recovered == \E q \in Ranks \ {t.mds.rank} : back(q)
     IN IF State(t.mds) \in AtLeastRejoin /\ recovered THEN KickDiscovers(t) ELSE t
+
+(* Look-ups by inode number go on when a rank can answer that could not,   *)
+(* or is forgotten.                                                        *)
+LOCAL SeePeers(t, old) ==
+    LET new == t.mds.map
+        back(q) ==
+            /\ new.state[q] \in AtLeastRejoin
+            /\ old.state[q] \notin AtLeastRejoin \/ new.incarnation[q] # old.incarnation[q]
+    IN IF old.state[t.mds.rank] # "rejoin" THEN t
+       ELSE FoldRanks(KickOpenInoPeers, t, {q \in Ranks : back(q)} \cup Gone(t))
 
 (* Ranks that are active can answer again. *)
 LOCAL SeeActive(t, old) ==
@@ -217,7 +228,7 @@ LOCAL SeeMap(t, map) ==
         resolving == JoinResolve(entered, old, gone \cap r.resolveGather # {})
         rejoins == gone \cap (r.rejoinGather \cup r.rejoinAckGather)
         rejoining == JoinRejoin(resolving, old, rejoins # {})
-        handled == SeeStopped(SeeActive(SeeRecovered(rejoining, old), old), old)
+        handled == SeeStopped(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old)
     IN WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN handled ELSE seen, "Map")
 
 HandleMdsMap(r, k) ==

@@ -267,7 +267,7 @@ QuietRecoveryInv ==
             LET recovery == mds[r].recovery
                 sessions == mds[r].sessionMap
             IN /\ recovery.resolveGather = {} /\ recovery.rejoinGather = {}
-               /\ ~recovery.resolvesPending /\ ~recovery.rejoinsPending
+               /\ ~recovery.resolvesPending /\ ~recovery.rejoinsPending /\ OpenInos(mds[r]) = Empty
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
                /\ sessions.rejoin.clients = {} /\ sessions.rejoin.capImports = Empty
 

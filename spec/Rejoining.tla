@@ -5,7 +5,7 @@
 (* replica maps of all others. A survivor declares its replicas of what a  *)
 (* recovering rank owns, with their nonces.                                *)
 (***************************************************************************)
-EXTENDS Discovery, Reconnecting
+EXTENDS Discovery, Opening
 
 LOCAL Own(m) == {d \in Held(m) : m.cache[d].auth}
 
@@ -93,7 +93,7 @@ LOCAL Rejoin(m, q, strong) ==
     LET theirs == {d \in Held(m) \ Own(m) : AuthorityOf(m, d) = Sole(q)}
     IN [type |-> "MMDSCacheRejoin", epoch |-> 0, sender |-> 0, receiver |-> 0, strong |-> strong,
         dirs |-> [d \in theirs |-> IF strong THEN m.cache[d].nonce ELSE 0],
-        caps |-> IF strong THEN Empty ELSE CapExports(m, theirs)]
+        caps |-> IF strong THEN Empty ELSE CapExports(m, theirs \cup FoundAt(m, q))]
 
 LOCAL SendRejoin(t, q) ==
     LET sent == [t EXCEPT !.mds.recovery.rejoinSent = @ \cup {q},
@@ -108,8 +108,29 @@ RejoinSendRejoins(t) ==
         all(x) == FoldRanks(SendRejoin, CheckSubtrees(x), Unsent(x.mds))
         finish(x) == IF State(x.mds) = "rejoin" /\ x.mds.recovery.rejoinGather = {}
                      THEN RejoinGatherFinish(x) ELSE x
-    IN IF t.mds.recovery.resolveGather # {} THEN [t EXCEPT !.mds.recovery.rejoinsPending = TRUE]
+    IN IF t.mds.recovery.resolveGather # {} \/ Unopened(t.mds) # {}
+       THEN [t EXCEPT !.mds.recovery.rejoinsPending = TRUE]
        ELSE Then(all(known), finish)
+
+(* MDCache::maybe_send_pending_rejoins *)
+MaybeSendPendingRejoins(t) ==
+    IF t.mds.recovery.rejoinsPending /\ (HoldRejoins => IsRejoining(t.mds.map))
+    THEN RejoinSendRejoins(t) ELSE t
+
+(***************************************************************************)
+(* HandleOpenInoReply(r, p)      WHO: a rank that recovers                 *)
+(* CEPH: MDCache::handle_open_ino_reply, rejoin_open_ino_finish            *)
+(* The rank asks the next one, or has found the owner of the file. After   *)
+(* the last file it sends the rejoins that have waited.                    *)
+(***************************************************************************)
+LOCAL RejoinOpenInoFinish(t) ==
+    IF Unopened(t.mds) # {} THEN t
+    ELSE MaybeSendPendingRejoins([t EXCEPT !.mds.recovery.rejoinGather = @ \ {t.mds.rank}])
+
+LOCAL TakeOpenInoReply(t, from, message) ==
+    IF IsChecking(t.mds, message.dir, from) THEN RejoinOpenInoFinish(NoteOpenInoReply(t, from, message)) ELSE t
+
+HandleOpenInoReply(r, p) == /\ Receive(r, p, "MMDSOpenInoReply", TakeOpenInoReply)
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
@@ -178,7 +199,8 @@ HandleCacheRejoin(r, p) == /\ Receive(r, p, "MMDSCacheRejoin", HandleRejoin)
 LOCAL HandleRejoinAck(t, from, message) ==
     LET told == {d \in DOMAIN message.dirs : d \in Held(t.mds) /\ ~t.mds.cache[d].auth}
         take(x, d) == [x EXCEPT !.mds.cache[d].nonce = message.dirs[d]]
-        exported == ExportRejoinedCaps(FoldDown(take, t, told), from, message.imported)
+        renewed == ForgetOpenInos(FoldDown(take, t, told), DOMAIN message.imported)
+        exported == ExportRejoinedCaps(renewed, from, message.imported)
         taken == Then(exported, LAMBDA x : [x EXCEPT !.mds.recovery.rejoinAckGather = @ \ {from}])
     IN Then(taken, LAMBDA x : IF State(x.mds) = "rejoin" THEN RejoinMaybeDone(x) ELSE x)
 

@@ -44,8 +44,7 @@ MaybeResolveFinish(t) ==
         decided == DisambiguateMyImports(DisambiguateOtherImports(t))
     IN IF m.recovery.resolveGather # {} THEN t
        ELSE IF State(m) = "resolve" THEN AskFor(RecalcAuthBits(decided), AfterResolve(m))
-       ELSE IF m.recovery.rejoinsPending /\ (HoldRejoins => IsRejoining(m.map))
-       THEN RejoinSendRejoins(known) ELSE known
+       ELSE MaybeSendPendingRejoins(known)
 
 ---------------------------------------------------------------------------
 (***************************************************************************)

@@ -236,11 +236,13 @@ FirstMap ==
 (*                   ranks whose outcome is unknown                        *)
 (*   resolvesPending, rejoinsPending  resolves or rejoins that wait for    *)
 (*                   something else to end                                 *)
-(*   rejoinGather    the ranks whose rejoin is missing                     *)
+(*   rejoinGather    the ranks whose rejoin is missing; itself while it    *)
+(*                   looks for files by their inode numbers                *)
 (*   rejoinAckGather  the ranks whose answer to this one's rejoin is       *)
 (*                   missing; itself while it opens sessions               *)
 (*   rejoinSent      the ranks that have this one's rejoin                 *)
 (*   rejoinAckSent   the ranks that have the answer to theirs              *)
+(*   openInos        look-ups by inode number, if any: see module Opening  *)
 (***************************************************************************)
 NoRecovery ==
     [recoverySet |-> {}, resolveGather |-> {}, otherAmbiguousImports |-> Empty,

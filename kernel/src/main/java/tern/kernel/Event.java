@@ -162,6 +162,12 @@ public sealed interface Event {
   /// Another rank says what it owns, and of what it does not know. Ceph: `MDCache::handle_resolve`.
   record HandleResolve(Rank r, Rank p) implements Delivery {}
 
+  /// A rank that recovers asks who owns a file. Ceph: `MDCache::handle_open_ino`.
+  record HandleOpenIno(Rank r, Rank p) implements Delivery {}
+
+  /// A rank answers whether it owns a file. Ceph: `MDCache::handle_open_ino_reply`.
+  record HandleOpenInoReply(Rank r, Rank p) implements Delivery {}
+
   /// Another rank says what it holds. Ceph: `MDCache::handle_cache_rejoin`.
   record HandleCacheRejoin(Rank r, Rank p) implements Delivery {}
 

@@ -26,6 +26,7 @@ import tern.kernel.journal.Entry;
 import tern.kernel.pinning.RemotePinning;
 import tern.kernel.recovery.Boot;
 import tern.kernel.recovery.Claims;
+import tern.kernel.recovery.Opening;
 import tern.kernel.recovery.Rejoins;
 import tern.kernel.recovery.Segment;
 import tern.kernel.session.CapExports;
@@ -114,6 +115,10 @@ public final class Kernel {
               e, input, Message.MMDSSlaveAuthPinAck.class, RemotePins::handleSlaveAuthPinAck);
       case Event.HandleResolve e ->
           turn.receive(e, input, Message.MMDSResolve.class, Claims::handleResolve);
+      case Event.HandleOpenIno e ->
+          turn.receive(e, input, Message.MMDSOpenIno.class, Opening::handleOpenIno);
+      case Event.HandleOpenInoReply e ->
+          turn.receive(e, input, Message.MMDSOpenInoReply.class, Opening::handleOpenInoReply);
       case Event.HandleCacheRejoin e ->
           turn.receive(e, input, Message.MMDSCacheRejoin.class, Rejoins::handleCacheRejoin);
       case Event.HandleCacheRejoinAck e ->

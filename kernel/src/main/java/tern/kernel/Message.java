@@ -482,4 +482,31 @@ public sealed interface Message {
       return new MMDSCacheRejoinAck(epoch, sender, receiver, dirs, imported);
     }
   }
+
+  /// From a rank that recovers: who owns the file in `dir`?
+  record MMDSOpenIno(int epoch, int sender, int receiver, Dir dir) implements Message {
+    /// Before it is sent.
+    public MMDSOpenIno(Dir dir) {
+      this(0, 0, 0, dir);
+    }
+
+    @Override
+    public MMDSOpenIno stamped(int epoch, int sender, int receiver) {
+      return new MMDSOpenIno(epoch, sender, receiver, dir);
+    }
+  }
+
+  /// The answer: the sender does if `found`; else `hint` names the authority, or no rank.
+  record MMDSOpenInoReply(int epoch, int sender, int receiver, Dir dir, boolean found, Rank hint)
+      implements Message {
+    /// Before it is sent.
+    public MMDSOpenInoReply(Dir dir, boolean found, Rank hint) {
+      this(0, 0, 0, dir, found, hint);
+    }
+
+    @Override
+    public MMDSOpenInoReply stamped(int epoch, int sender, int receiver) {
+      return new MMDSOpenInoReply(epoch, sender, receiver, dir, found, hint);
+    }
+  }
 }

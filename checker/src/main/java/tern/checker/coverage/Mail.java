@@ -64,6 +64,8 @@ public enum Mail {
           Message.MMDSExportAuthPin _,
           Message.MMDSExportAuthPinAck _,
           Message.MMDSExportRequestFinish _,
+          Message.MMDSOpenIno _,
+          Message.MMDSOpenInoReply _,
           Message.MGatherCaps _,
           Message.MExportCaps _,
           Message.MExportCapsAck _ ->

@@ -27,7 +27,7 @@ final class RejoinRows {
     return table
         .step(
             "rejoin.waits",
-            "Rejoins wait for the last resolve.",
+            "Rejoins wait for the last resolve, and for files that are opened by number.",
             AtRank.class,
             step -> !step.recovery().rejoinsPending() && step.recoveryNow().rejoinsPending())
         .dies(

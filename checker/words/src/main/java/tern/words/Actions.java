@@ -139,6 +139,12 @@ public final class Actions {
         "HandleResolve(r, p)",
         "A rank lists its subtrees and its ambiguous imports: accept them, and resolve own ambiguous imports.");
     add(
+        "HandleOpenIno(r, p)",
+        "A recovering rank looks for a file by its inode number: claim it, or name its owner if known.");
+    add(
+        "HandleOpenInoReply(r, p)",
+        "The owner of a file is found, or the next rank is asked; after the last file, send the rejoins.");
+    add(
         "HandleCacheRejoin(r, p)",
         "After the resolve, a rank lists its replicas: add it to the replica maps.");
     add(

@@ -54,6 +54,8 @@ final class Deduction {
     BY_MESSAGE.put("MExportCapsAck", "HandleExportCapsAck");
     BY_MESSAGE.put("CapRelease", "HandleCapRelease");
     BY_MESSAGE.put("MMDSResolve", "HandleResolve");
+    BY_MESSAGE.put("MMDSOpenIno", "HandleOpenIno");
+    BY_MESSAGE.put("MMDSOpenInoReply", "HandleOpenInoReply");
     BY_MESSAGE.put("MMDSCacheRejoin", "HandleCacheRejoin");
     BY_MESSAGE.put("MMDSCacheRejoinAck", "HandleCacheRejoinAck");
     for (String suffix :

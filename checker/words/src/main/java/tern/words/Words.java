@@ -98,6 +98,7 @@ final class Words {
       case "MMDSExportAuthPinAck" -> dir(message) + ": " + pinned(message);
       case "MDiscover" -> wanted(message);
       case "MDiscoverReply" -> reply(message);
+      case "MMDSOpenInoReply" -> dir(message) + ": " + whose(message);
       case "MMDSResolve" -> resolve(message);
       case "MMDSCacheRejoin" ->
           (Fields.truth(Fields.field(message, "strong")) ? "strong" : "weak")
@@ -112,6 +113,15 @@ final class Words {
       case "MExportCapsAck" -> dir(message) + ": " + names(message, "imported");
       default -> dir(message);
     };
+  }
+
+  /// What a rank answers when it is asked who owns a file.
+  private static String whose(Value message) {
+    if (isTrue(message, "found")) {
+      return "mine";
+    }
+    int hint = Fields.number(Fields.field(message, "hint"));
+    return hint < 0 ? "unknown" : "ask r" + hint;
   }
 
   /// Whether pins are refused: the owner will not let a request wait, or is read-only.

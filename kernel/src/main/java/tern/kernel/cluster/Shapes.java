@@ -223,6 +223,7 @@ public final class Shapes {
     var third = plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2));
     var watched = plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1)).withHolds(replicas(3, 1, 2));
     var gather = plain(2, CHAIN, owned("/a/b", 1), wish(0, "/a", 1));
+    var far = plain(3, ONE_DIR, owned("/a", 2), wish(2, "/a", 0)).withHolds(replicas(3, 1));
     var late =
         plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 0), wish(0, "/a", 2))
             .withHolds(replicas(3, 2));
@@ -250,6 +251,11 @@ public final class Shapes {
                     elsewhere(1),
                     new Client("c2"),
                     new Holding(TreeSet.empty(), TreeSet.of(rank(0)), from(1)))))
+        .put(
+            "clientFar",
+            far.withClients(
+                TreeMap.of(
+                    C1, new Holding(TreeSet.empty(), TreeSet.of(rank(0), rank(2)), from(1)))))
         .put("clientLate", late.withClients(TreeMap.of(C1, elsewhere(2))));
   }
 

@@ -12,6 +12,7 @@ import tern.kernel.Step;
 import tern.kernel.environment.RemotePins;
 import tern.kernel.exporting.Export;
 import tern.kernel.pinning.RemotePinning;
+import tern.kernel.recovery.Opening;
 import tern.kernel.recovery.Recovery;
 
 /// What becomes of a rank's migrations when another rank has failed or stopped.
@@ -27,7 +28,8 @@ public final class Loss {
         .with(m -> forgets ? m.withSessionMap(m.sessionMap().withoutRejoined(who)) : m)
         .then(x -> handleMdsFailureOrStop(x, who))
         .then(x -> RemotePinning.endSlaveRequestsOf(x, who))
-        .then(x -> RemotePinning.forgetSlave(x, who));
+        .then(x -> RemotePinning.forgetSlave(x, who))
+        .then(x -> Opening.kickOpenInoPeers(x, who));
   }
 
   private static Recovery without(Recovery recovery, Rank who) {

@@ -107,6 +107,7 @@ public final class QuietInvariants {
             && recovery.rejoinGather().isEmpty()
             && !recovery.resolvesPending()
             && !recovery.rejoinsPending()
+            && recovery.openInos().isEmpty()
             && sessions.reconnectGather().isEmpty()
             && sessions.reconnected().isEmpty()
             && sessions.rejoin().clients().isEmpty()

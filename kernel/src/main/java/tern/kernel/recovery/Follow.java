@@ -37,6 +37,7 @@ public final class Follow {
             x -> (resolves && forgets(x)) || fewerResolve ? Disambiguate.maybeResolveFinish(x) : x)
         .then(x -> rejoin(x, before, fewerRejoin))
         .then(x -> kick(x, before))
+        .then(x -> seePeers(x, before))
         .then(x -> retry(x, before));
   }
 
@@ -64,7 +65,8 @@ public final class Follow {
                   m.withRecovery(
                       recovery
                           .withRejoinGather(recovery.recoverySet())
-                          .withRejoinAckGather(TreeSet.empty())));
+                          .withRejoinAckGather(TreeSet.empty())))
+              .then(Opening::openMissingInos);
       case RECONNECT -> Reconnecting.reconnectClients(t);
       case ACTIVE -> RejoinedCaps.forgetRejoin(t).wakeAll(On.Active);
       case STARTING, REPLAY, STOPPING, STOPPED, FAILED -> t;
@@ -101,6 +103,22 @@ public final class Follow {
     var m = t.mds();
     boolean recovered = m.map().up().remove(m.rank()).exists(q -> answersAgain(q, before, m.map()));
     return m.state().isAtLeast(State.REJOIN) && recovered ? Discovers.kickDiscovers(t) : t;
+  }
+
+  /// Look-ups by inode number go on when a rank can answer that could not, or is forgotten. TLA+:
+  /// `SeePeers`.
+  private static Step seePeers(Step t, MdsMap before) {
+    if (before.stateOf(t.mds().rank()) != State.REJOIN) {
+      return t;
+    }
+    var now = t.mds().map();
+    var back =
+        now.up()
+            .filter(q ->
+                Opening.canAnswer(now, q)
+                    && (!Opening.canAnswer(before, q)
+                        || before.incarnationOf(q) != now.incarnationOf(q)));
+    return gone(t).addAll(back).foldLeft(t, Opening::kickOpenInoPeers);
   }
 
   private static Step retry(Step t, MdsMap before) {

@@ -16,10 +16,11 @@ import tern.kernel.Rank;
 ///   their bounds
 /// @param resolvesPending whether its own resolves wait for its migrations to end
 /// @param rejoinsPending whether its own rejoins wait for the others' resolves
-/// @param rejoinGather those whose rejoin has not come
+/// @param rejoinGather those whose rejoin has not come; itself while it looks for files
 /// @param rejoinSent those that it has sent a rejoin
 /// @param rejoinAckGather those whose answer to its rejoin has not come
 /// @param rejoinAckSent those whose rejoin it has answered
+/// @param openInos the look-ups of files by their inode numbers, by dirfrag
 @With
 public record Recovery(
     TreeSet<Rank> recoverySet,
@@ -30,7 +31,8 @@ public record Recovery(
     TreeSet<Rank> rejoinGather,
     TreeSet<Rank> rejoinSent,
     TreeSet<Rank> rejoinAckGather,
-    TreeSet<Rank> rejoinAckSent) {
+    TreeSet<Rank> rejoinAckSent,
+    TreeMap<Dir, OpenIno> openInos) {
 
   /// Nobody recovers, or has.
   public static final Recovery NONE =
@@ -44,6 +46,40 @@ public record Recovery(
           TreeSet.empty(),
           TreeSet.empty(),
           TreeSet.empty());
+
+  /// Without look-ups.
+  public Recovery(
+      TreeSet<Rank> recoverySet,
+      TreeSet<Rank> resolveGather,
+      TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports,
+      boolean resolvesPending,
+      boolean rejoinsPending,
+      TreeSet<Rank> rejoinGather,
+      TreeSet<Rank> rejoinSent,
+      TreeSet<Rank> rejoinAckGather,
+      TreeSet<Rank> rejoinAckSent) {
+    this(
+        recoverySet,
+        resolveGather,
+        otherAmbiguousImports,
+        resolvesPending,
+        rejoinsPending,
+        rejoinGather,
+        rejoinSent,
+        rejoinAckGather,
+        rejoinAckSent,
+        TreeMap.empty());
+  }
+
+  /// The dirfrags whose file has no known owner yet. TLA+: `Unopened`.
+  public TreeSet<Dir> unopened() {
+    return foundAt(Rank.NONE);
+  }
+
+  /// The dirfrags whose file a rank has called its own. TLA+: `FoundAt`.
+  TreeSet<Dir> foundAt(Rank q) {
+    return TreeSet.ofAll(openInos.filterValues(info -> info.owner().equals(q)).keySet());
+  }
 
   /// The same without some ranks, which take no part any more. TLA+: `Forget`.
   Recovery without(TreeSet<Rank> gone) {

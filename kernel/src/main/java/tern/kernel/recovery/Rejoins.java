@@ -33,10 +33,17 @@ public final class Rejoins {
   /// `MDCache::rejoin_send_rejoins`.
   public static Step rejoinSendRejoins(Step t) {
     return t.then(x -> {
-      boolean pending = !x.mds().recovery().resolveGather().isEmpty();
+      boolean pending =
+          !x.mds().recovery().resolveGather().isEmpty() || !x.mds().recovery().unopened().isEmpty();
       var noted = with(x, recovery -> recovery.withRejoinsPending(pending));
       return pending ? noted : sendRejoins(noted);
     });
+  }
+
+  /// TLA+: `MaybeSendPendingRejoins`. Ceph: `MDCache::maybe_send_pending_rejoins`.
+  static Step maybeSendPendingRejoins(Step t) {
+    boolean holds = t.rules().repairs(Repair.HoldRejoins) && !t.mds().map().isRejoining();
+    return t.mds().recovery().rejoinsPending() && !holds ? rejoinSendRejoins(t) : t;
   }
 
   private static Step sendRejoins(Step t) {
@@ -93,7 +100,8 @@ public final class Rejoins {
                 : new Message.MMDSCacheRejoin(
                     false,
                     replicas.mapValues(_ -> 0),
-                    RejoinedCaps.capExports(t.mds(), replicas.keySet())));
+                    RejoinedCaps.capExports(
+                        t.mds(), t.mds().recovery().foundAt(q).addAll(replicas.keySet()))));
   }
 
   /// What this rank holds of another's, with its nonces. What is still ambiguous belongs to a
@@ -289,6 +297,8 @@ public final class Rejoins {
             TreeSet.ofAll(message.dirs().keySet()),
             (x, d) -> renew(x, d, message.dirs().get(d).get()));
     return RejoinedCaps.exportRejoinedCaps(renewed, from, message.imported())
+        .then(
+            x -> with(x, y -> y.withOpenInos(y.openInos().removeAll(message.imported().keySet()))))
         .then(x -> with(x, y -> y.withRejoinAckGather(y.rejoinAckGather().remove(from))))
         .then(x -> x.mds().state() == State.REJOIN ? rejoinMaybeDone(x) : x);
   }

@@ -8,11 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import tern.checker.value.Value;
 
 /// Makes the codec of a type from the type itself.
 final class Codecs {
   private final Map<JavaType, Codec> made = new HashMap<>();
   private final Map<Class<?>, Tagging> taggings = new HashMap<>();
+  private final Map<Class<?>, Map<String, Value>> optional = new HashMap<>();
   private boolean sharing;
 
   /// How the alternatives of a sealed interface are told apart.
@@ -40,6 +42,12 @@ final class Codecs {
     return this;
   }
 
+  /// Components that the TLA+ record lacks while they have these values.
+  Codecs optional(Class<?> type, Map<String, Value> absent) {
+    optional.put(type, absent);
+    return this;
+  }
+
   /// From now on, equal objects are decoded as the same.
   Codecs share() {
     sharing = true;
@@ -63,10 +71,11 @@ final class Codecs {
   /// The codec of a record.
   RecordCodec record(Class<?> type, RecordCodec.Tag tag) {
     var parts = Anatomy.parts(type);
+    var absent = optional.getOrDefault(type, Map.of());
     var fields = new ArrayList<Field>();
     for (var component : parts.components()) {
       try {
-        fields.add(new Field(component, of(component.type())));
+        fields.add(new Field(component, of(component.type()), absent.get(component.name())));
       } catch (CodecException e) {
         throw e.under(component.name());
       }

@@ -1,12 +1,16 @@
 package tern.words.codec;
 
 import org.jspecify.annotations.Nullable;
+import tern.checker.value.Fn;
+import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 import tern.words.codec.Anatomy.Component;
 
 /// One component of a record.
-record Field(Component component, Codec codec) {
+///
+/// @param absent the value at which the TLA+ record lacks the field; null if it always has it
+record Field(Component component, Codec codec, @Nullable Value absent) {
 
   String name() {
     return component.name();
@@ -14,6 +18,11 @@ record Field(Component component, Codec codec) {
 
   Form form() {
     return codec.form();
+  }
+
+  /// Whether a record lacks this field, and may.
+  boolean isLeftOut(Fn record) {
+    return absent != null && record.get(new Str(name())).isEmpty();
   }
 
   Value encode(Object owner) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import tern.kernel.cluster.Monitor;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
+import tern.kernel.recovery.Recovery;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
@@ -59,6 +61,7 @@ final class KernelTypes {
       UnaryOperator<Rank> ranks, UnaryOperator<Dir> dirs, UnaryOperator<Client> clients) {
     Function<Value, Rank> rank = value -> ranks.apply(rank(value));
     return new Codecs()
+        .optional(Recovery.class, Map.of("openInos", Value.tuple()))
         .tag(Message.class, new Codecs.Tagging("type", Class::getSimpleName))
         .tag(Context.class, new Codecs.Tagging("kind", Class::getSimpleName))
         .tag(Entry.class, new Codecs.Tagging("kind", Class::getSimpleName))

@@ -68,7 +68,10 @@ final class RecordCodec implements Codec {
   public Value encode(@Nullable Object object) {
     var values = new HashMap<String, Value>();
     for (var field : fields) {
-      values.put(field.name(), field.encode(requireNonNull(object)));
+      var value = field.encode(requireNonNull(object));
+      if (!value.equals(field.absent())) {
+        values.put(field.name(), value);
+      }
     }
     if (!tag.isNone()) {
       values.put(tag.field(), new Str(tag.name()));
@@ -82,7 +85,10 @@ final class RecordCodec implements Codec {
       throw new CodecException("not a record: " + value);
     }
     var arguments = new @Nullable Object[fields.size()];
-    int expected = arguments.length;
+    int expected = 0;
+    for (var field : fields) {
+      expected += field.isLeftOut(record) ? 0 : 1;
+    }
     if (!tag.isNone()) {
       var name = Scalars.text(get(record, tag.field()));
       if (!name.equals(tag.name())) {
@@ -94,7 +100,10 @@ final class RecordCodec implements Codec {
       throw new CodecException("more fields than " + names() + ": " + record.keys());
     }
     for (int i = 0; i < arguments.length; i++) {
-      arguments[i] = fields.get(i).decode(get(record, fields.get(i).name()));
+      var field = fields.get(i);
+      arguments[i] =
+          field.decode(
+              field.isLeftOut(record) ? requireNonNull(field.absent()) : get(record, field.name()));
     }
     return construct(arguments);
   }

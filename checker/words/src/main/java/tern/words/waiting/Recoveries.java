@@ -257,8 +257,11 @@ record Recoveries(World world) {
   private List<Wait> gathering(Topic topic) {
     var m = world.mds(topic.at());
     var missing =
-        m.state() == State.REJOIN ? m.recovery().rejoinGather() : m.recovery().recoverySet();
+        m.state() == State.REJOIN
+            ? m.recovery().rejoinGather().remove(m.rank())
+            : m.recovery().recoverySet();
     var waits = new ArrayList<>(before(topic));
+    waits.addAll(new Lookups(world).waits(topic));
     waits.addAll(words(topic, Message.MMDSCacheRejoin.class, missing, new Resolves(world)::rejoin));
     new Resolves(world).opening(m.rank()).ifPresent(way -> waits.add(opening(topic, way)));
     return waits;

@@ -193,10 +193,12 @@ record Resolves(World world) {
     return Stream.concat(exports, imports).toList();
   }
 
-  /// The rejoins that a rank keeps back until all resolves have come.
+  /// The rejoins that a rank keeps back until all resolves have come and all files are found.
   Task kept(Rank q) {
     var topic = Topic.of(Topic.Kind.REJOINS, q, world.mds(q).incarnation(), "");
-    return new Task(topic, gathered(topic));
+    var waits = new ArrayList<>(gathered(topic));
+    waits.addAll(new Lookups(world).waits(topic));
+    return new Task(topic, waits);
   }
 
   private Optional<Way> missing(Rank q) {
@@ -298,7 +300,7 @@ record Resolves(World world) {
   }
 
   /// With the repair, who has stopped is not waited for.
-  private Optional<Way> forgotten(Rank at, Rank q) {
+  Optional<Way> forgotten(Rank at, Rank q) {
     return world.model().rules().repairs(Repair.ForgetStopped)
         ? new News(world).stop(at, q)
         : Optional.empty();

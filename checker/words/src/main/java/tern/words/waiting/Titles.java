@@ -35,6 +35,8 @@ final class Titles {
       case Message.MGatherCaps m -> name(m) + " (" + m.dir() + ")";
       case Message.MExportCaps m -> name(m) + " (" + m.dir() + ")";
       case Message.MExportCapsAck m -> name(m) + " (" + m.dir() + ")";
+      case Message.MMDSOpenIno m -> name(m) + " (" + m.dir() + ")";
+      case Message.MMDSOpenInoReply m -> name(m) + " (" + m.dir() + ")";
       case Message.MMDSResolve m -> name(m);
       case Message.MMDSCacheRejoin m -> name(m);
       case Message.MMDSCacheRejoinAck m -> name(m);

@@ -1,6 +1,7 @@
 package tern.words.codec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vavr.collection.TreeMap;
@@ -34,6 +35,7 @@ import tern.kernel.pinning.Grant;
 import tern.kernel.pinning.Remote;
 import tern.kernel.pinning.RemoteRequests;
 import tern.kernel.queue.ExportQueue;
+import tern.kernel.recovery.OpenIno;
 import tern.kernel.recovery.Recovery;
 import tern.kernel.session.Call;
 import tern.kernel.session.Cap;
@@ -299,5 +301,13 @@ class CodecTest {
     var e =
         assertThrows(CodecException.class, () -> codec.decode(new ActionCall("Export", List.of())));
     assertEquals("no such event: Export", e.getMessage());
+  }
+
+  @Test
+  void lookUpsAreWrittenOnlyWhileThereAreAny() {
+    var info = new OpenIno(Rank.ROOT, TreeSet.empty(), Rank.NONE, Rank.NONE);
+    var looking = FULL.withRecovery(FULL.recovery().withOpenInos(TreeMap.of(Dir.ROOT, info)));
+    assertEquals(looking, MDS.decode(MDS.encode(looking)));
+    assertFalse(MDS.encode(FULL).toString().contains("openInos"));
   }
 }

@@ -1,0 +1,120 @@
+package tern.kernel.recovery;
+
+import static tern.kernel.cache.Authority.authorityOf;
+
+import io.vavr.collection.TreeSet;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.Repair;
+import tern.kernel.Step;
+
+/// A recovering rank looks for the owners of files that it does not hold, and on which clients have
+/// reported caps.
+///
+/// TLA+: module `Opening`. Ceph: `MDCache::open_ino`.
+public final class Opening {
+  private Opening() {}
+
+  /// Until it has found all files, the rank counts its own rejoin as missing. TLA+:
+  /// `OpenMissingInos`. Ceph: `MDCache::rejoin_start`, `process_imported_caps`.
+  static Step openMissingInos(Step t) {
+    var m = t.mds();
+    var missing = TreeSet.ofAll(m.sessionMap().reconnected().keySet()).reject(m::holds);
+    if (missing.isEmpty()) {
+      return t;
+    }
+    var waits = m.recovery().withRejoinGather(m.recovery().rejoinGather().add(m.rank()));
+    return t.with(x -> x.withRecovery(waits))
+        .foldDown(missing, (x, d) -> doOpenInoPeer(x, d, TreeSet.empty(), Rank.NONE));
+  }
+
+  /// Asks the rank of the hint, or else the lowest one that has not answered. Only ranks that have
+  /// reached rejoin are asked. When all have denied it, the next round begins. TLA+:
+  /// `DoOpenInoPeer`. Ceph: `MDCache::do_open_ino_peer`.
+  private static Step doOpenInoPeer(Step t, Dir d, TreeSet<Rank> answered, Rank named) {
+    var map = t.mds().map();
+    var all =
+        TreeSet.ofAll(map.state().filterValues(s -> s != State.STOPPED).keySet())
+            .remove(t.mds().rank());
+    boolean forgets = t.rules().repairs(Repair.ForgetStopped);
+    var hint = forgets && !all.contains(named) ? Rank.NONE : named;
+    boolean denied = forgets ? answered.containsAll(all) : answered.equals(all);
+    var checked = denied ? TreeSet.<Rank>empty() : answered;
+    var ready =
+        (hint.isSomebody() ? TreeSet.of(hint) : all.diff(checked)).filter(q -> canAnswer(map, q));
+    return ready.isEmpty()
+        ? note(t, d, new OpenIno(Rank.NONE, checked, hint, Rank.NONE))
+        : note(t, d, new OpenIno(ready.head(), checked, Rank.NONE, Rank.NONE))
+            .send(ready.head(), new Message.MMDSOpenIno(d));
+  }
+
+  /// Whether a rank rejoins or serves. TLA+: `AtLeastRejoin`.
+  static boolean canAnswer(MdsMap map, Rank q) {
+    return map.stateOf(q) == State.REJOIN || map.isActiveOrStopping(q);
+  }
+
+  /// A rank has failed, or can answer now. TLA+: `KickOpenInoPeers`. Ceph:
+  /// `MDCache::kick_open_ino_peers`.
+  public static Step kickOpenInoPeers(Step t, Rank who) {
+    return t.foldDown(
+        t.mds().recovery().unopened(),
+        (x, d) -> {
+          var info = lookUp(x.mds(), d);
+          boolean waits = info.checking().equals(who) || !info.checking().isSomebody();
+          return waits ? doOpenInoPeer(x, d, info.checked(), info.hint()) : x;
+        });
+  }
+
+  /// A rank with the auth bit answers that the file is its own. The holder of a replica names the
+  /// authority. TLA+: `HandleOpenIno`. Ceph: `MDCache::handle_open_ino`.
+  public static Step handleOpenIno(Step t, Rank from, Message.MMDSOpenIno message) {
+    var m = t.mds();
+    var d = message.dir();
+    boolean found = m.holds(d) && m.dirfrag(d).auth();
+    var hint = m.holds(d) && !found ? authorityOf(t.tree(), m, d).first() : Rank.NONE;
+    return t.send(from, new Message.MMDSOpenInoReply(d, found, hint));
+  }
+
+  /// The rank asks the next one, or has found the owner of the file. TLA+: `HandleOpenInoReply`.
+  /// Ceph: `MDCache::handle_open_ino_reply`.
+  public static Step handleOpenInoReply(Step t, Rank from, Message.MMDSOpenInoReply message) {
+    var m = t.mds();
+    var d = message.dir();
+    if (!m.recovery().openInos().get(d).exists(info -> info.checking().equals(from))) {
+      return t;
+    }
+    if (message.found()) {
+      return rejoinOpenInoFinish(
+          note(t, d, new OpenIno(Rank.NONE, TreeSet.empty(), Rank.NONE, from)));
+    }
+    var hint =
+        message.hint().isSomebody() && !message.hint().equals(m.rank())
+            ? message.hint()
+            : Rank.NONE;
+    return doOpenInoPeer(t, d, lookUp(m, d).checked().add(from).remove(hint), hint);
+  }
+
+  /// After the last file the rank sends the rejoins that have waited. TLA+: `RejoinOpenInoFinish`.
+  /// Ceph: `MDCache::rejoin_open_ino_finish`.
+  private static Step rejoinOpenInoFinish(Step t) {
+    var recovery = t.mds().recovery();
+    if (!recovery.unopened().isEmpty()) {
+      return t;
+    }
+    var done = recovery.withRejoinGather(recovery.rejoinGather().remove(t.mds().rank()));
+    return Rejoins.maybeSendPendingRejoins(t.with(m -> m.withRecovery(done)));
+  }
+
+  private static OpenIno lookUp(Mds m, Dir d) {
+    return m.recovery().openInos().get(d).get();
+  }
+
+  private static Step note(Step t, Dir d, OpenIno info) {
+    return t.with(
+        m -> m.withRecovery(m.recovery().withOpenInos(m.recovery().openInos().put(d, info))));
+  }
+}

@@ -1,0 +1,84 @@
+------------------------------ MODULE Opening -------------------------------
+(***************************************************************************)
+(* A client may report a cap on a file that the recovering rank does not   *)
+(* hold. The rank knows only the inode's number, and asks the other ranks, *)
+(* one at a time, which of them owns it (MDCache::open_ino). Its rejoins   *)
+(* wait for that, since the cap goes with one of them.                     *)
+(***************************************************************************)
+EXTENDS Authority, Reconnecting
+
+(***************************************************************************)
+(* dirfrag -> the look-up of the file in there:                            *)
+(*   checking  the rank whose answer is missing, or NoRank                 *)
+(*   checked   the ranks that have answered                                *)
+(*   hint      the rank to ask next, or NoRank                             *)
+(*   owner     the result, or NoRank; it stays until that rank has the cap *)
+(* `recovery` has this field only while it is not empty.                   *)
+(***************************************************************************)
+OpenInos(m) == IF "openInos" \in DOMAIN m.recovery THEN m.recovery.openInos ELSE Empty
+
+LOCAL WithOpenInos(t, all) ==
+    [t EXCEPT !.mds.recovery = IF all = Empty THEN Drop(@, {"openInos"}) ELSE Put(@, "openInos", all)]
+
+LOCAL Note(t, d, info) == WithOpenInos(t, Put(OpenInos(t.mds), d, info))
+ForgetOpenInos(t, S) == WithOpenInos(t, Drop(OpenInos(t.mds), S))
+
+FoundAt(m, q) == {d \in DOMAIN OpenInos(m) : OpenInos(m)[d].owner = q}
+Unopened(m) == FoundAt(m, NoRank)
+
+(* MDCache::do_open_ino_peer: asks the rank of the hint, or else the       *)
+(* lowest one that has not answered. Only ranks that have reached rejoin   *)
+(* are asked. When all have denied it, the next round begins.              *)
+LOCAL DoOpenInoPeer(t, d, info) ==
+    LET m == t.mds
+        all == {q \in Ranks \ {m.rank} : m.map.state[q] # "stopped"}
+        hint == IF ForgetStopped /\ info.hint \notin all THEN NoRank ELSE info.hint
+        denied == IF ForgetStopped THEN all \subseteq info.checked ELSE all = info.checked
+        checked == IF denied THEN {} ELSE info.checked
+        ready == {q \in IF hint = NoRank THEN all \ checked ELSE {hint} : m.map.state[q] \in AtLeastRejoin}
+        peer == CHOOSE q \in ready : \A p \in ready : q <= p
+        waits == [checking |-> NoRank, checked |-> checked, hint |-> hint, owner |-> NoRank]
+    IN IF ready = {} THEN Note(t, d, waits)
+       ELSE Send(Note(t, d, [waits EXCEPT !.checking = peer, !.hint = NoRank]), peer,
+                 [type |-> "MMDSOpenIno", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d])
+
+LOCAL Unasked == [checking |-> NoRank, checked |-> {}, hint |-> NoRank, owner |-> NoRank]
+
+(* MDCache::rejoin_start, process_imported_caps: until it has found all    *)
+(* files, the rank counts its own rejoin as missing.                       *)
+OpenMissingInos(t) ==
+    LET open(x, d) == DoOpenInoPeer([x EXCEPT !.mds.recovery.rejoinGather = @ \cup {t.mds.rank}], d, Unasked)
+    IN FoldDown(open, t, DOMAIN t.mds.sessionMap.reconnected \ Held(t.mds))
+
+(* MDCache::kick_open_ino_peers: a rank has failed, or can answer now.     *)
+KickOpenInoPeers(t, who) ==
+    LET kick(x, d) == DoOpenInoPeer(x, d, OpenInos(x.mds)[d])
+    IN FoldDown(kick, t, {d \in Unopened(t.mds) : OpenInos(t.mds)[d].checking \in {who, NoRank}})
+
+IsChecking(m, d, q) == d \in Unopened(m) /\ OpenInos(m)[d].checking = q
+
+(* The answer of the rank that was asked ends the look-up or continues it. *)
+NoteOpenInoReply(t, from, message) ==
+    LET d == message.dir
+        hint == IF message.hint \in Ranks \ {t.mds.rank} THEN message.hint ELSE NoRank
+        checked == (OpenInos(t.mds)[d].checked \cup {from}) \ {hint}
+    IN IF message.found THEN Note(t, d, [Unasked EXCEPT !.owner = from])
+       ELSE DoOpenInoPeer(t, d, [Unasked EXCEPT !.checked = checked, !.hint = hint])
+
+(***************************************************************************)
+(* HandleOpenIno(r, p)      WHO: any rank                                  *)
+(* CEPH: MDCache::handle_open_ino                                          *)
+(* A rank with the auth bit answers that the file is its own. The holder   *)
+(* of a replica names the authority. The asker's map comes first, so the   *)
+(* rank has reached rejoin.                                                *)
+(***************************************************************************)
+LOCAL AnswerOpenIno(t, from, message) ==
+    LET m == t.mds
+        d == message.dir
+        found == d \in Held(m) /\ m.cache[d].auth
+    IN Send(t, from, [type |-> "MMDSOpenInoReply", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
+                      found |-> found,
+                      hint |-> IF d \in Held(m) /\ ~found THEN AuthorityOf(m, d)[1] ELSE NoRank])
+
+HandleOpenIno(r, p) == /\ Receive(r, p, "MMDSOpenIno", AnswerOpenIno)
+=============================================================================
