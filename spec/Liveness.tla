@@ -1,9 +1,9 @@
 ------------------------------ MODULE Liveness ------------------------------
 (***************************************************************************)
-(* Every migration and every recovery terminates under weak fairness of    *)
+(* Every migration, recovery and stop terminates under weak fairness of    *)
 (* each source of steps: each channel, journal and context queue, flushes, *)
-(* requests, maps and the boots that they cause, the monitor, and the halt *)
-(* of a failed rank.                                                       *)
+(* requests, maps and the boots that they cause, the monitor, the halt of  *)
+(* a failed rank, and the passes of a stopping one.                        *)
 (*                                                                         *)
 (* Each temporal property has negative controls: it must fail with one     *)
 (* source of fairness left out, or with an importer that does not wait for *)
@@ -87,15 +87,23 @@ Monitor == []<>~OwesPublishing \/ []<><<Publish_>>_vars
 
 Halts == \A r \in Ranks : []<>~OwesHalt(r) \/ []<><<Halt(r)>>_vars
 
-FairSpec == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts
-WithoutChannels == Spec /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts
-WithoutQueues == Spec /\ Channels /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts
-WithoutJournals == Spec /\ Channels /\ Queues /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts
-WithoutFlushes == Spec /\ Channels /\ Queues /\ Journals /\ Requests /\ Maps /\ Monitor /\ Halts
-WithoutRequests == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Maps /\ Monitor /\ Halts
-WithoutMaps == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Monitor /\ Halts
-WithoutMonitor == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Halts
-WithoutHalts == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor
+LOCAL Shutdown(r) ==
+    /\ State(mds[r]) = "stopping"
+    /\ \/ ShutdownExport(r) \/ ShutdownSessions(r) \/ ShutdownPass(r)
+       \/ \E d \in Dirs : ShutdownTrimDirfrag(r, d) \/ ShutdownTrimInode(r, d) \/ ShutdownTrimEmptyImport(r, d)
+
+Shutdowns == \A r \in Ranks : []<>~OwesShutdown(r) \/ []<><<Shutdown(r)>>_vars
+
+FairSpec == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts /\ Shutdowns
+WithoutChannels == Spec /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts /\ Shutdowns
+WithoutQueues == Spec /\ Channels /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts /\ Shutdowns
+WithoutJournals == Spec /\ Channels /\ Queues /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts /\ Shutdowns
+WithoutFlushes == Spec /\ Channels /\ Queues /\ Journals /\ Requests /\ Maps /\ Monitor /\ Halts /\ Shutdowns
+WithoutRequests == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Maps /\ Monitor /\ Halts /\ Shutdowns
+WithoutMaps == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Monitor /\ Halts /\ Shutdowns
+WithoutMonitor == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Halts /\ Shutdowns
+WithoutHalts == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Shutdowns
+WithoutShutdowns == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts
 
 (* Every export that has begun ends, well or not.                          *)
 (* Without it: a tree stays frozen, and its clients hang.                  *)
@@ -112,6 +120,18 @@ ImportEndsProp ==
 (* migrate.                                                                *)
 RecoveryEndsProp ==
     \A r \in Ranks : (monitor.map.state[r] \in Recovering) ~> (monitor.map.state[r] \notin Recovering)
+
+(* A rank is stopping, and no bound of the model keeps it from going on. *)
+LOCAL MustStop(r) ==
+    LET m == mds[r]
+    IN /\ monitor.map.state[r] = "stopping"
+       /\ budget.drains = 0 => ~\E d \in Held(m) : MayDrain(m, d) \/ MayTrimEmptyImport(m, d)
+       /\ budget.standbys = 0 => ~SomeIn(monitor.map, {"failed"})
+
+(* Every stopping rank stops or fails, unless the bounds of the model      *)
+(* leave it no export for a subtree, or a failed rank no standby.          *)
+(* Without it: max_mds cannot be lowered.                                  *)
+StopEndsProp == \A r \in Ranks : MustStop(r) ~> ~MustStop(r)
 
 ---------------------------------------------------------------------------
 (* Negative control: the importer acknowledges a tree without caps before  *)

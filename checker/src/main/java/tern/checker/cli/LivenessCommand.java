@@ -29,9 +29,9 @@ import tern.tla.trace.TraceHead;
 @Command(
     name = "liveness",
     description = {
-      "Checks that every export, import and recovery terminates under weak fairness.",
+      "Checks that every export, import, recovery and stop terminates under weak fairness.",
       "Also checks that rest can be reached from every state. Each source of steps is weakly fair: each channel, "
-          + "each journal, each rank's queue, flushes, requests and maps, the monitor. A counterexample has steps "
+          + "each journal, each rank's queue, flushes, requests, maps and shutdown, the monitor. A counterexample has steps "
           + "that lead to a cycle, and steps that are repeated for ever.",
       "Exit code: 0 all properties hold, 1 one is violated, 2 bad input or too little time.",
     },

@@ -19,7 +19,7 @@ import tern.words.codec.EventCodec;
 
 /// The sentences of [TraceEnding].
 final class EndingWords {
-  static final String ALL_END = "no export, import or recovery goes on in all of it.";
+  static final String ALL_END = "no export, import, recovery or stop goes on in all of it.";
 
   private static final String FAIR =
       "That is fair: each source takes a step in the cycle, or is disabled somewhere in it.";

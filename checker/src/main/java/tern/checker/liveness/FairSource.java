@@ -6,8 +6,7 @@ import tern.kernel.Event;
 import tern.kernel.Rank;
 
 /// The kinds of sources of steps that are fair: what they owe again and again they do again and
-/// again. What is left, the environment, a shutdown and the search for stale freezes, need never
-/// happen.
+/// again. What is left, the environment and the search for stale freezes, need never happen.
 ///
 /// TLA+: the conjuncts of `FairSpec`; the module `Liveness` names them so.
 public enum FairSource {
@@ -26,7 +25,9 @@ public enum FairSource {
   /// The monitor.
   MONITOR,
   /// Each rank that the monitor's map calls failed, which ends.
-  HALTS;
+  HALTS,
+  /// The periodic passes of each stopping rank.
+  SHUTDOWNS;
 
   /// One of a kind.
   ///
@@ -84,16 +85,14 @@ public enum FairSource {
 
       case Event.Halt(var r) -> at(HALTS, r);
 
-      case Event.FindStaleExportFreeze _,
-          Event.ShutdownExport _,
-          Event.ShutdownTrimDirfrag _,
-          Event.ShutdownTrimInode _,
-          Event.ShutdownTrimEmptyImport _,
-          Event.ShutdownSessions _,
-          Event.ShutdownPass _,
-          Event.SurviveJournal _,
-          Event.Environment _ ->
-          null;
+      case Event.ShutdownExport(var r) -> at(SHUTDOWNS, r);
+      case Event.ShutdownTrimDirfrag(var r, _) -> at(SHUTDOWNS, r);
+      case Event.ShutdownTrimInode(var r, _) -> at(SHUTDOWNS, r);
+      case Event.ShutdownTrimEmptyImport(var r, _) -> at(SHUTDOWNS, r);
+      case Event.ShutdownSessions(var r) -> at(SHUTDOWNS, r);
+      case Event.ShutdownPass(var r) -> at(SHUTDOWNS, r);
+
+      case Event.FindStaleExportFreeze _, Event.SurviveJournal _, Event.Environment _ -> null;
     };
   }
 

@@ -39,7 +39,8 @@ public record LivenessReport(
   /// A table with a line for each report.
   public static List<String> table(List<LivenessReport> reports) {
     var table = new TextTable(1);
-    table.add("model", "protocol", "states", "rest", "exports", "imports", "recovery", "s");
+    table.add(
+        "model", "protocol", "states", "rest", "exports", "imports", "recovery", "stops", "s");
     for (var report : reports) {
       var cells = new ArrayList<>(List.of(report.model, report.protocol));
       cells.add("%,d".formatted(report.liveness.states()));

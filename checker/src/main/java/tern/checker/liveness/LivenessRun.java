@@ -40,7 +40,8 @@ public record LivenessRun(
     long begin = System.nanoTime();
     return explore(model)
         .flatMap(graph ->
-            Liveness.check(graph, Migrations.demands(without), done -> goOn(done, graph.size())))
+            Liveness.check(
+                graph, Migrations.demands(model, without), done -> goOn(done, graph.size())))
         .map(liveness ->
             new LivenessReport(
                 name,

@@ -11,8 +11,10 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.stopping.Shutdown;
 
-/// What the protocol demands: each export, each import and each recovery ends.
+/// What the protocol demands: each export, import, recovery and stop ends.
 ///
 /// TLA+: module `Liveness`.
 public final class Migrations {
@@ -34,7 +36,13 @@ public final class Migrations {
     RECOVERY_ENDS(
         "RecoveryEndsProp",
         "Every rank that recovers is done with that in the end, or fails again.",
-        "a cluster that stays degraded, in which nothing can migrate.");
+        "a cluster that stays degraded, in which nothing can migrate."),
+    /// `StopEndsProp`
+    STOP_ENDS(
+        "StopEndsProp",
+        "Every stopping rank stops or fails, unless the bounds of the model leave it no e"
+            + "xport for a subtree, or a failed rank no standby.",
+        "max_mds cannot be lowered.");
 
     private final String title;
     private final String sentence;
@@ -64,10 +72,10 @@ public final class Migrations {
   }
 
   /// The demands with each source of steps fair that is not of a kind in `without`.
-  public static Demands<Cluster, Event> demands(Set<FairSource> without) {
+  public static Demands<Cluster, Event> demands(Model model, Set<FairSource> without) {
     return new Demands<>(
         Arrays.stream(Property.values()).map(Property::toString).toList(),
-        Migrations::tasks,
+        cluster -> tasks(model, cluster),
         event -> {
           var source = FairSource.of(event);
           return source == null || without.contains(source.kind()) ? null : source;
@@ -75,7 +83,7 @@ public final class Migrations {
   }
 
   /// What is under way in a cluster and must end.
-  static List<Task> tasks(Cluster cluster) {
+  static List<Task> tasks(Model model, Cluster cluster) {
     var tasks = new ArrayList<Task>();
     cluster.mds().valuesIterator().forEach(m -> addTasks(m, tasks));
     cluster
@@ -86,7 +94,21 @@ public final class Migrations {
         .keySet()
         .forEach(
             r -> tasks.add(new Task(Property.RECOVERY_ENDS.toString(), name(r) + "'s recovery")));
+    for (var m : cluster.mds().values()) {
+      if (mustStop(model, cluster, m)) {
+        tasks.add(new Task(Property.STOP_ENDS.toString(), name(m.rank()) + "'s stop"));
+      }
+    }
     return tasks;
+  }
+
+  /// Whether a rank is stopping, and no bound of the model keeps it from going on. TLA+:
+  /// `MustStop`.
+  private static boolean mustStop(Model model, Cluster cluster, Mds m) {
+    var map = cluster.monitor().map();
+    return map.stateOf(m.rank()) == MdsMap.State.STOPPING
+        && (cluster.budget().drains() > 0 || !Shutdown.mayGiveAway(model.rules(), m))
+        && (cluster.budget().standbys() > 0 || !map.state().containsValue(MdsMap.State.FAILED));
   }
 
   private static void addTasks(Mds m, List<Task> tasks) {

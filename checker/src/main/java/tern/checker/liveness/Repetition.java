@@ -38,8 +38,8 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
 
   /// What goes on in every state, so that it never ends.
   List<Task> endless() {
-    var tasks = new ArrayList<>(Migrations.tasks(states.getFirst()));
-    states.forEach(state -> tasks.retainAll(Migrations.tasks(state)));
+    var tasks = new ArrayList<>(Migrations.tasks(model, states.getFirst()));
+    states.forEach(state -> tasks.retainAll(Migrations.tasks(model, state)));
     return tasks;
   }
 

@@ -129,7 +129,7 @@ public final class TraceEnding {
             List.of());
       }
     }
-    var goingOn = Migrations.tasks(path.last());
+    var goingOn = Migrations.tasks(model, path.last());
     var again = earlier < 0 ? "" : ", in the state " + EndingWords.after(earlier);
     return goingOn.isEmpty()
         ? new Ending(false, "The trace ends here" + again + "; nothing is wrong.")

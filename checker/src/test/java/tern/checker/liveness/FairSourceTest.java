@@ -28,14 +28,24 @@ class FairSourceTest {
   private static final Map<FairSource, String> DEFINITIONS =
       new EnumMap<>(
           Map.of(
-              FairSource.CHANNELS, "Message(r, p)",
-              FairSource.QUEUES, "Context(r)",
-              FairSource.JOURNALS, "JournalStep(r)",
-              FairSource.FLUSHES, "ClientStep(r)",
-              FairSource.REQUESTS, "Request(r)",
-              FairSource.MAPS, "SeeMap_(r)",
-              FairSource.MONITOR, "Publish_",
-              FairSource.HALTS, "Halts"));
+              FairSource.CHANNELS,
+              "Message(r, p)",
+              FairSource.QUEUES,
+              "Context(r)",
+              FairSource.JOURNALS,
+              "JournalStep(r)",
+              FairSource.FLUSHES,
+              "ClientStep(r)",
+              FairSource.REQUESTS,
+              "Request(r)",
+              FairSource.MAPS,
+              "SeeMap_(r)",
+              FairSource.MONITOR,
+              "Publish_",
+              FairSource.HALTS,
+              "Halts",
+              FairSource.SHUTDOWNS,
+              "Shutdown(r)"));
 
   private static String spec() throws IOException {
     return Files.readString(AllModels.HOME.resolve("spec/Liveness.tla"));

@@ -82,6 +82,14 @@ class KernelLivenessTest {
   }
 
   @Test
+  void aRankThatHasLeakedAPinNeverStops() {
+    assertEquals(
+        Answer.VIOLATED, ends(check("client-recovers-stops", SEED), "StopEndsProp").answer());
+    assertEquals(
+        Answer.HOLDS, ends(check("client-recovers-stops", SOUND), "StopEndsProp").answer());
+  }
+
+  @Test
   void whoDiesIsNotToldAsOneWhoseImportGoesOnForEver() {
     var late = check("late", SEED);
     var ends = ends(late, "ImportEndsProp");

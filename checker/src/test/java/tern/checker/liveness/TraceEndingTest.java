@@ -114,7 +114,7 @@ final class TraceEndingTest {
   void whereEverythingHasEndedNothingIsViolated() {
     assertEquals(
         "From here on nothing happens any more. That violates no liveness property:"
-            + " no export, import or recovery goes on in all of it.",
+            + " no export, import, recovery or stop goes on in all of it.",
         still(OptionalInt.of(0)).headline());
     assertEquals("The trace ends here; nothing is wrong.", still(OptionalInt.empty()).headline());
   }

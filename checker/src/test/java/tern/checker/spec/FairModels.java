@@ -9,7 +9,7 @@ import tern.checker.liveness.FairSource;
 public final class FairModels {
   private FairModels() {}
 
-  /// Models in which every migration and every recovery ends under `sound`.
+  /// Models in which every migration, recovery and stop ends under `sound`.
   public static Stream<String> allEnd() {
     return Stream.of("handover", "bystander", "stopping-exporter", "waits", "exporter-recovers");
   }
@@ -27,6 +27,7 @@ public final class FairModels {
         Arguments.of("handover", FairSource.FLUSHES, "ImportEndsProp"),
         Arguments.of("handover", FairSource.REQUESTS, "ExportEndsProp"),
         Arguments.of("stopping-exporter", FairSource.MAPS, "ExportEndsProp"),
+        Arguments.of("drain", FairSource.SHUTDOWNS, "StopEndsProp"),
         Arguments.of("waits", FairSource.MONITOR, "ExportEndsProp"));
   }
 

@@ -20,7 +20,7 @@ import tern.tla.config.Config;
 /// What must come about in time, on a small model, and that it needs what it is said to need.
 class LivenessTest {
   private static final List<String> ENDS =
-      List.of("ExportEndsProp", "ImportEndsProp", "RecoveryEndsProp");
+      List.of("ExportEndsProp", "ImportEndsProp", "RecoveryEndsProp", "StopEndsProp");
 
   private static final TlcPool TLC = new TlcPool(TlcJar.bundled());
 
