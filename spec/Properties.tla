@@ -343,6 +343,35 @@ LocksExclusiveInv ==
             coming == DOMAIN m.imports \ ImportsOf(m, Bare \cup {"PREPPING"})
         IN DOMAIN m.locked \cap (coming \cup UNION {Path[d] : d \in leaving}) = {}
 
+(* The exports of a rank have distinct numbers, none above its counter.    *)
+(* The peer of a migration is another rank, and the bystanders of an       *)
+(* import are neither of the two.                                          *)
+(* Without it: a message counts for the wrong attempt, or a rank waits for *)
+(* its own answer.                                                         *)
+AttemptsInv ==
+    \A r \in Up_ :
+        LET m == mds[r]
+            tids == {m.exports[d].tid : d \in DOMAIN m.exports}
+        IN /\ tids \subseteq 1..m.lastTid /\ Cardinality(tids) = Cardinality(DOMAIN m.exports)
+           /\ \A d \in DOMAIN m.exports : m.exports[d].peer # r
+           /\ \A d \in DOMAIN m.imports : m.imports[d].peer # r
+           /\ \A d \in DOMAIN m.imports \ ImportsOf(m, Bare) :
+                  m.imports[d].bystanders \cap {r, m.imports[d].peer} = {}
+
+(* What the request of an export refers to is in the cache, also after the *)
+(* export has ended; and the parts of a split tree lie in that tree.       *)
+(* Without it: a request uses a trimmed object, or the wrong tree is       *)
+(* queued again.                                                           *)
+ReferencesInv ==
+    \A r \in Up_ :
+        LET m == mds[r]
+            q == m.exportQueue
+        IN /\ \A d \in Dirs : (KeepsDirfrag(m, d) => d \in Held(m)) /\ (KeepsInode(m, d) => d \in DOMAIN m.inodes)
+           /\ \A d \in ExportsOf(m, {"LOCKING", "DISCOVERING"}) :
+                  m.exports[d].remote.asked \subseteq DOMAIN m.inodes
+           /\ \A d \in DOMAIN q.parents :
+                  q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
+
 (* A session has one importing mark for each import in ACKING that brought *)
 (* caps of its client, and one for each journal entry that opens it for    *)
 (* such caps and is not durable yet.                                       *)

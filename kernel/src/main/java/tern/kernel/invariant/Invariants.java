@@ -93,6 +93,19 @@ public final class Invariants {
               "a directory is renamed or changed while it migrates.",
               eachUp(PinInvariants::locksExclusiveInv)),
           inv(
+              "AttemptsInv",
+              "The exports of a rank have distinct numbers, none above its counter. The "
+                  + "peer of a migration is another rank, and the bystanders of an import are "
+                  + "neither of the two.",
+              "a message counts for the wrong attempt, or a rank waits for its own answer.",
+              eachUp(AttemptInvariants::attemptsInv)),
+          inv(
+              "ReferencesInv",
+              "What the request of an export refers to is in the cache, also after the "
+                  + "export has ended; and the parts of a split tree lie in that tree.",
+              "a request uses a trimmed object, or the wrong tree is queued again.",
+              eachUp(AttemptInvariants::referencesInv)),
+          inv(
               "SessionsAccountedInv",
               "A session has one importing mark for each import in ACKING that brought caps of "
                   + "its client, and one for each journal entry that opens it for such caps and "

@@ -24,6 +24,7 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
+import tern.kernel.pinning.Remote;
 import tern.kernel.queue.ExportQueue;
 import tern.kernel.session.SessionMap;
 
@@ -273,6 +274,29 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             "a replica is known to be empty",
             2,
             m -> m.withDirfrag(A, f -> f.flag(Flag.EMPTY))),
+        broken(
+            "AttemptsInv",
+            "an export has a number that is yet to be given",
+            0,
+            m -> m.withLastTid(0).withExport(B, warning())),
+        broken(
+            "AttemptsInv",
+            "the exporter is a bystander, too",
+            2,
+            m -> m.withImport(A, new Import.Prepped(rank(0), 1, NOTHING, TreeSet.of(rank(0))))),
+        broken(
+            "ReferencesInv",
+            "an inode is trimmed for which a request has asked",
+            0,
+            m ->
+                m.withInodes(m.inodes().remove(B))
+                    .withExport(
+                        A,
+                        new Export.Locking(
+                            rank(1),
+                            1,
+                            NOTHING,
+                            new Remote(TreeMap.empty(), TreeSet.of(B), NOBODY, false)))),
         broken(
             "LocksExclusiveInv",
             "a request has a lock above a tree that is exported",

@@ -31,6 +31,7 @@ final class InvariantsTest {
                 JournalInvariants.class,
                 PhaseInvariants.class,
                 PinInvariants.class,
+                AttemptInvariants.class,
                 QueueInvariants.class,
                 CacheInvariants.class,
                 QuietInvariants.class,

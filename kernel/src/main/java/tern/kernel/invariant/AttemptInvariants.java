@@ -1,0 +1,55 @@
+package tern.kernel.invariant;
+
+import tern.kernel.Mds;
+import tern.kernel.cluster.Model;
+import tern.kernel.exporting.Export;
+import tern.kernel.importing.Import;
+import tern.kernel.pinning.Remote;
+
+/// The numbers, ranks and objects that the migrations of one rank name.
+final class AttemptInvariants {
+  private AttemptInvariants() {}
+
+  /// The exports of a rank have distinct numbers, none above its counter. The peer of a migration
+  /// is another rank, and the bystanders of an import are neither of the two.
+  ///
+  /// Without it: a message counts for the wrong attempt, or a rank waits for its own answer.
+  static boolean attemptsInv(Model model, Mds m) {
+    var tids = m.exports().values().map(Export::tid);
+    return tids.forAll(tid -> tid >= 1 && tid <= m.lastTid())
+        && tids.distinct().size() == tids.size()
+        && m.exports().values().forAll(e -> !e.peer().equals(m.rank()))
+        && m.imports().values().forAll(entry -> hasDistinctRoles(m, entry));
+  }
+
+  private static boolean hasDistinctRoles(Mds m, Import entry) {
+    boolean twice =
+        entry instanceof Import.Named it
+            && (it.bystanders().contains(m.rank()) || it.bystanders().contains(it.peer()));
+    return !twice && !entry.peer().equals(m.rank());
+  }
+
+  /// What the request of an export refers to is in the cache, also after the export has ended; and
+  /// the parts of a split tree lie in that tree.
+  ///
+  /// Without it: a request uses a trimmed object, or the wrong tree is queued again.
+  static boolean referencesInv(Model model, Mds m) {
+    var queue = m.exportQueue();
+    var tree = model.rules().tree();
+    return m.remoteRequests()
+            .aborted()
+            .values()
+            .forAll(it -> m.holds(it.dir()) && isCached(m, it.remote()))
+        && m.exports()
+            .values()
+            .forAll(e -> !(e instanceof Export.Requested it) || isCached(m, it.remote()))
+        && queue
+            .parents()
+            .forAll(part ->
+                queue.splits().get(part._2).forAll(base -> tree.isWithin(part._1, base.dir())));
+  }
+
+  private static boolean isCached(Mds m, Remote remote) {
+    return remote.asked().forAll(m.inodes()::containsKey);
+  }
+}
