@@ -88,10 +88,11 @@ LOCAL CapExport(k, r, message) ==
                  ELSE theirs([capId |-> p.capId, seq |-> p.seq - 1, mseq |-> p.mseq])
         opened == IF p.rank \in DOMAIN k.sessions THEN moved
                   ELSE [moved EXCEPT !.sessions = Put(@, p.rank, "opening")]
+        left == IF counts /\ HasCap(k, d, p.rank) THEN [k EXCEPT !.authCap[d] = p.rank] ELSE k
     IN IF ~HasCap(k, d, r) THEN k
        ELSE IF k.caps[d][r].capId # message.capId THEN k
        ELSE IF MatchCapExport /\ Replaced_(k, p)
-       THEN [RemoveCap(k, d, r) EXCEPT !.unheard = @ \cup {d}]
+       THEN [RemoveCap(left, d, r) EXCEPT !.unheard = @ \cup {d}]
        ELSE IF p.capId = 0 THEN RemoveCap(k, d, r)     \* the other rank has issued none
        ELSE RemoveCap(opened, d, r)
 

@@ -100,7 +100,8 @@ AwaitImportedSessions == "AwaitImportedSessions" \in Repairs
 SpareForcedSessions == "SpareForcedSessions" \in Repairs
 
 (* A client does not take a cap from an instance of a rank that is gone:   *)
-(* what it is told of it has come too late.                                *)
+(* what it is told of it has come too late. A cap that it has from the     *)
+(* next instance counts instead.                                           *)
 MatchCapExport == "MatchCapExport" \in Repairs
 
 (* A client keeps a cap of another instance of a rank than the one whose   *)

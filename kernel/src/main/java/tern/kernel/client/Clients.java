@@ -190,7 +190,8 @@ public final class Clients {
       return taken(k);
     }
     if (rules.repairs(Repair.MatchCapExport) && k.isReplaced(message.peer())) {
-      return taken(k.giveUp(d, r));
+      var left = k.counts(d, r) && k.has(d, to) ? k.withAuthCap(d, to) : k;
+      return taken(left.giveUp(d, r));
     }
     if (message.peer().capId() == 0) {
       return taken(k.remove(d, r));

@@ -152,6 +152,15 @@ final class ClientHandleCapsTest {
     assertEquals(hears(BOTH, R0, EXPORT), Clients.step(repaired, BOTH, event, EXPORT));
   }
 
+  @Test
+  void aCapFromTheNewInstanceCountsWhenTheOtherIsGivenUp() {
+    var two = BOTH.called(R1, 2).put(A, R1, new ClientState.Held(5, 1, 0));
+    var repaired = Scene.of("client", Repair.MatchCapExport).model().rules();
+    assertEquals(
+        taken(two.giveUp(A, R0).withAuthCap(A, R1)),
+        Clients.step(repaired, two, new Event.ClientHandleCaps(C1, R0), EXPORT));
+  }
+
   /// The same cap, which the client is to give back at rank 0.
   private static final Call.CapImport RELEASE =
       new Call.CapImport(A, 5, 1, 1, new Cap.Peer(1, 1, 0, R0, 1), true);
