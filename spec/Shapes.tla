@@ -258,6 +258,8 @@ Shapes ==
       clientsGather |-> [Plain(2, Chain, BoundAt(1), Nobody2, {<<0, "/a", 1>>}) EXCEPT
                            !.clients = [c \in {"c1", "c2"} |->
                                Holding({}, IF c = "c1" THEN {} ELSE {0}, From({1}))]],
+      clientNear   |-> [Plain(2, OneDir, RootAt0, Replicas(2, {1}), {<<0, "/a", 1>>}) EXCEPT
+                           !.clients = [c \in {"c1"} |-> Holding({}, {0}, From({1}))]],
       clientFar    |-> [Plain(3, OneDir, AwayAt(2), Replicas(3, {1}), {<<2, "/a", 0>>}) EXCEPT
                            !.clients = [c \in {"c1"} |-> Holding({}, {0, 2}, From({1}))]],
       clientLate   |-> [Plain(3, OneDir, AwayAt(1), Replicas(3, {2}),

@@ -43,6 +43,10 @@ public enum Effect {
       "kept-cap",
       "a lost cap blocks others",
       "Other clients may wait for a file: the rank wants a cap back that the client no longer has."),
+  NO_AUTH_CAP(
+      "no-auth-cap",
+      "a client has no auth cap",
+      "A client has a cap on a file, but does not know that it is from the owner, to which changes of the file's metadata must go."),
   NEW_CAP(
       "new-cap",
       "a client asks for a cap again",

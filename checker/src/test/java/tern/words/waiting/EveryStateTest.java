@@ -103,6 +103,7 @@ final class EveryStateTest {
     "client-gather",
     "clients-gather",
     "client-dies",
+    "client-far-recovers",
     "client-stops",
     "around-for-ever",
     "session-race",

@@ -239,6 +239,12 @@ public final class Shapes {
                     .withSettings(Settings.NONE.withInjectSessionRace(true)),
             "clientThird", third.withClients(known(2)))
         .put(
+            "clientNear",
+            one()
+                .withHolds(replicas(2, 1))
+                .withClients(
+                    TreeMap.of(C1, new Holding(TreeSet.empty(), TreeSet.of(rank(0)), from(1)))))
+        .put(
             "clientTwice",
             watched.withClients(
                 TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(1, 2)))))
