@@ -220,4 +220,14 @@ final class HandleCacheRejoinTest {
             .withRecovery(both.at(R0).recovery().withRejoinGather(TreeSet.of(R1)));
     assertEquals(taken(expected), hears(both, R0, R2, WEAK));
   }
+
+  @Test
+  void aRankThatWronglyCountsAsAnsweredStaysInRejoin() {
+    var both =
+        Comeback.until(
+            Comeback.failed(Comeback.failed(Scene.of("client"), R0), R1), R0, State.RECONNECT);
+    var wrong = both.with(R0, m -> m.withRecovery(m.recovery().withRejoinAckSent(TreeSet.of(R1))));
+    assertEquals(State.ACTIVE, both.rest().at(R1).state());
+    assertEquals(State.REJOIN, wrong.rest().at(R1).state());
+  }
 }
