@@ -124,6 +124,8 @@ public final class Captions {
         "HandleResolve",
         "Settle who owns what",
         "{r} compares this with what it believes. If it was taking a directory that {p} still claims, it gives it back.");
+    add("HandleOpenIno", "Tell {p} whose file it is");
+    add("HandleOpenInoReply", "Read whether the file belongs to {p}");
     add("HandleCacheRejoin", "Note the copies of {p}", "{r} rebuilds its list of who has a copy.");
     add(
         "HandleCacheRejoinAck",

@@ -34,6 +34,8 @@ final class Speech {
           always("MExportCaps", "Here are my caps on @"),
           always("MExportCapsAck", "I have the caps on @"),
           Map.entry("MMDSResolve", Speech::claims),
+          always("MMDSOpenIno", "Whose is the file in @?"),
+          either("MMDSOpenInoReply", "found", "The file in @ is mine", "The file in @ is not mine"),
           always("MMDSCacheRejoin", "These are my copies"),
           always("MMDSCacheRejoinAck", "I have noted your copies"),
           always("SessionOpen", "Your session is open"),
