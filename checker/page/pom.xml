@@ -68,6 +68,11 @@
 
   <build>
     <plugins>
+      <!-- A toolchain even where Maven's own JDK would do: without one, `java` below is the one on the path. -->
+      <plugin>
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <configuration><useJdk>Never</useJdk></configuration>
+      </plugin>
       <!-- Runs the parts of the checker that make sources and data, on the JDK of the toolchain. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
