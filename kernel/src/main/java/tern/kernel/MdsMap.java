@@ -84,11 +84,14 @@ public record MdsMap(
   /// Whether a rank gets mail, which nobody who is no rank does. TLA+: `IsUp`. Ceph:
   /// `MDSRank::send_message_mds`.
   public boolean isUp(Rank r) {
-    return r.isSomebody()
-        && switch (stateOf(r)) {
-          case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING -> true;
-          case STOPPED, FAILED -> false;
-        };
+    return r.isSomebody() && isUp(stateOf(r));
+  }
+
+  private static boolean isUp(State state) {
+    return switch (state) {
+      case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING -> true;
+      case STOPPED, FAILED -> false;
+    };
   }
 
   /// The ranks that are up.
@@ -98,13 +101,14 @@ public record MdsMap(
 
   /// The ranks that are not up.
   public TreeSet<Rank> down() {
-    return TreeSet.ofAll(state.keySet().filter(r -> !isUp(r)));
+    return state.foldLeft(
+        TreeSet.empty(), (down, rank) -> isUp(rank._2) ? down : down.add(rank._1));
   }
 
   /// Whether some rank is down without having stopped, or recovers. TLA+: `Degraded`. Ceph:
   /// `MDSMap::is_degraded`.
   public boolean isDegraded() {
-    return state.valuesIterator().exists(s -> s == State.FAILED || s.isRecovering());
+    return state.exists(rank -> rank._2 == State.FAILED || rank._2.isRecovering());
   }
 
   /// Whether all that are to settle who owns what can do so. TLA+: `Resolving`. Ceph:
@@ -136,7 +140,7 @@ public record MdsMap(
   /// Whether a rank of a migration is to be told how it goes on: one that recovers learns it from a
   /// resolve. TLA+: `Serves`. Ceph: `MDSRank::is_cluster_degraded`.
   public boolean serves(Rank r) {
-    return !isDegraded() || isActiveOrStopping(r);
+    return state.get(r).contains(State.ACTIVE) || !isDegraded() || isActiveOrStopping(r);
   }
 
   /// The ranks that may take exports of a rank.

@@ -2,6 +2,7 @@ package tern.kernel;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
+import lombok.With;
 import tern.kernel.cache.Tree;
 import tern.kernel.session.Client;
 
@@ -21,7 +22,7 @@ import tern.kernel.session.Client;
 /// @param kills where a rank dies that comes by
 /// @param repairs the repairs in force
 public record Rules(
-    Tree tree,
+    @With Tree tree,
     TreeSet<Wish> exports,
     TreeSet<Dir> caps,
     TreeSet<Client> clients,
@@ -31,7 +32,7 @@ public record Rules(
     Settings settings,
     MdsMap firstMap,
     TreeSet<KillPoint> kills,
-    TreeSet<Repair> repairs) {
+    @With TreeSet<Repair> repairs) {
   /// A migration that the balancer may ask for. TLA+: `<<from, dir, to>>` of `Tree.exports`.
   public record Wish(Rank from, Dir dir, Rank to) implements Comparable<Wish> {
     @Override
@@ -61,7 +62,7 @@ public record Rules(
   /// The rank that a dirfrag is to be at, by the pin of it or of the nearest around it that has
   /// one, or [Rank#NONE]. TLA+: `ExportPin`. Ceph: `CInode::get_export_pin`.
   public Rank exportPin(Dir d) {
-    return d.equals(Dir.NONE)
+    return d.equals(Dir.NONE) || settings.exportPins().isEmpty()
         ? Rank.NONE
         : settings.exportPins().get(d).getOrElse(() -> exportPin(tree.parentOf(d)));
   }

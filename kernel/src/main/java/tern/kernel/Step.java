@@ -5,6 +5,7 @@ import static lombok.AccessLevel.PRIVATE;
 import io.vavr.collection.Seq;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.cache.Tree;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay;
+import tern.kernel.queue.Dentry;
 
 /// What a step does at one rank so far. Whatever comes after an assertion does not happen: every
 /// operation here is without effect then, and `mds` means nothing any more. After a kill point they
@@ -192,6 +194,9 @@ public record Step(
 
   /// Strikes `met` from what each still waits for; who waits for nothing is queued. TLA+: `Strike`.
   private Step strike(Function<Waiter, TreeSet<Dir>> met) {
+    if (mds.waiting().isEmpty()) {
+      return this;
+    }
     return with(m -> {
       var after = m.waiting().map(w -> w.withDirs(w.dirs().diff(met.apply(w))));
       var ready = after.filter(w -> w.dirs().isEmpty()).map(Waiter::context);

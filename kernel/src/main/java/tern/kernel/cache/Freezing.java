@@ -76,7 +76,7 @@ public final class Freezing {
   public static Step freezeTree(Step t, Dir d) {
     return authPinOn(t.check(x -> !x.mds().dirfrag(d).inFreeze(), Assertion.FreezeTreeTwice), d)
         .then(x -> {
-          var tree = Walk.region(x.tree(), x.mds(), d, y -> !x.mds().dirfrag(y).inFreeze());
+          var tree = Walk.region(x.tree(), x.mds(), d, f -> !f.inFreeze());
           return maybeFinishFreeze(x.with(m -> mark(m, tree, d, false)), d);
         });
   }
@@ -97,7 +97,7 @@ public final class Freezing {
     return t.check(x -> x.mds().dirfrag(d).freeze().equals(d), Assertion.UnfreezeTreeRoot)
         .then(x -> {
           var m = x.mds();
-          var tree = Walk.region(x.tree(), m, d, y -> m.dirfrag(y).freeze().equals(d));
+          var tree = Walk.region(x.tree(), m, d, f -> f.freeze().equals(d));
           var thawed = x.with(y -> mark(y, tree, Dir.NONE, false));
           return settle(thawed, d, m.dirfrag(d)).foldDown(tree, (y, z) -> y.wake(On.Unfreeze, z));
         });

@@ -1,5 +1,6 @@
 package tern.kernel.cache;
 
+import io.vavr.collection.HashMap;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -11,16 +12,38 @@ import tern.kernel.Dir;
 ///
 /// @param parent each dirfrag's containing dirfrag, [Dir#NONE] for the root
 /// @param children the dirfrags directly in each
-public record Tree(TreeMap<Dir, Dir> parent, TreeMap<Dir, TreeSet<Dir>> children) {
+/// @param index the same by hash: a walk down a large tree asks at every dirfrag
+public record Tree(
+    TreeMap<Dir, Dir> parent,
+    TreeMap<Dir, TreeSet<Dir>> children,
+    HashMap<Dir, TreeSet<Dir>> index) {
+  private static final TreeSet<Dir> LEAF = TreeSet.empty();
+
+  /// The tree with these parents and children.
+  public Tree(TreeMap<Dir, Dir> parent, TreeMap<Dir, TreeSet<Dir>> children) {
+    this(parent, children, HashMap.ofEntries(children));
+  }
 
   /// The tree with these parents.
   public static Tree of(TreeMap<Dir, Dir> parent) {
     TreeMap<Dir, TreeSet<Dir>> children = TreeMap.empty();
+    // Siblings mostly follow each other, and are entered together.
+    var above = Dir.NONE;
+    var siblings = TreeSet.<Dir>empty();
     for (var link : parent) {
-      var siblings = children.getOrElse(link._2, TreeSet.empty());
-      children = children.put(link._2, siblings.add(link._1));
+      if (!link._2.equals(above)) {
+        children = with(children, above, siblings);
+        above = link._2;
+        siblings = children.getOrElse(above, TreeSet.empty());
+      }
+      siblings = siblings.add(link._1);
     }
-    return new Tree(parent, children);
+    return new Tree(parent, with(children, above, siblings));
+  }
+
+  private static TreeMap<Dir, TreeSet<Dir>> with(
+      TreeMap<Dir, TreeSet<Dir>> children, Dir d, TreeSet<Dir> inside) {
+    return inside.isEmpty() ? children : children.put(d, inside);
   }
 
   /// The dirfrag that contains a dirfrag. TLA+: `Parent[d]`.
@@ -30,7 +53,7 @@ public record Tree(TreeMap<Dir, Dir> parent, TreeMap<Dir, TreeSet<Dir>> children
 
   /// The dirfrags directly in a dirfrag.
   public TreeSet<Dir> childrenOf(Dir d) {
-    return children.getOrElse(d, TreeSet.empty());
+    return index.getOrElse(d, LEAF);
   }
 
   /// A dirfrag and all that contain it, from the root down. TLA+: `Path[d]`.

@@ -1,6 +1,7 @@
 package tern.kernel.cache;
 
 import io.vavr.collection.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
@@ -13,21 +14,21 @@ final class Walk {
 
   /// A dirfrag and what inherits from it through dirfrags that are all `free`, which `d` need not
   /// be.
-  static TreeSet<Dir> region(Tree tree, Mds m, Dir d, Predicate<Dir> free) {
+  static TreeSet<Dir> region(Tree tree, Mds m, Dir d, Predicate<Dirfrag> free) {
     return into(
         TreeSet.of(d),
         tree,
         m,
         d,
-        x -> !m.dirfrag(x).isSubtreeRoot() && free.test(x),
+        (_, f) -> !f.isSubtreeRoot() && free.test(f),
         _ -> true,
-        x -> !m.dirfrag(x).isSubtreeRoot() && free.test(x));
+        _ -> true);
   }
 
   /// The nearest subtree roots below a dirfrag.
   static TreeSet<Dir> bounds(Tree tree, Mds m, Dir d) {
-    Predicate<Dir> root = x -> m.dirfrag(x).isSubtreeRoot();
-    return into(TreeSet.empty(), tree, m, d, _ -> true, root, root.negate());
+    Predicate<Dirfrag> root = Dirfrag::isSubtreeRoot;
+    return into(TreeSet.empty(), tree, m, d, (_, _) -> true, root, root.negate());
   }
 
   /// The subtree roots below a dirfrag, except in and below `bounds`.
@@ -37,23 +38,22 @@ final class Walk {
         tree,
         m,
         d,
-        x -> !bounds.contains(x),
-        x -> m.dirfrag(x).isSubtreeRoot(),
+        (x, _) -> !bounds.contains(x),
+        Dirfrag::isSubtreeRoot,
         _ -> true);
   }
 
   /// The dirfrags at or below a dirfrag that take part in the freeze of that dirfrag.
   static TreeSet<Dir> members(Tree tree, Mds m, Dir d) {
-    Predicate<Dir> member = x -> m.dirfrag(x).freeze().equals(d);
-    TreeSet<Dir> self = member.test(d) ? TreeSet.of(d) : TreeSet.empty();
-    return into(self, tree, m, d, _ -> true, member, _ -> true);
+    Predicate<Dirfrag> member = f -> f.freeze().equals(d);
+    TreeSet<Dir> self = member.test(m.dirfrag(d)) ? TreeSet.of(d) : TreeSet.empty();
+    return into(self, tree, m, d, (_, _) -> true, member, _ -> true);
   }
 
   /// The nearest dirfrags that inherit from a dirfrag without sharing its freeze.
   static TreeSet<Dir> outside(Tree tree, Mds m, Dir d) {
-    Predicate<Dir> shares = x -> m.dirfrag(x).freeze().equals(d);
-    return into(
-        TreeSet.empty(), tree, m, d, x -> !m.dirfrag(x).isSubtreeRoot(), shares.negate(), shares);
+    Predicate<Dirfrag> shares = f -> f.freeze().equals(d);
+    return into(TreeSet.empty(), tree, m, d, (_, f) -> !f.isSubtreeRoot(), shares.negate(), shares);
   }
 
   private static TreeSet<Dir> into(
@@ -61,14 +61,15 @@ final class Walk {
       Tree tree,
       Mds m,
       Dir d,
-      Predicate<Dir> enter,
-      Predicate<Dir> take,
-      Predicate<Dir> descend) {
+      BiPredicate<Dir, Dirfrag> enter,
+      Predicate<Dirfrag> take,
+      Predicate<Dirfrag> descend) {
     var all = found;
     for (var x : tree.childrenOf(d)) {
-      if (m.holds(x) && enter.test(x)) {
-        all = take.test(x) ? all.add(x) : all;
-        all = descend.test(x) ? into(all, tree, m, x, enter, take, descend) : all;
+      var f = m.cache().get(x).getOrNull();
+      if (f != null && enter.test(x, f)) {
+        all = take.test(f) ? all.add(x) : all;
+        all = descend.test(f) ? into(all, tree, m, x, enter, take, descend) : all;
       }
     }
     return all;

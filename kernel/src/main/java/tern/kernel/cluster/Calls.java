@@ -49,7 +49,8 @@ public final class Calls {
 
   /// Nobody says anything. TLA+: `Silent`.
   static TreeMap<Client, TreeMap<Rank, Line>> silent(Shape shape) {
-    return shape.clients().map((c, _) -> Tuple.of(c, silence(shape.allRanks().toVector())));
+    var silence = silence(shape.allRanks().toVector());
+    return shape.clients().mapValues(_ -> silence);
   }
 
   private static TreeMap<Rank, Line> silence(Seq<Rank> ranks) {

@@ -5,6 +5,7 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.jspecify.annotations.Nullable;
+import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
 import tern.kernel.Input;
@@ -19,6 +20,7 @@ import tern.kernel.client.ClientState;
 import tern.kernel.client.Clients;
 import tern.kernel.client.Reaction;
 import tern.kernel.cluster.Budget.Kind;
+import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
 /// Everything there is, as one value; its components are the spec's variables.
@@ -86,16 +88,32 @@ public record Cluster(
 
   /// What an event does. TLA+: the action of the event's name.
   public Outcome apply(Model model, Event event) {
-    if (!isAlive()) {
-      return new Outcome.Disabled("Alive");
-    }
-    if (!budget.affords(spentBy(event))) {
+    return isAlive() ? applyAlive(model, event) : new Outcome.Disabled("Alive");
+  }
+
+  /// The same in a cluster that is known to be alive, without a look at every rank and client.
+  public Outcome applyAlive(Model model, Event event) {
+    if (!affords(event)) {
       return new Outcome.Disabled("Spend(\"" + spentBy(event) + "\")");
     }
     return switch (event) {
       case Event.AtRank at -> atRank(model, at);
       case Event.AtMonitor at -> atMonitor(model, at);
       case Event.AtClient at -> atClient(model, at);
+    };
+  }
+
+  /// Whether the budget allows an event. TLA+: the guard of `Spend`.
+  public boolean affords(Event event) {
+    return budget.affords(spentBy(event));
+  }
+
+  /// The assertion that the node of an event has reached, or null.
+  public @Nullable Assertion assertionAt(Event event) {
+    return switch (event) {
+      case Event.AtRank at -> mds.get(at.r()).get().assertion();
+      case Event.AtClient at -> clients.get(at.c()).get().assertion();
+      case Event.AtMonitor _ -> null;
     };
   }
 
@@ -175,13 +193,13 @@ public record Cluster(
   }
 
   /// The message or the maps are gone, what is owed is done, what is spent is spent. TLA+: `Apply`.
-  private Cluster after(Event.AtRank event, Mds next, Vector<Effect> effects) {
+  public Cluster after(Event.AtRank event, Mds next, Vector<Effect> effects) {
     var r = event.r();
     var left = event instanceof Event.Delivery delivery ? Network.take(net, delivery.p(), r) : net;
     return new Cluster(
         mds.put(r, next),
         Network.post(left, r, effects),
-        maps.put(r, unseenAfter(event, effects)),
+        unseen(r).isEmpty() ? maps : maps.put(r, unseenAfter(event, effects)),
         asked(r, effects),
         clients,
         Calls.post(heard(event), r, effects),
@@ -199,7 +217,9 @@ public record Cluster(
     var c = event.c();
     var call = event instanceof Event.Listening at ? Calls.line(calls, c, at.r()).heard() : null;
     var k = clients.get(c).get();
-    return switch (Clients.step(model.rules(), k, event, call, monitor.map().down())) {
+    // Only the export of a cap makes a client look for a rank.
+    var down = call instanceof Call.CapExport ? monitor.map().down() : TreeSet.<Rank>empty();
+    return switch (Clients.step(model.rules(), k, event, call, down)) {
       case Reaction.Disabled(var guard) -> new Outcome.Disabled(guard);
       case Reaction.Died(var next) -> client(event, next, listened(event));
       case Reaction.Gone(var next) -> client(event, next, Calls.hangUp(calls, c));

@@ -1,6 +1,7 @@
 package tern.kernel.cluster;
 
 import io.vavr.Tuple2;
+import io.vavr.collection.Traversable;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.function.Function;
@@ -66,18 +67,30 @@ public final class Enabled {
 
   /// What a rank owes without anything from outside.
   public static Vector<Event.AtRank> protocol(Mds m) {
+    return tasks(m).appendAll(timeouts(m));
+  }
+
+  /// The part of it that ends sessions.
+  public static Vector<Event.AtRank> timeouts(Mds m) {
+    return m.sessionMap().sessions().keysIterator().toVector().flatMap(c -> idle(m.rank(), c));
+  }
+
+  /// The rest of it.
+  public static Vector<Event.AtRank> tasks(Mds m) {
     var r = m.rank();
     return m.contexts()
         .take(1)
         .map(c -> run(r, c))
         .appendAll(m.journal().take(1).map(entry -> complete(r, entry)))
-        .appendAll(each(m.flushes().map(f -> f.dir()), d -> new Event.ExportSessionsFlushed(r, d)))
-        .appendAll(each(m.exports().keySet(), d -> new Event.FindStaleExportFreeze(r, d)))
+        .appendAll(
+            each(
+                m.flushes().isEmpty() ? Vector.empty() : m.flushes().map(f -> f.dir()),
+                d -> new Event.ExportSessionsFlushed(r, d)))
+        .appendAll(each(m.exports().keysIterator(), d -> new Event.FindStaleExportFreeze(r, d)))
         .appendAll(m.state() == MdsMap.State.STOPPING ? shutdown(m) : Vector.empty())
         .appendAll(each(m.clientPins(), d -> new Event.AuthUnpin(r, d)))
-        .appendAll(each(m.locked().keySet(), d -> new Event.ReleaseLock(r, d)))
-        .appendAll(each(m.uncommitted(), d -> new Event.DirCommitted(r, d)))
-        .appendAll(m.sessionMap().sessions().keySet().toVector().flatMap(c -> idle(r, c)));
+        .appendAll(each(m.locked().keysIterator(), d -> new Event.ReleaseLock(r, d)))
+        .appendAll(each(m.uncommitted(), d -> new Event.DirCommitted(r, d)));
   }
 
   private static Vector<Event.AtRank> idle(Rank r, Client c) {
@@ -355,7 +368,8 @@ public final class Enabled {
     return missing.toVector().map(p -> new Event.PublishTarget(r, p));
   }
 
-  private static Vector<Event.AtRank> each(Iterable<Dir> dirs, Function<Dir, Event.AtRank> event) {
-    return Vector.ofAll(dirs).map(event);
+  private static Vector<Event.AtRank> each(
+      Traversable<Dir> dirs, Function<Dir, Event.AtRank> event) {
+    return dirs.isEmpty() ? Vector.empty() : Vector.ofAll(dirs).map(event);
   }
 }

@@ -1,5 +1,7 @@
 package tern.kernel.cluster;
 
+import io.vavr.Tuple2;
+import io.vavr.collection.List;
 import io.vavr.collection.Traversable;
 import io.vavr.collection.TreeMap;
 import tern.kernel.Dir;
@@ -20,11 +22,29 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
   /// Everything is in the root, at some depth.
   void requireTree() {
     require(parent.containsKey(Dir.ROOT), "there is no " + Dir.ROOT);
-    parent.forEach((d, p) ->
-        require(
-            d.equals(Dir.ROOT) ? p.equals(Dir.NONE) : parent.containsKey(p),
-            d + " cannot be in \"" + p + "\": there is no such directory"));
-    parent.keySet().forEach(d -> require(isUnderRoot(d), d + " is in itself"));
+    // Siblings mostly follow each other, and what holds of one's parent holds of the next one's.
+    var eldest =
+        parent
+            .foldLeft(
+                List.<Tuple2<Dir, Dir>>empty(),
+                (all, link) ->
+                    !all.isEmpty()
+                            && all.head()._2.equals(link._2)
+                            && !all.head()._1.equals(Dir.ROOT)
+                            && !link._1.equals(Dir.ROOT)
+                        ? all
+                        : all.prepend(link))
+            .reverse();
+    for (var link : eldest) {
+      if (link._1.equals(Dir.ROOT) ? !link._2.equals(Dir.NONE) : !parent.containsKey(link._2)) {
+        throw new IllegalArgumentException(
+            link._1 + " cannot be in \"" + link._2 + "\": there is no such directory");
+      }
+    }
+    // Every cycle has a parent that does not come before its child.
+    if (parent.exists(link -> link._2.compareTo(link._1) >= 0)) {
+      parent.forEach((d, _) -> require(isUnderRoot(d), d + " is in itself"));
+    }
   }
 
   private boolean isUnderRoot(Dir d) {
@@ -71,13 +91,16 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
 
   /// Every dirfrag has a size, nothing else has, and none is below zero.
   void requireSizes(Sizing sizing) {
-    parent.keySet().forEach(d -> require(sizing.size().containsKey(d), d + " has no size"));
-    sizing
-        .size()
-        .forEach((d, size) -> {
-          requireDir(d, "of some size");
-          require(size >= 0, "the size of " + d + " is " + size);
-        });
+    if (!parent.corresponds(
+        sizing.size(), (link, size) -> link._1.equals(size._1) && size._2 >= 0)) {
+      parent.keySet().forEach(d -> require(sizing.size().containsKey(d), d + " has no size"));
+      sizing
+          .size()
+          .forEach((d, size) -> {
+            requireDir(d, "of some size");
+            require(size >= 0, "the size of " + d + " is " + size);
+          });
+    }
     sizing
         .resizes()
         .add(sizing.maxSize())

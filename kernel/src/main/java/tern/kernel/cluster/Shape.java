@@ -88,7 +88,7 @@ public record Shape(
   /// @param resizes what else that limit may be set to
   public record Sizing(TreeMap<Dir, Integer> size, int maxSize, TreeSet<Integer> resizes) {
     /// Sizes do not matter: whatever is to go goes, as a whole and at once. TLA+: `Plain`.
-    static Sizing none(TreeMap<Dir, Dir> parent) {
+    public static Sizing none(TreeMap<Dir, Dir> parent) {
       return new Sizing(parent.mapValues(_ -> 0), 1, TreeSet.empty());
     }
   }
@@ -151,7 +151,13 @@ public record Shape(
   /// The ranks from which clients have caps in a dirfrag of which they have no more than a replica.
   /// TLA+: `OnReplica`.
   public TreeSet<Rank> onReplica(Dir d) {
-    return allRanks().filter(r -> clients.values().exists(has -> has.isElsewhere(r, d)));
+    return clients.foldLeft(
+        TreeSet.empty(),
+        (all, client) ->
+            client
+                ._2
+                .elsewhere()
+                .foldLeft(all, (ranks, from) -> from._2.contains(d) ? ranks.add(from._1) : ranks));
   }
 
   /// The owner of the nearest subtree root. TLA+: `OwnerAtStart`.

@@ -1,6 +1,7 @@
 package tern.kernel.cluster;
 
 import io.vavr.Tuple;
+import io.vavr.collection.List;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -26,66 +27,82 @@ import tern.kernel.session.SessionMap;
 /// TLA+: `Init`.
 ///
 /// @param shape the shape
-/// @param ownerOf the rank that owns each dirfrag
-/// @param heldFirst what each rank holds
-record Start(Shape shape, TreeMap<Dir, Rank> ownerOf, TreeMap<Rank, TreeSet<Dir>> heldFirst) {
+/// @param tree its tree
+/// @param owned the dirfrags that each rank owns
+/// @param replicas who holds a replica of a dirfrag, where somebody does
+record Start(
+    Shape shape, Tree tree, TreeMap<Rank, List<Dir>> owned, TreeMap<Dir, TreeSet<Rank>> replicas) {
+  private static final Dirfrag INNER = Dirfrag.auth(DirAuth.INHERIT, TreeMap.empty());
 
-  /// The start of a model.
+  /// The start of a model, in one pass over its tree.
   static Cluster cluster(Model model) {
     var shape = model.shape();
     var tree = model.rules().tree();
     var ranks = shape.allRanks();
-    var ownerOf = ownerOf(shape);
-    TreeMap<Rank, TreeSet<Dir>> held =
-        ranks.foldLeft(TreeMap.empty(), (all, r) -> all.put(r, heldFirst(shape, tree, ownerOf, r)));
-    var start = new Start(shape, ownerOf, held);
+    var map = model.rules().firstMap();
+    TreeMap<Rank, List<Dir>> owned = TreeMap.empty();
+    for (var root : shape.owner()) {
+      owned =
+          owned.put(root._2, region(shape, tree, root._1, owned.getOrElse(root._2, List.empty())));
+    }
+    var start = new Start(shape, tree, owned, replicas(shape, tree));
+    var sessions = start.firstSessionMaps();
     return new Cluster(
-        ranks.foldLeft(TreeMap.empty(), (mds, r) -> mds.put(r, start.firstMds(r))),
+        sessions.map((r, sessionMap) -> Tuple.of(r, start.firstMds(r, map, sessionMap))),
         Network.idle(ranks),
         ranks.foldLeft(TreeMap.empty(), (maps, r) -> maps.put(r, Vector.empty())),
-        new Monitor(model.rules().firstMap(), TreeMap.empty()),
-        start.firstClients(),
+        new Monitor(map, TreeMap.empty()),
+        shape.clients().map((c, has) -> Tuple.of(c, start.firstClient(c, has, sessions))),
         Calls.silent(shape),
         model.bounds());
   }
 
-  /// The owner of the nearest subtree root. TLA+: `OwnerAtStart`.
-  private static TreeMap<Dir, Rank> ownerOf(Shape shape) {
-    TreeMap<Dir, Rank> owners = TreeMap.empty();
-    for (var link : shape.parent()) {
-      var above = owners.get(link._2);
-      owners = owners.put(link._1, shape.owner().get(link._1).orElse(above).get());
+  /// Some dirfrags with one more, and with all that inherit its owner. TLA+: `OwnerAtStart`.
+  private static List<Dir> region(Shape shape, Tree tree, Dir d, List<Dir> others) {
+    var all = others.prepend(d);
+    for (var child : tree.childrenOf(d)) {
+      all = shape.owner().containsKey(child) ? all : region(shape, tree, child, all);
     }
-    return owners;
+    return all;
   }
 
-  /// What a rank owns, what is in that, and what leads there. TLA+: `HeldFirst`.
-  private static TreeSet<Dir> heldFirst(
-      Shape shape, Tree tree, TreeMap<Dir, Rank> ownerOf, Rank r) {
-    var held = TreeSet.of(Dir.ROOT);
-    for (var link : shape.parent()) {
-      boolean owned = ownerOf.get(link._1).contains(r);
-      boolean inside = ownerOf.get(link._2).contains(r);
-      held = owned || inside ? withPath(held, tree, link._1) : held;
-    }
+  /// A rank holds what it owns, what is in that, and what leads there. TLA+: `HeldFirst`.
+  private static TreeMap<Dir, TreeSet<Rank>> replicas(Shape shape, Tree tree) {
+    var bounds =
+        shape
+            .owner()
+            .remove(Dir.ROOT)
+            .iterator()
+            .map(root -> root.update2(shape.ownerAtStart(tree.parentOf(root._1))));
+    var others =
+        shape
+            .allRanks()
+            .iterator()
+            .flatMap(r ->
+                shape
+                    .holds()
+                    .getOrElse(r, TreeSet.empty())
+                    .add(Dir.ROOT)
+                    .iterator()
+                    .map(d -> Tuple.of(d, r)));
     return shape
-        .holds()
-        .getOrElse(r, TreeSet.empty())
-        .foldLeft(held, (all, d) -> withPath(all, tree, d));
-  }
-
-  private static TreeSet<Dir> withPath(TreeSet<Dir> held, Tree tree, Dir d) {
-    return held.contains(d) ? held : withPath(held, tree, tree.parentOf(d)).add(d);
+        .owner()
+        .iterator()
+        .concat(bounds)
+        .concat(others)
+        .flatMap(held -> tree.path(held._1).map(held::update1))
+        .filter(held -> !shape.ownerAtStart(held._1).equals(held._2))
+        .foldLeft(
+            TreeMap.empty(), (all, held) -> all.put(held._1, TreeSet.of(held._2), TreeSet::addAll));
   }
 
   /// TLA+: `FirstDirfrag`.
   private Dirfrag firstDirfrag(Rank r, Dir d) {
     var dirAuth = shape.owner().get(d).map(DirAuth::sole).getOrElse(DirAuth.INHERIT);
-    if (!ownerOf.get(d).contains(r)) {
-      return Dirfrag.replica(dirAuth, 1);
-    }
-    return Dirfrag.auth(
-        dirAuth, heldFirst.filter((q, held) -> !q.equals(r) && held.contains(d)).mapValues(_ -> 1));
+    var holders = replicas.getOrElse(d, TreeSet.empty());
+    return holders.contains(r)
+        ? Dirfrag.replica(dirAuth, 1)
+        : Dirfrag.auth(dirAuth, holders.foldLeft(TreeMap.empty(), (all, q) -> all.put(q, 1)));
   }
 
   /// TLA+: `FirstMap`.
@@ -105,17 +122,25 @@ record Start(Shape shape, TreeMap<Dir, Rank> ownerOf, TreeMap<Rank, TreeSet<Dir>
   }
 
   /// TLA+: `FirstMds`.
-  private Mds firstMds(Rank r) {
-    var held = heldFirst.get(r).get();
-    TreeMap<Dir, Dirfrag> cache =
-        held.foldLeft(TreeMap.empty(), (all, d) -> all.put(d, firstDirfrag(r, d)));
-    TreeMap<Dir, TreeSet<Pin>> inodes =
-        held.foldLeft(TreeMap.empty(), (all, d) -> all.put(d, TreeSet.empty()));
-    TreeMap<Dir, Standing> durable = ownerOf.filterValues(r::equals).mapValues(_ -> Standing.OWNED);
+  private Mds firstMds(Rank r, MdsMap map, SessionMap sessionMap) {
+    TreeMap<Dir, Standing> durable =
+        owned
+            .getOrElse(r, List.empty())
+            .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, Standing.OWNED));
+    var cache =
+        shape
+            .owner()
+            .keysIterator()
+            .concat(replicas.keysIterator())
+            .filter(d ->
+                durable.containsKey(d) || replicas.get(d).exists(holders -> holders.contains(r)))
+            .foldLeft(durable.mapValues(_ -> INNER), (all, d) -> all.put(d, firstDirfrag(r, d)));
+    var unpinned = TreeSet.<Pin>empty();
+    var inodes = cache.mapValues(_ -> unpinned);
     return new Mds(
         r,
         1,
-        firstMap(shape),
+        map,
         cache,
         inodes,
         TreeMap.empty(),
@@ -134,10 +159,10 @@ record Start(Shape shape, TreeMap<Dir, Rank> ownerOf, TreeMap<Rank, TreeSet<Dir>
         TreeSet.empty(),
         TreeSet.empty(),
         TreeMap.empty(),
-        shape.uncommitted().filter(d -> ownerOf.get(d).contains(r)),
+        shape.uncommitted().filter(durable::containsKey),
         0,
         0,
-        firstSessionMap(r),
+        sessionMap,
         false,
         false,
         TreeMap.empty(),
@@ -146,45 +171,45 @@ record Start(Shape shape, TreeMap<Dir, Rank> ownerOf, TreeMap<Rank, TreeSet<Dir>
         null);
   }
 
-  /// Whether a client has a cap from a rank, which owns the dirfrag or has a replica. TLA+:
-  /// `FirstIssuers`.
-  private boolean issuesFirst(Rank r, Dir d, Shape.Holding has) {
-    return has.isElsewhere(r, d) || (has.caps().contains(d) && ownerOf.get(d).contains(r));
+  /// The ranks from which a client has a cap in a dirfrag: its owner, or those with a replica.
+  /// TLA+: `FirstIssuers`.
+  private TreeSet<Rank> firstIssuers(Dir d, Shape.Holding has) {
+    var elsewhere =
+        TreeSet.ofAll(has.elsewhere().keysIterator().filter(r -> has.isElsewhere(r, d)));
+    return has.caps().contains(d) ? elsewhere.add(shape.ownerAtStart(d)) : elsewhere;
   }
 
-  /// The caps of a rank, numbered in the order of dirfrags and clients. TLA+: `FirstSessionMap`.
-  private SessionMap firstSessionMap(Rank r) {
-    var capped =
-        ownerOf
-            .keySet()
-            .foldLeft(
-                SessionMap.NONE,
-                (map, d) ->
-                    shape
-                        .clients()
-                        .filterValues(has -> issuesFirst(r, d, has))
-                        .keySet()
-                        .foldLeft(map, (x, c) -> x.withFirstCap(d, c)));
-    return shape
-        .clients()
-        .filterValues(has -> has.ranks().contains(r))
-        .keySet()
-        .foldLeft(capped, SessionMap::withFirstSession);
-  }
-
-  /// Each client knows the caps that it has. One of a rank that has only a replica never counts.
-  /// TLA+: `FirstClient`.
-  private TreeMap<Client, ClientState> firstClients() {
-    return shape.clients().map((c, has) -> Tuple.of(c, firstClient(c, has)));
-  }
-
-  private ClientState firstClient(Client c, Shape.Holding has) {
-    var k = ClientState.NEW.withFirstSessions(has.ranks());
-    for (var r : shape.allRanks()) {
-      for (var d : has.dirs().filter(dir -> issuesFirst(r, dir, has))) {
-        k = k.withFirstCap(d, r, firstSessionMap(r).capsOn(d).get(c).get());
+  /// The caps of each rank, numbered in the order of dirfrags and clients. TLA+: `FirstSessionMap`.
+  private TreeMap<Rank, SessionMap> firstSessionMaps() {
+    TreeMap<Rank, SessionMap> maps =
+        shape.allRanks().foldLeft(TreeMap.empty(), (all, r) -> all.put(r, SessionMap.NONE));
+    var caps =
+        shape
+            .clients()
+            .toVector()
+            .flatMap(client -> client._2.dirs().toVector().map(d -> Tuple.of(d, client._1)));
+    for (var cap : caps.sorted()) {
+      for (var r : firstIssuers(cap._1, shape.clients().get(cap._2).get())) {
+        maps = maps.put(r, maps.get(r).get().withFirstCap(cap._1, cap._2));
       }
     }
-    return has.caps().foldLeft(k, (x, d) -> x.withAuthCap(d, ownerOf.get(d).get()));
+    for (var client : shape.clients()) {
+      for (var r : client._2.ranks()) {
+        maps = maps.put(r, maps.get(r).get().withFirstSession(client._1));
+      }
+    }
+    return maps;
+  }
+
+  /// A client knows the caps that it has. One of a rank that has only a replica never counts. TLA+:
+  /// `FirstClient`.
+  private ClientState firstClient(Client c, Shape.Holding has, TreeMap<Rank, SessionMap> maps) {
+    var k = ClientState.NEW.withFirstSessions(has.ranks());
+    for (var d : has.dirs()) {
+      for (var r : firstIssuers(d, has)) {
+        k = k.withFirstCap(d, r, maps.get(r).get().capsOn(d).get(c).get());
+      }
+    }
+    return has.caps().foldLeft(k, (x, d) -> x.withAuthCap(d, shape.ownerAtStart(d)));
   }
 }

@@ -21,7 +21,9 @@ final class Locks {
 
   /// Those of the locks that somebody else holds. TLA+: `Blocked`.
   static TreeSet<Dir> blocked(Step t, Dir d) {
-    return lockSet(t, d).filter(x -> t.mds().locked().containsKey(x));
+    return t.mds().locked().isEmpty()
+        ? TreeSet.empty()
+        : lockSet(t, d).filter(x -> t.mds().locked().containsKey(x));
   }
 
   /// Those that must be pinned at the rank that they belong to, and are not. TLA+: `AcquireLocks`.

@@ -18,10 +18,10 @@ public final class Refusals {
         && !servesNobody(m)
         && !m.readonly()
         && !takesNothing(m, dest)
-        && !m.map().isDegraded()
         && !isSystem(d)
         && !isInFreeze(m, d)
-        && !isExporting(m, d);
+        && !isExporting(m, d)
+        && !m.map().isDegraded();
   }
 
   /// The administrator wants the tree to be at another rank, for which a stopping one does not
