@@ -70,8 +70,7 @@ public final class Check<S, E> {
   }
 
   @SuppressWarnings("unchecked") // a protocol makes promises about its own states
-  private static <S> List<Property<S>> all(
-      NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
+  static <S> List<Property<S>> all(NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
     var all = new ArrayList<Property<S>>();
     if (protocol instanceof Promises<?> promises) {
       all.addAll(((Promises<S>) promises).properties());
@@ -149,7 +148,7 @@ public final class Check<S, E> {
     return new Violation<>(name, what, path, cycle, text);
   }
 
-  private static String steps(int count) {
+  static String steps(int count) {
     return "%,d step%s".formatted(count, count == 1 ? "" : "s");
   }
 

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the steps of one state after the other; for one thread.
-final class Expander<S, N, M, E> {
+final class Expander<S, N, M, E> implements Judged<S> {
   private final Memory<S, N, M, E> memory;
   private final Recall recall;
   private final VectorTree tree;
@@ -104,28 +104,31 @@ final class Expander<S, N, M, E> {
     System.arraycopy(cells, 0, next, 0, cells.length);
   }
 
-  S state() {
+  @Override
+  public S state() {
     return memory.state(cells);
   }
 
   /// The cells of the state at hand.
-  int[] cells() {
+  @Override
+  public int[] cells() {
     return cells;
   }
 
-  /// Whether no link has a message in it that may be taken.
-  boolean linksAreEmpty() {
-    for (int place = nodes; place < purse; place++) {
-      if (!memory.isEmpty(cells[place]) && !memory.ignores(place - nodes, cells)) {
-        return false;
-      }
-    }
-    return true;
+  @Override
+  public int together() {
+    return cells[tree.left()];
+  }
+
+  @Override
+  public boolean linksAreEmpty() {
+    return memory.linksAreEmpty(cells);
   }
 
   /// What went wrong so badly in the state at hand, whose steps were asked for, that there are
   /// none.
-  @Nullable String failure() {
+  @Override
+  public @Nullable String failure() {
     return failure;
   }
 

@@ -47,6 +47,7 @@ public final class Explorer {
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
     var memory = new Memory<>(system);
+    memory.tree.requireSmall();
     var judge = new Judge<>(questions, memory);
     var graph = new StateGraph<>(new Worker<>(memory, judge), questions);
     boolean done = false;

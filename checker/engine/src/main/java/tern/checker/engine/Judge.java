@@ -129,9 +129,9 @@ final class Judge<S, N> {
   ///
   /// @param at the state, which is at hand there
   /// @param owed whether some move is owed
-  long judge(Expander<S, N, ?, ?> at, boolean owed) {
+  long judge(Judged<S> at, boolean owed) {
     int[] cells = at.cells();
-    long bits = ofNodes(cells);
+    long bits = ofNodes(cells, at.together());
     if (!whenQuiet.isEmpty() || ((atRest | ofEachAtRest) != 0 && !owed)) {
       boolean quiet = isQuiet(at);
       boolean goesOn = owed || at.failure() != null;
@@ -145,7 +145,7 @@ final class Judge<S, N> {
   }
 
   /// Whether no node has anything under way and all links are empty.
-  boolean isQuiet(Expander<S, N, ?, ?> at) {
+  boolean isQuiet(Judged<S> at) {
     if (!at.linksAreEmpty()) {
       return false;
     }
@@ -159,7 +159,7 @@ final class Judge<S, N> {
 
   /// Whether all that is under way may wait for ever: some node is gone for good, and all others
   /// wait for it; or some node is held up.
-  boolean isSettled(Expander<S, N, ?, ?> at) {
+  boolean isSettled(Judged<S> at) {
     boolean down = false;
     boolean settled = true;
     for (int node = 0; node < nodes; node++) {
@@ -185,8 +185,7 @@ final class Judge<S, N> {
   }
 
   /// The answers that depend on the values of the nodes alone, found once for all nodes together.
-  private long ofNodes(int[] cells) {
-    int together = cells[memory.tree.left()];
+  private long ofNodes(int[] cells, int together) {
     int known = answersOfNodes.get(together);
     if (known == 0) {
       known = 1 + answers.number(firstOfNodes(cells));

@@ -99,7 +99,7 @@ final class Memory<S, N, M, E> {
     return system.state(nodes(cells), contentOfLinks, purses.value(cells[purse()]));
   }
 
-  private List<M> messages(int content) {
+  List<M> messages(int content) {
     return contents.value(content).stream().map(messages::value).toList();
   }
 
@@ -119,7 +119,17 @@ final class Memory<S, N, M, E> {
     return system.isQuiet(value);
   }
 
-  boolean ignores(int link, int[] cells) {
+  /// Whether no link has a message in it that may be taken.
+  boolean linksAreEmpty(int[] cells) {
+    for (int link = 0; link < links.size(); link++) {
+      if (!isEmpty(cells[nodeCount + link]) && !ignores(link, cells)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean ignores(int link, int[] cells) {
     int node = links.get(link).to();
     return system.ignores(link, value(node, cells[node]));
   }

@@ -63,6 +63,24 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
     return new Question<>(name, kind, new OfState<>(test));
   }
 
+  /// The same question about nodes that have such a node as a part.
+  public <W> Question<S, W> through(Function<W, N> part) {
+    Function<View<N, Boolean>, View<W, Boolean>> seen =
+        view -> new View<>(view.of().compose(part), view.then());
+    Scope<S, W> wider =
+        switch (scope) {
+          case OfNode<S, N>(var test) -> new OfNode<>(node -> test.test(part.apply(node)));
+          case OfNodeAtRest<S, N>(var test) ->
+              new OfNodeAtRest<>(node -> test.test(part.apply(node)));
+          case OfNodes<S, N>(var view) -> new OfNodes<>(seen.apply(view));
+          case WhenQuiet<S, N>(var view) -> new WhenQuiet<>(seen.apply(view));
+          case OfSteps<S, N>(var start, var allows) -> new OfSteps<>(seen.apply(start), allows);
+          case AtRest<S, N> _ -> new AtRest<>();
+          case OfState<S, N>(var test) -> new OfState<>(test);
+        };
+    return new Question<>(name, kind, wider);
+  }
+
   /// Whether this is about single states.
   public boolean isOfStates() {
     return kind != Kind.STEP;

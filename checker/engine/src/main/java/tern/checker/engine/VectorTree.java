@@ -25,16 +25,20 @@ final class VectorTree {
   /// @param nodes how many places are the nodes'
   /// @param places how many there are in all, one more than `nodes` at the least
   VectorTree(int nodes, int places) {
-    if (places > MOST_PLACES) {
-      throw new IllegalArgumentException(
-          "a state of " + places + " parts is more than " + MOST_PLACES + ": take fewer ranks");
-    }
     this.places = places;
     this.tables = new PairTable[places - 1];
     this.left = new int[places - 1];
     this.right = new int[places - 1];
     this.above = new long[2 * places - 1];
     build(0, nodes, places);
+  }
+
+  /// Requires that the inner cells fit the bits of a `long`, as writing vectors needs.
+  void requireSmall() {
+    if (places > MOST_PLACES) {
+      throw new IllegalArgumentException(
+          "a state of " + places + " parts is more than " + MOST_PLACES + ": take fewer ranks");
+    }
   }
 
   private int build(int from, int middle, int to) {

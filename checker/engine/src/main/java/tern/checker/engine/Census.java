@@ -1,0 +1,50 @@
+package tern.checker.engine;
+
+/// Counts the distinct states and steps that walks have reached, by 64-bit fingerprints. No verdict
+/// rests on it. Thread-safe.
+public final class Census {
+  private static final int MOST = 20_000_000;
+
+  private final PairTable states = new PairTable();
+  private final PairTable steps = new PairTable();
+  private volatile boolean closed;
+
+  void add(int[] before, int step, int[] after) {
+    if (!closed) {
+      long from = fingerprint(before);
+      long taken = Subject.mix(from, step);
+      if (steps.find(taken) == PairTable.ABSENT) {
+        states.number(from);
+        states.number(fingerprint(after));
+        if (steps.add(taken) >= MOST) {
+          close();
+        }
+      }
+    }
+  }
+
+  static long fingerprint(int[] cells) {
+    long hash = 0;
+    for (int cell : cells) {
+      hash = Subject.mix(hash, cell);
+    }
+    return hash;
+  }
+
+  void close() {
+    closed = true;
+  }
+
+  /// Whether it has stopped counting to save memory, so that its counts are lower bounds.
+  public boolean isClosed() {
+    return closed;
+  }
+
+  public int states() {
+    return states.size();
+  }
+
+  public int steps() {
+    return steps.size();
+  }
+}

@@ -1,0 +1,98 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.engine.Subject.Choice;
+
+/// What the [Walker]s of a system have computed, until the heap is full. Thread-safe.
+final class WalkMemory<S, N, M, E> {
+  final Memory<S, N, M, E> memory;
+  final Judge<S, N> judge;
+
+  /// Stands for this memory in saved states, which must not keep it alive.
+  final Object stamp = new Object();
+
+  private final Outline<N, M, E> outline;
+  private final PairTable together = new PairTable();
+  private final List<Column<Integer>> outlines = new ArrayList<>();
+  private final List<Column<Integer>> details = new ArrayList<>();
+  private final Interner<String> names = new Interner<>();
+  private final Ints nameOfEvent = new Ints();
+  private final PairTable keys = new PairTable();
+  private final Column<Choice> choices = new Column<>();
+
+  WalkMemory(
+      NodeSystem<S, N, M, E> system, List<Question<S, N>> questions, Outline<N, M, E> outline) {
+    this.memory = new Memory<>(system);
+    this.judge = new Judge<>(questions, memory);
+    this.outline = outline;
+    for (int place = 0; place <= memory.nodeCount(); place++) {
+      details.add(new Column<>());
+      outlines.add(new Column<>()); // the last is for all links
+    }
+  }
+
+  /// One number for the values of all nodes.
+  int together(int[] cells) {
+    int number = 0;
+    for (int node = 0; node < memory.nodeCount(); node++) {
+      number = together.number(number, cells[node]);
+    }
+    return number;
+  }
+
+  /// The hash of the outline of a node's value or a link's content.
+  int outline(int place, int number) {
+    var column = outlines.get(Math.min(place, memory.nodeCount()));
+    var known = column.get(number);
+    return known != null ? known : column.get(number, () -> firstOutline(place, number));
+  }
+
+  /// The hash of the finer outline of a node's value, or of a purse.
+  int detail(int place, int number) {
+    boolean node = place < memory.nodeCount();
+    var column = details.get(node ? place : memory.nodeCount());
+    var known = column.get(number);
+    return known != null
+        ? known
+        : column.get(
+            number,
+            () ->
+                (node
+                        ? outline.detail().apply(memory.value(place, number))
+                        : memory.valueAt(place, number))
+                    .hashCode());
+  }
+
+  private int firstOutline(int place, int number) {
+    return place < memory.nodeCount()
+        ? outline.node().apply(memory.value(place, number)).hashCode()
+        : memory.messages(number).stream().map(outline.message()).toList().hashCode();
+  }
+
+  /// The number of an event's name, which other events may have, too.
+  int name(int event) {
+    if (nameOfEvent.get(event) == 0) {
+      nameOfEvent.set(event, 1 + names.number(outline.event().apply(memory.event(event))));
+    }
+    return nameOfEvent.get(event) - 1;
+  }
+
+  /// A step as a scheduler sees it.
+  ///
+  /// @param twins how many enabled steps before it have the same name
+  Choice choice(int node, int link, int event, int twins, int cost, boolean owed) {
+    int source = link == Occasion.NO_LINK ? node : memory.nodeCount() + link;
+    int named = twins == 0 ? event : -keys.number(event, -twins);
+    int key = keys.number(named, (source << 8) | ((cost + 1) << 1) | (owed ? 1 : 0));
+    var known = choices.get(key);
+    if (known == null) {
+      var name = names.value(name(event)) + (twins == 0 ? "" : " #" + (twins + 1));
+      int strand =
+          link == Occasion.NO_LINK || memory.skips(link) ? memory.links().size() + key : link;
+      known = new Choice(name, memory.action(event), key, strand, node, cost, owed);
+      choices.set(key, known);
+    }
+    return known;
+  }
+}

@@ -1,0 +1,184 @@
+package tern.checker.engine.fuzz;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.Subject;
+
+/// The walks of one thread.
+final class Fuzzer {
+  private final Subject subject;
+  private final Plan plan;
+  private final Strategy strategy;
+  private final SplittableRandom random;
+  private final Scheduler scheduler;
+  private final BitSet barred = new BitSet();
+  private final Map<Long, Long> violations = new HashMap<>();
+  private Trail trail = Trail.START;
+
+  /// Its share of the plan's events.
+  private final long share;
+
+  final Corpus corpus;
+
+  // What a round has brought, until the campaign takes it.
+  final List<Corpus.Entry> novel = new ArrayList<>();
+  final List<Hit> hits = new ArrayList<>();
+
+  final Set<String> actions = new HashSet<>();
+  Trail longest = Trail.START;
+  long events;
+  long walks;
+
+  Fuzzer(Subject subject, Plan plan, long share, SplittableRandom random) {
+    this.subject = subject;
+    this.plan = plan;
+    this.share = share;
+    this.strategy =
+        plan.strategy() == Strategy.GUIDED && subject.save() == null
+            ? Strategy.REPLAY
+            : plan.strategy();
+    this.random = random;
+    this.scheduler = new Scheduler(random);
+    this.corpus = new Corpus(random);
+  }
+
+  /// Walks until it has made at least so many more events, or its share.
+  void round(int more, BooleanSupplier late) {
+    long until = Math.min(share, events + more);
+    while (events < until && !late.getAsBoolean()) {
+      walk();
+    }
+  }
+
+  private void walk() {
+    walks++;
+    scheduler.begin();
+    if (strategy == Strategy.UNIFORM || corpus.size() == 0 || random.nextInt(4) == 0) {
+      reset();
+    } else if (strategy == Strategy.GUIDED) {
+      resume(corpus.draw());
+    } else {
+      mutate(corpus.draw().trail.schedule());
+    }
+    while (goesOn() && step()) {
+      longest = trail.length > longest.length ? trail : longest;
+    }
+  }
+
+  private boolean goesOn() {
+    return events < share && trail.length < plan.steps() && subject.steps() > 0;
+  }
+
+  private void reset() {
+    subject.reset();
+    trail = Trail.START;
+  }
+
+  /// Goes to a novel state. Steps that are taken again for that are not counted, so that a run does
+  /// not depend on what the heap could keep.
+  private void resume(Corpus.Entry entry) {
+    trail = entry.trail;
+    if (entry.state != null && subject.restore(entry.state)) {
+      return;
+    }
+    subject.reset();
+    for (var name : trail.schedule()) {
+      int step = subject.find(name);
+      if (step < 0) { // from a corpus of other rules
+        reset();
+        return;
+      }
+      subject.take(step);
+    }
+    entry.state = subject.save();
+  }
+
+  private void mutate(List<String> schedule) {
+    reset();
+    boolean changed = random.nextBoolean();
+    int out = changed ? random.nextInt(schedule.size()) : -1;
+    int in = changed ? random.nextInt(schedule.size()) : -1;
+    for (int i = 0; i < schedule.size() && goesOn(); i++) {
+      if (i == in) {
+        step();
+      }
+      int step = i == out ? -1 : subject.find(schedule.get(i));
+      if (step >= 0 && goesOn()) {
+        take(step);
+      }
+    }
+  }
+
+  /// Takes one step; false if each aborts. Shallow failures would hide deep ones, so a guided walk
+  /// takes back a step that aborts; also one that changes nothing, which would keep its priority.
+  private boolean step() {
+    var before = strategy == Strategy.GUIDED ? subject.save() : null;
+    barred.clear();
+    for (int step = 0; step < subject.steps() && trail.length > 0; step++) {
+      if (subject.stutters(step)) {
+        barred.set(step);
+      }
+    }
+    while (events < share) {
+      int step =
+          strategy == Strategy.UNIFORM
+              ? random.nextInt(subject.steps())
+              : scheduler.pick(subject, barred);
+      if (step < 0) {
+        break;
+      }
+      take(step);
+      if (before == null || !(subject.hasFailed() || before.equals(subject.save()))) {
+        return true;
+      }
+      subject.restore(before);
+      trail = trail.before;
+      barred.set(step);
+    }
+    return false;
+  }
+
+  private void take(int step) {
+    var choice = subject.choice(step);
+    var before = subject.violated();
+    subject.take(step);
+    events++;
+    trail = new Trail(trail, choice.name());
+    actions.add(choice.action());
+    if (strategy == Strategy.UNIFORM && subject.violated().isEmpty()) {
+      return;
+    }
+    long feature = Subject.mix(subject.outline(), choice.action().hashCode());
+    for (var name : subject.violated()) {
+      if (!before.contains(name) && isNotable(name, feature)) {
+        hits.add(new Hit(name, trail.schedule(), Math.min(plan.events(), events * plan.threads())));
+      }
+    }
+    if (strategy != Strategy.UNIFORM && subject.steps() > 0) {
+      remember(feature << 1);
+      remember(Subject.mix(subject.detail(choice.node()), choice.action().hashCode()) << 1 | 1);
+    }
+  }
+
+  private void remember(long feature) {
+    if (!corpus.has(feature)) {
+      var entry = new Corpus.Entry(feature, trail, subject.save());
+      corpus.add(entry);
+      novel.add(entry);
+    }
+  }
+
+  /// Of violations that look alike, the first, second, fourth and so on: their causes may differ.
+  private boolean isNotable(String name, long feature) {
+    return Long.bitCount(violations.merge(Subject.mix(feature, name.hashCode()), 1L, Long::sum))
+        == 1;
+  }
+}

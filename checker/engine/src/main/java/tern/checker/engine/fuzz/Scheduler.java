@@ -1,0 +1,103 @@
+package tern.checker.engine.fuzz;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.SplittableRandom;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Subject.Choice;
+
+/// Takes the enabled step of the highest random priority. No one way to draw priorities finds
+/// everything, so each walk draws one:
+///
+/// - PCT (Burckhardt et al., 2010): a priority for each channel and each local event; at a few
+///   random points the highest becomes the lowest.
+/// - POS (Yuan et al., 2018): a priority for each event, drawn anew after a step at its node.
+///
+/// Each walk also draws how rare optional steps are: uniform choice spends every fault early. And
+/// one walk in three puts off some actions altogether, as swarm testing does (Groce et al., 2012):
+/// else one of ten nodes that can give up always would.
+public final class Scheduler {
+  private static final int POS = -1;
+  private static final int[] CHANGES = {POS, POS, 0, 1, 2, 4, 7};
+  private static final int RARITIES = 6;
+
+  private final SplittableRandom random;
+  private double[] priorities = new double[0];
+
+  /// The walk in which each priority was drawn.
+  private long[] drawn = new long[0];
+
+  private long walk;
+  private int changes;
+  private int rarity;
+  private int length;
+
+  /// Decides which actions are put off; 0 for none.
+  private long swarm;
+
+  private double meanLength = 30;
+
+  public Scheduler(SplittableRandom random) {
+    this.random = random;
+  }
+
+  /// Begins a walk.
+  public void begin() {
+    meanLength += (length - meanLength) / 20;
+    length = 0;
+    walk++;
+    changes = CHANGES[random.nextInt(CHANGES.length)];
+    rarity = random.nextInt(RARITIES);
+    swarm = random.nextInt(3) == 0 ? random.nextLong() : 0;
+  }
+
+  /// The next step, or -1 if none is enabled but those that are barred.
+  public int pick(Subject subject, BitSet barred) {
+    length++;
+    int best = highest(subject, barred);
+    if (best >= 0 && changes == POS) {
+      for (int step = 0; step < subject.steps(); step++) {
+        if (!barred.get(step) && subject.choice(step).node() == subject.choice(best).node()) {
+          drawn[subject.choice(step).key()] = 0;
+        }
+      }
+    } else if (best >= 0 && random.nextDouble(meanLength + 10) < changes) {
+      priorities[subject.choice(best).strand()] = -1 - length;
+      best = highest(subject, barred);
+    }
+    return best;
+  }
+
+  private int highest(Subject subject, BitSet barred) {
+    int best = -1;
+    double top = Double.NEGATIVE_INFINITY;
+    for (int step = barred.nextClearBit(0);
+        step < subject.steps();
+        step = barred.nextClearBit(step + 1)) {
+      double priority = priority(subject.choice(step));
+      if (priority > top || (priority == top && random.nextBoolean())) {
+        top = priority;
+        best = step;
+      }
+    }
+    return best;
+  }
+
+  private double priority(Choice choice) {
+    int slot = changes == POS ? choice.key() : choice.strand();
+    if (slot >= drawn.length) {
+      drawn = Arrays.copyOf(drawn, 2 * slot + 1);
+      priorities = Arrays.copyOf(priorities, drawn.length);
+    }
+    if (drawn[slot] != walk) {
+      double priority = random.nextDouble();
+      for (int i = 0; i < rarity && !choice.owed(); i++) {
+        priority *= priority;
+      }
+      drawn[slot] = walk;
+      boolean putOff = swarm != 0 && Subject.mix(swarm, choice.action().hashCode()) % 3 == 0;
+      priorities[slot] = putOff ? priority - 1 : priority;
+    }
+    return priorities[slot];
+  }
+}

@@ -1,0 +1,226 @@
+package tern.checker.engine.fuzz;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Move;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Subject.Choice;
+
+/// Shortens a schedule that ends in a violation: drops steps, moves steps so that more can be
+/// dropped, then searches breadth first. Its limits count steps, never time, so its result is
+/// repeatable.
+public final class Shrinker {
+  /// The default for how many states a search may visit.
+  public static final int STATES = 12_000;
+
+  private static final int MOVES = 3_000;
+  private static final int MOST_REFUSALS = 50;
+
+  private final Subject subject;
+  private final String name;
+  private final Predicate<List<String>> same;
+  private List<String> best;
+
+  /// A state in a search, and what is left there of each budget.
+  private record Node(Object state, Trail trail, List<Integer> costs) {}
+
+  /// One that has done nothing yet.
+  ///
+  /// @param same whether another schedule that violates the same property has the same cause
+  public Shrinker(
+      Subject subject, String name, List<String> schedule, Predicate<List<String>> same) {
+    this.subject = subject;
+    this.name = name;
+    this.best = schedule;
+    this.same = same;
+  }
+
+  /// The shortest schedule so far.
+  public List<String> schedule() {
+    return best;
+  }
+
+  /// Takes steps from the start until `done`, passing over those that are not enabled; returns
+  /// those that it took.
+  public static List<String> follow(Subject subject, List<String> schedule, BooleanSupplier done) {
+    subject.reset();
+    var taken = new ArrayList<String>();
+    for (int i = 0; i < schedule.size() && !done.getAsBoolean(); i++) {
+      int step = subject.find(schedule.get(i));
+      if (step >= 0) {
+        subject.take(step);
+        taken.add(schedule.get(i));
+      }
+    }
+    return taken;
+  }
+
+  /// A list without the `size` elements before `end`, or as many as there are.
+  public static <T> List<T> without(List<T> list, int end, int size) {
+    var rest = new ArrayList<>(list);
+    rest.subList(Math.max(0, end - size), end).clear();
+    return rest;
+  }
+
+  /// Drops ever shorter runs of steps, until no single step can go.
+  public void drop() {
+    for (int size = best.size() / 2; size > 1; size /= 2) {
+      dropRuns(size);
+    }
+    while (dropRuns(1)) {
+      // One drop may allow another.
+    }
+  }
+
+  private boolean dropRuns(int size) {
+    boolean dropped = false;
+    for (int end = best.size(); end > 0; end = Math.min(end - size, best.size())) {
+      dropped |=
+          violating(without(best, end, size), best.size() - 1).filter(this::adopt).isPresent();
+    }
+    return dropped;
+  }
+
+  /// What can be taken of a schedule, if that shows the violation within so many steps. Fair steps
+  /// are added at its end, since some properties speak only of states at rest.
+  private Optional<List<String>> violating(List<String> schedule, int most) {
+    var taken = follow(subject, schedule, this::isViolated);
+    for (int step = 0; step < subject.steps() && taken.size() < most && !isViolated(); step++) {
+      if (subject.choice(step).owed()) {
+        taken.add(subject.choice(step).name());
+        subject.take(step);
+        step = -1;
+      }
+    }
+    return isViolated() && taken.size() <= most ? Optional.of(taken) : Optional.empty();
+  }
+
+  private boolean adopt(List<String> shorter) {
+    boolean good = same.test(shorter);
+    best = good ? List.copyOf(shorter) : best;
+    return good;
+  }
+
+  private boolean isViolated() {
+    return subject.violated().contains(name);
+  }
+
+  /// Does all that it can.
+  ///
+  /// @param states how many states each search may visit
+  /// @return whether the schedule is proven to be a shortest one
+  public boolean shrink(int states) {
+    drop();
+    reorder();
+    if (subject.save() == null) {
+      return false;
+    }
+    var events = Set.copyOf(best);
+    search(choice -> choice.owed() || events.contains(choice.name()), costs(), states);
+    return search(_ -> true, null, states);
+  }
+
+  /// Wanders among schedules of the same length, until many changes in a row have found no shorter.
+  private void reorder() {
+    var random = new SplittableRandom(0);
+    var current = best;
+    for (int vain = 0; vain < MOVES && best.size() > 1; vain++) {
+      current = violating(changed(current, random), best.size()).orElse(current);
+      if (current.size() < best.size()) {
+        vain = adopt(current) ? 0 : vain + MOVES / MOST_REFUSALS;
+        current = best;
+      }
+    }
+  }
+
+  /// A schedule in which one step is moved, dropped, or dropped while a later one is replaced by
+  /// another of its node: one step may do the work of two.
+  private List<String> changed(List<String> schedule, SplittableRandom random) {
+    var changed = new ArrayList<>(schedule);
+    int place = random.nextInt(changed.size());
+    var step = changed.remove(place);
+    int kind = random.nextInt(5);
+    if (kind < 2) {
+      changed.add(random.nextInt(schedule.size()), step);
+    } else if (kind < 4 && place < changed.size()) {
+      int again = changed.subList(place, changed.size()).indexOf(step);
+      int later =
+          again >= 0 && random.nextBoolean()
+              ? place + again
+              : random.nextInt(place, changed.size());
+      follow(subject, changed.subList(0, later), () -> false);
+      int old = subject.find(changed.get(later));
+      int[] others =
+          IntStream.range(0, subject.steps())
+              .filter(it ->
+                  it != old && (old < 0 || subject.choice(it).node() == subject.choice(old).node()))
+              .toArray();
+      if (others.length > 0) {
+        changed.set(later, subject.choice(others[random.nextInt(others.length)]).name());
+      }
+    }
+    return changed;
+  }
+
+  /// What the schedule consumes of the budgets, an element for each step that costs something.
+  private List<Integer> costs() {
+    var costs = new ArrayList<Integer>();
+    subject.reset();
+    for (int i = 0; i < best.size(); i++) {
+      int step = subject.require(best, i);
+      costs.add(subject.choice(step).cost());
+      subject.take(step);
+    }
+    return costs.stream().filter(cost -> cost != Move.FREE).toList();
+  }
+
+  /// Looks for a shorter schedule of some steps, within some costs if they are given; returns
+  /// whether it has come to an end.
+  private boolean search(Predicate<Choice> allowed, @Nullable List<Integer> costs, int states) {
+    subject.reset();
+    var seen = new HashSet<>(Set.of(state()));
+    var queue =
+        new ArrayDeque<>(
+            List.of(new Node(state(), Trail.START, costs == null ? List.of() : costs)));
+    int refused = 0;
+    while (!queue.isEmpty() && queue.element().trail.length + 1 < best.size()) {
+      if (seen.size() > states || refused > MOST_REFUSALS) {
+        return false;
+      }
+      var node = queue.remove();
+      for (int step = 0; subject.restore(node.state) && step < subject.steps(); step++) {
+        var choice = subject.choice(step);
+        int paid = node.costs.indexOf(choice.cost());
+        if (!allowed.test(choice) || (costs != null && choice.cost() != Move.FREE && paid < 0)) {
+          continue;
+        }
+        subject.take(step);
+        var trail = new Trail(node.trail, choice.name());
+        if (isViolated()) {
+          if (adopt(trail.schedule())) {
+            return refused == 0;
+          }
+          refused++;
+        } else if (seen.add(state())) {
+          queue.add(
+              new Node(state(), trail, paid < 0 ? node.costs : without(node.costs, paid + 1, 1)));
+        }
+      }
+    }
+    return refused == 0;
+  }
+
+  private Object state() {
+    return Objects.requireNonNull(subject.save());
+  }
+}

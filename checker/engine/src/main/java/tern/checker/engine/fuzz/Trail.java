@@ -1,0 +1,40 @@
+package tern.checker.engine.fuzz;
+
+import java.util.List;
+
+/// A schedule that shares its beginning with others. Compared by identity.
+final class Trail {
+  static final Trail START = new Trail();
+
+  final Trail before;
+  final String step;
+  final int length;
+
+  private Trail() {
+    this.before = this;
+    this.step = "";
+    this.length = 0;
+  }
+
+  Trail(Trail before, String step) {
+    this.before = before;
+    this.step = step;
+    this.length = before.length + 1;
+  }
+
+  static Trail of(List<String> schedule) {
+    var trail = START;
+    for (var step : schedule) {
+      trail = new Trail(trail, step);
+    }
+    return trail;
+  }
+
+  List<String> schedule() {
+    var steps = new String[length];
+    for (var at = this; at.length > 0; at = at.before) {
+      steps[at.length - 1] = at.step;
+    }
+    return List.of(steps);
+  }
+}

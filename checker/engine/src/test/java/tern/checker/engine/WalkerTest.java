@@ -1,0 +1,75 @@
+package tern.checker.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.Plan;
+
+/// The fuzzer against the explorer, on random systems.
+class WalkerTest {
+  private static final Outline<Integer, Integer, Integer> OUTLINE =
+      new Outline<>(String::valueOf, _ -> "", String::valueOf, String::valueOf);
+
+  @Test
+  void aWalkerHasTheStatesAndStepsOfTheExplorer() {
+    int compared = 0;
+    for (int seed = 0; seed < 40; seed++) {
+      var system = RandomSystem.of(seed);
+      var graph =
+          new Explorer(1)
+              .explore(
+                  system, List.of(), new Limits(3_000, Limits.NONE.time()), ExploreProgress.NONE);
+      if (graph.complete() && graph.size() > 1) {
+        var census = new Census();
+        takeEveryStep(new Walker<>(system, List.of(), OUTLINE, census));
+        assertEquals(graph.size(), census.states(), "seed " + seed);
+        assertEquals(graph.transitions(), census.steps(), "seed " + seed);
+        compared++;
+      }
+    }
+    assertTrue(compared >= 10);
+  }
+
+  private static void takeEveryStep(Walker<?, ?, ?, ?> walker) {
+    var states = new ArrayList<>(List.of(walker.save()));
+    var seen = new HashSet<>(states);
+    for (int i = 0; i < states.size(); i++) {
+      for (int step = 0; walker.restore(states.get(i)) && step < walker.steps(); step++) {
+        assertEquals(step, walker.find(walker.choice(step).name()));
+        walker.take(step);
+        if (seen.add(walker.save())) {
+          states.add(walker.save());
+        }
+      }
+    }
+  }
+
+  @Test
+  void neitherAFullHeapNorTheSpeedOfThreadsChangesAWalk() {
+    for (int seed = 0; seed < 5; seed++) {
+      assertEquals(history(seed, false), history(seed, true));
+    }
+  }
+
+  private static List<Object> history(int seed, boolean forgets) {
+    var walker = new Walker<>(RandomSystem.of(seed), List.of(), OUTLINE, null);
+    var campaign =
+        new Campaign(
+            walker, new Plan(seed, 10_000, Limits.NONE.time(), 3, 30, Strategy.GUIDED), null);
+    var history = new ArrayList<Object>();
+    campaign.run(hits -> {
+      history.add(List.of(hits, campaign.walks(), campaign.corpus(), campaign.longest()));
+      if (forgets) {
+        walker.forget();
+      }
+      return false;
+    });
+    assertEquals(10_000, campaign.events());
+    return history;
+  }
+}
