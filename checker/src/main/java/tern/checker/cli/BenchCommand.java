@@ -9,6 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tern.checker.bench.Bench;
+import tern.checker.bench.FuzzBench;
 import tern.checker.bench.Results;
 import tern.checker.bench.ResultsText;
 import tern.checker.tlc.TlcPool;
@@ -30,6 +31,11 @@ final class BenchCommand implements Callable<Integer> {
   @Option(names = "--json", paramLabel = "FILE", description = "Write the figures to a file, too.")
   private @Nullable Path file;
 
+  @Option(
+      names = "--fuzz",
+      description = "Measure fuzz and validate instead; it takes a few minutes.")
+  private boolean fuzz;
+
   @Mixin private TlcOption tlc = new TlcOption();
   @Spec private CommandSpec spec;
 
@@ -37,14 +43,22 @@ final class BenchCommand implements Callable<Integer> {
   public Integer call() {
     OutputFile.checkAny(file);
     FilesInUse.reading(ModelOptions.spec(), ".tla");
-    var results = measure();
-    if (file != null) {
-      OutputFile.write(file, ResultsText.json(results) + "\n");
-    }
     var out = spec.commandLine().getOut();
+    if (fuzz) {
+      write(FuzzBench.run(ModelOptions.spec(), tlc.jar(), out::println));
+      return Main.HOLDS;
+    }
+    var results = measure();
+    write(ResultsText.json(results));
     ResultsText.lines(results).forEach(out::println);
     out.flush();
     return Main.HOLDS;
+  }
+
+  private void write(String json) {
+    if (file != null) {
+      OutputFile.write(file, json + "\n");
+    }
   }
 
   private Results measure() {

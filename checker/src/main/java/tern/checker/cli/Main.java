@@ -37,12 +37,14 @@ import tern.tla.config.Nearest;
       CheckCommand.class,
       ExploreCommand.class,
       FindCommand.class,
+      FuzzCommand.class,
       ConformCommand.class,
       LivenessCommand.class,
       DiffCommand.class,
       FindingsCommand.class,
       KillpointsCommand.class,
       ReplayCommand.class,
+      ValidateCommand.class,
       ExplainCommand.class,
       PageCommand.class,
       ServeCommand.class,
@@ -139,6 +141,7 @@ public final class Main {
             .registerConverter(Path.class, Main::path)
             .registerConverter(int.class, Main::number)
             .registerConverter(Integer.class, Main::number)
+            .registerConverter(Long.class, Main::largeNumber)
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e)))
             .setExecutionExceptionHandler((e, command, _) -> main.failure(command, e));
@@ -217,6 +220,15 @@ public final class Main {
     } catch (NumberFormatException _) {
       throw new TypeConversionException(
           "'%s' is no whole number up to %,d".formatted(word, Integer.MAX_VALUE));
+    }
+  }
+
+  private static long largeNumber(String word) {
+    try {
+      return Long.parseLong(word);
+    } catch (NumberFormatException _) {
+      throw new TypeConversionException(
+          "'%s' is no whole number of up to 18 digits".formatted(word));
     }
   }
 

@@ -13,10 +13,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
+import tern.checker.large.Size;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 import tern.kernel.Repair;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Model;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
@@ -124,6 +127,26 @@ final class ModelOptions {
         new TraceHead(
             unlikeOption(name), protocol.toString(), List.copyOf(extra), changes, trace.violates());
     return new ChosenModel(file, config, file.model(config), head);
+  }
+
+  /// A generated cluster, which has no file: its constants are read as those of the smallest model.
+  ChosenModel generate(Size size, TraceHead trace) {
+    var small = chooseForSpec("handover", trace);
+    var head = small.head();
+    if (head.set().containsKey("Shape")) {
+      throw new UserError(size + " is generated: it takes no other Shape");
+    }
+    var bounds = Size.budgets();
+    for (var kind : Budget.Kind.values()) {
+      if (head.set().keySet().stream().anyMatch(("Max" + kind)::equalsIgnoreCase)) {
+        bounds = bounds.with(kind, small.model().bounds().left(kind));
+      }
+    }
+    return new ChosenModel(
+        small.file(),
+        small.config(),
+        Model.of(size.shape(), small.model().kills(), bounds, small.model().repairs()),
+        new TraceHead(size.toString(), head.protocol(), head.repairs(), head.set(), null));
   }
 
   private static Protocol protocol(TraceHead trace) {

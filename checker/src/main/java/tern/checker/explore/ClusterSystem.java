@@ -24,6 +24,7 @@ import tern.kernel.Repair;
 import tern.kernel.Transition;
 import tern.kernel.client.Clients;
 import tern.kernel.client.Reaction;
+import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Enabled;
@@ -45,7 +46,20 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final Lines lines;
   private final Cluster initial;
 
+  /// Moves are computed for the kinds of cost of which this has something.
+  private final Budget possible;
+
   public ClusterSystem(Model model) {
+    this(model, Budgets.PLENTY);
+  }
+
+  /// The same system, which spends no time on moves that the model's bounds never allow.
+  public static ClusterSystem withinBounds(Model model) {
+    return new ClusterSystem(model, model.bounds());
+  }
+
+  private ClusterSystem(Model model, Budget possible) {
+    this.possible = possible;
     this.model = model;
     this.ranks = model.shape().allRanks().toJavaList();
     this.initial = Cluster.initial(model);
@@ -89,16 +103,16 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return switch (value) {
       case Member.AtRank at ->
           Enabled.protocol(at.mds())
-              .appendAll(Enabled.environment(model.rules(), at.mds(), Budgets.PLENTY))
+              .appendAll(Enabled.environment(model.rules(), at.mds(), possible))
               .flatMap(event -> move(at, event, input(at, event)))
               .appendAll(halt(at))
               .asJava();
       case Member.AtMonitor at ->
-          Enabled.monitor(at.monitor(), at.instances(), Budgets.PLENTY)
+          Enabled.monitor(at.monitor(), at.instances(), possible)
               .flatMap(event -> move(at, event))
               .asJava();
       case Member.AtClient at ->
-          Enabled.wishes(model.rules(), at.client(), Budgets.PLENTY)
+          Enabled.wishes(model.rules(), at.client(), possible)
               .flatMap(event -> move(at, event, null))
               .asJava();
     };
@@ -113,7 +127,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   private Vector<Move<Member, Input, Event>> halt(Member.AtRank at) {
-    return Enabled.halt(at.mds(), at.standing(), Budgets.PLENTY)
+    return Enabled.halt(at.mds(), at.standing(), possible)
         .flatMap(event -> move(at, event, new Input.Standing(at.standing())));
   }
 
@@ -128,7 +142,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   private Vector<Move<Member, Input, Event>> listen(int from, Member.AtClient at, Input message) {
-    return Enabled.listen(at.client(), ranks.get(from), Budgets.PLENTY)
+    return Enabled.listen(at.client(), ranks.get(from), possible)
         .flatMap(event -> move(at, event, ((Input.Said) message).call()));
   }
 

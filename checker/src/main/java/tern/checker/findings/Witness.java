@@ -34,7 +34,7 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
   }
 
   /// The model of a finding, under its protocol.
-  static Model model(Path spec, Finding finding) {
+  public static Model model(Path spec, Finding finding) {
     var file = ModelFile.find(spec.resolve("models"), finding.model());
     return file.model(file.changed(finding.changes(), finding.head().repairs()));
   }

@@ -48,6 +48,22 @@ public final class OwnCommands {
               Finding::find,
               EXAMPLE + " 'tmState = \"COMMITTED\" and rmState[1] # \"ABORTED\"'",
               withPage("--json", "--trace", "--width")),
+          "fuzz",
+          new Command(
+              Fuzzing::fuzz,
+              EXAMPLE,
+              Set.of(
+                  "--json",
+                  "--time",
+                  "--events",
+                  "--random-seed",
+                  "--threads",
+                  "--steps",
+                  "--scheduler",
+                  "--until",
+                  "--corpus",
+                  "--network",
+                  "--output")),
           "conform",
           new Command(Conforming::conform, EXAMPLE, Set.of("--json", "--time", "--tlc", SPEC)),
           "diff",
@@ -188,7 +204,9 @@ public final class OwnCommands {
                 .formatted(given, name, word, String.join(", ", known)));
       }
     }
-    OwnPage.check(options);
+    if (command.options().contains(OwnPage.FORMAT)) {
+      OwnPage.check(options);
+    }
     return Blame.guard(name, () -> command.work().applyAsInt(new Request(name, options)));
   }
 }

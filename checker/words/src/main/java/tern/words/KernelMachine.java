@@ -82,6 +82,11 @@ public final class KernelMachine implements Machine {
   }
 
   private Call call(Event event) {
+    return call(events, event);
+  }
+
+  /// An event as a trace has it.
+  public static Call call(EventCodec events, Event event) {
     ActionCall call = events.encode(event);
     return Actions.call(call.name(), call.parameters());
   }

@@ -42,11 +42,18 @@ public final class TraceFile {
   /// Reads the text of `file`.
   public static Trace parse(String file, String text) {
     Trace trace = TraceReader.parse(file, text, SPEC);
-    trace.steps().forEach(step -> checkNames(trace, step));
+    trace.steps().forEach(step -> checkNames(trace, step, VARIABLES));
     return trace;
   }
 
-  private static void checkNames(Trace trace, Step step) {
+  /// The same where a step may have any part of a state.
+  public static Trace parsePartial(String file, String text) {
+    Trace trace = TraceReader.parseSteps(file, text, SPEC);
+    trace.steps().forEach(step -> checkNames(trace, step, Set.of()));
+    return trace;
+  }
+
+  private static void checkNames(Trace trace, Step step, Set<String> required) {
     Call call = step.call();
     if (call != null && !call.action().equals(Call.INIT) && Actions.find(call.action()).isEmpty()) {
       throw new BadTrace(trace.file(), step.line(), Actions.unknown(call.action()));
@@ -55,7 +62,7 @@ public final class TraceFile {
       checkParameters(trace, step, call);
     }
     if (step.state() != null) {
-      checkState(trace, step, step.state());
+      checkState(trace, step, step.state(), required);
     }
   }
 
@@ -74,9 +81,9 @@ public final class TraceFile {
     }
   }
 
-  private static void checkState(Trace trace, Step step, Value state) {
+  private static void checkState(Trace trace, Step step, Value state, Set<String> required) {
     try {
-      Set<String> missing = new TreeSet<>(VARIABLES);
+      Set<String> missing = new TreeSet<>(required);
       missing.removeAll(Fields.names(state));
       Set<String> foreign = Fields.names(state);
       VARIABLES.forEach(foreign::remove);

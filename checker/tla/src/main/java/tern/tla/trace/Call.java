@@ -35,7 +35,7 @@ public record Call(String action, Map<String, Value> parameters) {
   }
 
   /// Whether this call may be `other`: the same action, and no parameter that differs.
-  boolean matches(Call other) {
+  public boolean matches(Call other) {
     return action.equals(other.action)
         && parameters.entrySet().stream()
             .allMatch(given -> given.getValue().equals(other.parameters.get(given.getKey())));

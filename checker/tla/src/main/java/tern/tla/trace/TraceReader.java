@@ -19,7 +19,8 @@ public final class TraceReader {
     return trace;
   }
 
-  private static Trace parseSteps(String file, String text, TraceSpec spec) {
+  /// The same where a step may have a state or not, whatever the others have.
+  public static Trace parseSteps(String file, String text, TraceSpec spec) {
     if (text.isBlank()) {
       throw new BadTrace(file, 1, "the file is empty");
     }

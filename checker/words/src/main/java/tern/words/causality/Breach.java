@@ -3,10 +3,10 @@ package tern.words.causality;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.engine.Path;
 import tern.kernel.Assertion;
-import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Cluster;
@@ -62,6 +62,17 @@ public sealed interface Breach {
     }
   }
 
+  /// The one with the name of an assertion or a property.
+  static Optional<Breach> named(String name) {
+    return Stream.<Breach>concat(
+            Stream.of(Assertion.values()).map(Death::new),
+            Invariants.mustHold()
+                .toJavaStream()
+                .map(it -> it.kind() == Property.Kind.PROP ? new Forbidden(it) : new Broken(it)))
+        .filter(breach -> breach.name().equals(name))
+        .findFirst();
+  }
+
   /// What ranks and clients have died of.
   static List<Assertion> deaths(Cluster cluster) {
     return Stream.concat(
@@ -91,7 +102,7 @@ public sealed interface Breach {
   }
 
   /// What is wrong at the end of a behaviour.
-  static List<Breach> at(Model model, Path<Cluster, Event> path) {
+  static List<Breach> at(Model model, Path<Cluster, ?> path) {
     int last = path.length() - 1;
     var before = last > 0 ? path.steps().get(last - 1).next() : path.initial();
     return in(model, before, path.last());

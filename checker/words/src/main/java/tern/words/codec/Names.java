@@ -3,6 +3,7 @@ package tern.words.codec;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -61,7 +62,7 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
 
   /// The dirfrag, which must be there.
   Dir known(Dir dir) {
-    if (!dirs.contains(dir.path())) {
+    if (Collections.binarySearch((List<String>) dirs, dir.path()) < 0) {
       throw CodecException.foreign(noDir(dir.path().isEmpty() ? "\"\"" : dir.path()));
     }
     return dir;

@@ -1,0 +1,182 @@
+package tern.checker.bench;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.Plan;
+import tern.checker.fuzz.ClusterTarget;
+import tern.checker.fuzz.EventLog;
+import tern.checker.large.LargeFuzz;
+import tern.checker.large.Size;
+import tern.checker.model.ModelFile;
+import tern.checker.tlc.TlcJar;
+import tern.checker.validate.Validator;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.TraceHead;
+import tern.words.TraceFile;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The figures of `fuzz` and `validate`. Each is of one thread, by its processor time, so that
+/// other work on the machine matters little.
+public final class FuzzBench {
+  private static final Size LARGE = new Size(128, 100_000, 1_000);
+  private static final int LOG = 200_000;
+
+  private final Path spec;
+  private final Consumer<Figure> report;
+
+  /// So many events in so many seconds; a figure without events is a duration.
+  public record Figure(String what, long events, double seconds) {
+    /// Measures some work, which returns its events.
+    static Figure of(String what, LongSupplier work) {
+      var clock = ManagementFactory.getThreadMXBean();
+      long begin = clock.getCurrentThreadCpuTime();
+      long events = work.getAsLong();
+      return new Figure(what, events, (clock.getCurrentThreadCpuTime() - begin) / 1e9);
+    }
+
+    /// The second of two runs: during the first the code is compiled.
+    static Figure warm(String what, LongSupplier work) {
+      var _ = work.getAsLong();
+      return of(what, work);
+    }
+
+    @Override
+    public String toString() {
+      return "%-49s %6.2f s".formatted(what, seconds)
+          + (events == 0 ? "" : " %,11.0f events/s".formatted(events / seconds));
+    }
+  }
+
+  private FuzzBench(Path spec, Consumer<Figure> report) {
+    this.spec = spec;
+    this.report = report;
+  }
+
+  /// Measures all, and prints each figure as it comes; returns them as JSON.
+  public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
+    var machine = Machine.here();
+    print.accept("On " + machine);
+    var figures = new ArrayList<Figure>();
+    var bench =
+        new FuzzBench(
+            spec,
+            figure -> {
+              figures.add(figure);
+              print.accept(figure.toString());
+            });
+    bench.large();
+    bench.validate();
+    bench.walks("cancel", List.of(), 2_000_000);
+    bench.walks("recovers-large", List.of(), 2_000_000);
+    bench.walks(
+        "bystander-recovers", List.of("MaxExports=3", "MaxFailures=3", "MaxStandbys=3"), 200_000);
+    var examples = spec.resolveSibling("checker/examples/src/main");
+    if (Files.isDirectory(examples)) {
+      new CommitBench(examples, tlc).run(bench.report);
+    } else {
+      print.accept("Two-phase commit is left out: it needs " + examples);
+    }
+    return JsonMapper.shared()
+        .writeValueAsString(new TreeMap<>(Map.of("machine", machine, "figures", figures)));
+  }
+
+  private Model model(String name, List<String> changes) {
+    var file = ModelFile.find(spec.resolve("models"), name);
+    return file.model(file.changed(changes, List.of()));
+  }
+
+  private void walks(String name, List<String> changes, long events) {
+    var model = model(name, changes);
+    for (var strategy : List.of(Strategy.GUIDED, Strategy.UNIFORM)) {
+      report.accept(
+          Figure.warm(
+              name + (changes.isEmpty() ? ", " : ", budgets of 3, ") + strategy,
+              () -> {
+                var campaign =
+                    new Campaign(
+                        new ClusterTarget(model, ClusterTarget.properties(model), null).subject(),
+                        Plan.of(1, events, strategy),
+                        null);
+                campaign.run(_ -> false);
+                return campaign.events();
+              }));
+    }
+  }
+
+  private static Model generated(Size size) {
+    return Model.of(size.shape(), Size.budgets(), io.vavr.collection.TreeSet.empty());
+  }
+
+  private static LargeFuzz walk(Model model, Cluster initial, long events, int checkEvery) {
+    var fuzz =
+        new LargeFuzz(
+            model,
+            initial,
+            new Plan(1, events, Limits.NONE.time(), 1, LargeFuzz.STEPS, Strategy.GUIDED),
+            checkEvery);
+    fuzz.run(() -> false);
+    return fuzz;
+  }
+
+  private void duration(String what, Runnable work) {
+    report.accept(
+        Figure.of(
+            what,
+            () -> {
+              work.run();
+              return 0;
+            }));
+  }
+
+  private void large() {
+    var models = new ArrayList<Model>();
+    var clusters = new ArrayList<Cluster>();
+    duration(LARGE + ", generating it", () -> models.add(generated(LARGE)));
+    duration(LARGE + ", initial state", () -> clusters.add(Cluster.initial(models.getFirst())));
+    var model = models.getFirst();
+    var initial = clusters.getFirst();
+    var warm = walk(model, initial, 1_000_000, LargeFuzz.CHECK_EVERY);
+    for (int every : List.of(0, LargeFuzz.CHECK_EVERY, 1)) {
+      report.accept(
+          Figure.of(
+              LARGE + ", --check-every " + every,
+              () -> walk(model, initial, every == 1 ? 10_000 : 500_000, every).events()));
+    }
+    duration(LARGE + ", whole check", warm::checkWhole);
+    var alone = new Size(LARGE.ranks(), LARGE.directories(), 0);
+    var plain = generated(alone);
+    var start = Cluster.initial(plain);
+    report.accept(
+        Figure.of(alone + ", --check-every 0", () -> walk(plain, start, 500_000, 0).events()));
+  }
+
+  private void validate() {
+    var size = new Size(3, 10, 3);
+    var model = generated(size);
+    var text =
+        EventLog.text(TraceHead.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest());
+    report.accept(
+        Figure.warm(
+            "validate with parsing, " + size,
+            () -> {
+              var validator = new Validator(model, TraceFile.parsePartial("log", text));
+              validator
+                  .run()
+                  .ifPresent(mismatch -> {
+                    throw new IllegalStateException(mismatch.toString());
+                  });
+              return validator.steps();
+            }));
+  }
+}

@@ -1,0 +1,208 @@
+package tern.checker.cli;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tern.checker.engine.fuzz.Plan;
+import tern.checker.large.Size;
+import tern.checker.model.ModelFile;
+import tern.checker.value.Int;
+import tern.checker.value.Value;
+import tern.tla.OutputFile;
+import tern.tla.UserError;
+import tern.tla.trace.TraceHead;
+import tern.words.Situation;
+import tern.words.Vocabulary;
+import tern.words.codec.ModelCodec;
+
+/// `tern fuzz`: message orders at random.
+@Command(
+    name = "fuzz",
+    description = {
+      "Takes steps in random orders, and reduces each violation that it finds.",
+      "Exit code: 0 nothing found, 1 a violation or the situation found, 2 bad input.",
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  tern fuzz cancel",
+      "  tern fuzz thrash --protocol sound --scale 3 --time 10m --corpus corpus",
+      "  tern fuzz handover --protocol sound --network loss",
+      "  tern fuzz --ranks 128 --directories 100000 --clients 1000",
+      "  tern fuzz --findings",
+    })
+final class FuzzCommand implements Callable<Integer> {
+  private static final int MOST_SCALE = 1_000_000;
+
+  @Parameters(
+      paramLabel = "MODEL",
+      completionCandidates = KnownModels.class,
+      description =
+          "Models, by name or as .cfg files, or a class with your own protocol. After models may come a situation to look for instead of violations, see tern find --help.")
+  private List<String> words = List.of();
+
+  @Option(names = "--scale", paramLabel = "N", description = "Multiply every budget by N.")
+  private int scale = 1;
+
+  @Option(
+      names = "--log",
+      paramLabel = "FILE",
+      description = "Write the longest walk as a trace, which tern validate reads.")
+  private @Nullable Path log;
+
+  @Option(
+      names = "--replay",
+      paramLabel = "FILE.steps",
+      description = "Take the steps of a violation that was found with --network again.")
+  private @Nullable Path replay;
+
+  @Option(
+      names = "--findings",
+      description =
+          "The benchmark: how many events each known finding takes, or those that are named. Exit code 1 if one is not found.")
+  private boolean findings;
+
+  @Mixin private LargeOptions large = new LargeOptions();
+
+  @Mixin(name = FuzzOptions.NAME)
+  private FuzzOptions options = new FuzzOptions();
+
+  @Mixin private ModelOptions models = new ModelOptions();
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    if (scale < 1 || scale > MOST_SCALE) {
+      throw new UserError("--scale must be from 1 to %,d: %d".formatted(MOST_SCALE, scale));
+    }
+    var out = spec.commandLine().getOut();
+    if (findings) {
+      only("--findings", "--events --scheduler --json");
+      return FindingsTrials.run(words, options, out) ? Main.HOLDS : Main.VIOLATED;
+    }
+    OutputFile.checkAny(log);
+    boolean found =
+        large
+            .size()
+            .map(size -> finds(size, out))
+            .orElseGet(() -> FuzzOptions.withCorpus(() -> finds(out)));
+    return found ? Main.VIOLATED : Main.HOLDS;
+  }
+
+  private boolean finds(Size size, PrintWriter out) {
+    if (!words.isEmpty()) {
+      throw new UserError("--ranks generates a cluster: it goes without " + words.getFirst());
+    }
+    only(
+        "--ranks",
+        "--directories --clients --check-every --protocol --repair --set --time --events --random-seed --steps --until --output --log --json");
+    var _ = options.output();
+    var run =
+        new LargeRun(models.generate(size, TraceHead.UNKNOWN), options, large.checkEvery(), out);
+    boolean found = run.run(spec.commandLine().getErr());
+    if (log != null) {
+      OutputFile.write(log, run.log());
+    }
+    return found;
+  }
+
+  private boolean finds(PrintWriter out) {
+    var names = names();
+    if ((log != null || replay != null) && names.size() > 1) {
+      throw new UserError((log != null ? "--log" : "--replay") + " is for one model");
+    }
+    if (log != null && !options.faults().isEmpty()) {
+      throw new UserError("--log goes without --network: the spec has no such steps");
+    }
+    var plan = options.plan(names.size(), Plan.STEPS);
+    var text = String.join(" ", words.subList(names.size(), words.size()));
+    // Every mistake is reported before the first model takes its time.
+    var runs = new ArrayList<Supplier<FuzzRun>>();
+    for (var name : new LinkedHashSet<>(names)) {
+      var chosen = scaled(models.choose(name));
+      var situation = text.isEmpty() ? null : situation(text, chosen);
+      runs.add(() -> new FuzzRun(chosen, situation, options, plan, scale, out));
+    }
+    if (replay != null) {
+      only("--replay", "--protocol --repair --set --scale --network");
+      return runs.getFirst().get().replay(replay);
+    }
+    var _ = options.output();
+    boolean found = false;
+    for (int i = 0; i < runs.size() && !(found && options.untilFirst()); i++) {
+      var run = runs.get(i).get();
+      found |= run.run(spec.commandLine().getErr());
+      if (log != null) {
+        OutputFile.write(log, run.log());
+      }
+    }
+    return found;
+  }
+
+  /// Refuses the options that would do nothing beside one.
+  private void only(String option, String others) {
+    for (var given : spec.commandLine().getParseResult().matchedOptions()) {
+      if (!List.of((option + " --debug " + others).split(" ")).contains(given.longestName())) {
+        throw new UserError(
+            "%s goes without %s; it takes %s"
+                .formatted(option, given.longestName(), others.replace(" ", ", ")));
+      }
+    }
+  }
+
+  /// The words before the situation, which has a blank in it or is several words.
+  private List<String> names() {
+    if (words.isEmpty()) {
+      throw new UserError(
+          "name a model, such as cancel (see tern models), or give --ranks or --findings");
+    }
+    int end = words.size();
+    while (end > 1 && !ModelFile.isThere(ModelOptions.directory(), words.get(end - 1))) {
+      end--;
+    }
+    return String.join(" ", words.subList(end, words.size())).contains(" ")
+        ? words.subList(0, end)
+        : words;
+  }
+
+  private static Situation situation(String text, ChosenModel chosen) {
+    try {
+      return Situation.parse(text, Vocabulary.of(chosen.model()));
+    } catch (Situation.BadSituation e) {
+      throw new UserError(e.getMessage() + " (see tern find --help)", e);
+    }
+  }
+
+  /// The head names each larger budget, so that a trace replays without `--scale`.
+  private ChosenModel scaled(ChosenModel chosen) {
+    var head = chosen.head();
+    var set = new TreeMap<>(head.set());
+    var config = chosen.config();
+    for (var name : ModelCodec.DEFAULTS.keySet()) {
+      if (scale > 1
+          && name.startsWith("Max")
+          && config.constant(name) instanceof Int bound
+          && bound.number() > 0) {
+        int larger = Math.clamp((long) scale * bound.number(), 0, Integer.MAX_VALUE);
+        set.put(name, String.valueOf(larger));
+        config = config.with(name, Value.of(larger));
+      }
+    }
+    return new ChosenModel(
+        chosen.file(),
+        config,
+        chosen.file().model(config),
+        new TraceHead(head.model(), head.protocol(), head.repairs(), set, null));
+  }
+}

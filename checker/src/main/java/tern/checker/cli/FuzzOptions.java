@@ -1,0 +1,171 @@
+package tern.checker.cli;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.fuzz.Plan;
+import tern.harness.Fault;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+
+/// The options of `fuzz` that mean the same for every protocol.
+public final class FuzzOptions {
+  /// Its name among the mixins of the command.
+  public static final String NAME = "fuzzing";
+
+  private static final Duration TIME = Duration.ofSeconds(30);
+
+  private enum Until {
+    FIRST,
+    ALL
+  }
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      description = "How long in all, such as 90s, 10m or 2h; 30s unless --events is given.")
+  private @Nullable Duration time;
+
+  @Option(
+      names = "--events",
+      paramLabel = "N",
+      description = "How many steps to take in each model.")
+  private @Nullable Long events;
+
+  @Option(
+      names = "--random-seed",
+      paramLabel = "N",
+      description =
+          "The seed; by default one is drawn and printed. With the same events, threads and corpus it gives the same findings.")
+  private @Nullable Long seed;
+
+  @Option(names = "--threads", paramLabel = "N", description = "How many threads walk; 1.")
+  private int threads = 1;
+
+  @Option(
+      names = "--steps",
+      paramLabel = "N",
+      description = "The length of the longest walk; " + Plan.STEPS + " in a model.")
+  private @Nullable Integer steps;
+
+  @Option(
+      names = "--scheduler",
+      paramLabel = "NAME",
+      description = "guided (the default); replay, which copies no state; or uniform.")
+  private Strategy strategy = Strategy.GUIDED;
+
+  @Option(
+      names = "--until",
+      paramLabel = "first|all",
+      description = "Whether to stop at the first violation; all.")
+  private Until until = Until.ALL;
+
+  @Option(
+      names = "--corpus",
+      paramLabel = "DIR",
+      description =
+          "Go on from the novel states and violations in this directory, and add to it. Such directories merge by copying.")
+  private @Nullable Path corpus;
+
+  @Option(
+      names = "--network",
+      paramLabel = "FAULT",
+      split = ",",
+      description =
+          "What the network may do, once in a trace (times --scale): reorder, loss, duplication, reset.")
+  private List<Fault> faults = new ArrayList<>();
+
+  @Option(
+      names = "--output",
+      paramLabel = "DIR",
+      description = "Write each violation there as a diagram, a trace, a JUnit test and a page.")
+  private @Nullable Path output;
+
+  @Option(names = "--json", description = "Print one JSON object for each model.")
+  private boolean json;
+
+  /// The plan for one of so many models; `longest` is the default for `--steps`.
+  public Plan plan(int models, int longest) {
+    seed = seed == null ? Plan.drawSeed() : seed;
+    var all = Objects.requireNonNullElse(time, events == null ? TIME : Durations.ENDLESS);
+    try {
+      return new Plan(
+          seed,
+          events(Long.MAX_VALUE),
+          all.dividedBy(models),
+          threads,
+          steps == null ? longest : steps,
+          strategy);
+    } catch (IllegalArgumentException e) {
+      throw new UserError("--" + e.getMessage(), e);
+    }
+  }
+
+  long events(long otherwise) {
+    return events == null ? otherwise : events;
+  }
+
+  public boolean untilFirst() {
+    return until == Until.FIRST;
+  }
+
+  public List<Fault> faults() {
+    return faults.stream().distinct().sorted().toList();
+  }
+
+  public boolean json() {
+    return json;
+  }
+
+  /// The part of the corpus for a model with these settings, created if it is missing.
+  public Optional<Path> corpus(String model, Object settings) {
+    var name = "%s-%08x".formatted(model, (settings.toString() + faults()).hashCode());
+    return Optional.ofNullable(corpus).map(all -> directory(directory(all).resolve(name)));
+  }
+
+  /// Where violations go, created if it is missing.
+  public Optional<Path> output() {
+    return Optional.ofNullable(output).map(FuzzOptions::directory);
+  }
+
+  /// The name of the files of a violation.
+  public static String fileName(String... words) {
+    return String.join(" ", words).strip().replaceAll("\\W+", "-");
+  }
+
+  private static Path directory(Path path) {
+    try {
+      if (!Files.isWritable(Files.createDirectories(path))) {
+        throw new UserError("cannot write to " + path + ": it is write-protected");
+      }
+      return path;
+    } catch (IOException e) {
+      throw new UserError(
+          "cannot write to "
+              + path
+              + ": "
+              + (Files.exists(path) ? "it is no directory" : TextFiles.reason(e)),
+          e);
+    }
+  }
+
+  /// Does some work with a corpus, whose errors the user can put right.
+  public static <T> T withCorpus(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (UncheckedIOException e) {
+      throw new UserError(
+          e.getMessage() + ": " + TextFiles.reason(Objects.requireNonNull(e.getCause())), e);
+    }
+  }
+}

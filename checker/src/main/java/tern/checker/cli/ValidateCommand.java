@@ -1,0 +1,189 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tern.checker.check.Units;
+import tern.checker.large.Size;
+import tern.checker.model.RootModule;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TlcException;
+import tern.checker.validate.Mismatch;
+import tern.checker.validate.SpecValidator;
+import tern.checker.validate.Validator;
+import tern.harness.Plain;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+import tern.tla.trace.BadTrace;
+import tern.tla.trace.Trace;
+import tern.words.TraceFile;
+import tern.words.causality.Breach;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `tern validate`: the log of another implementation against kernel and spec.
+@Command(
+    name = "validate",
+    description = {
+      "Checks the steps that another implementation has logged against kernel and spec.",
+      "A line may leave out its action, parameters, or any part of the state, as long as at most "
+          + Validator.MOST_CANDIDATES
+          + " states explain the trace.",
+      "Exit code: 0 every step is allowed, 1 one is not, 2 bad input.",
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  tern validate mds.ndjson", "  tern validate long.ndjson --kernel-only"})
+final class ValidateCommand implements Callable<Integer> {
+  private static final int MOST_SHOWN = 20;
+  private static final long MOST_BYTES = 256L << 20;
+
+  @Parameters(paramLabel = "FILE", description = "The trace, up to 256 MiB.")
+  private Path file = Path.of("");
+
+  @Option(names = "--model", paramLabel = "MODEL", description = "Its model, if it names none.")
+  private @Nullable String model;
+
+  @Option(
+      names = "--kernel-only",
+      description =
+          "Do not ask TLC, which is much slower; needed past "
+              + SpecValidator.MOST_STEPS
+              + " steps.")
+  private boolean kernelOnly;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private TlcOption tlc = new TlcOption();
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    if (file.toFile().length() > MOST_BYTES) {
+      throw new UserError(
+          "%s is larger than %s: validate its beginning".formatted(file, Units.bytes(MOST_BYTES)));
+    }
+    try {
+      return validate(TraceFile.parsePartial(file.toString(), TextFiles.read(file)))
+          ? Main.HOLDS
+          : Main.VIOLATED;
+    } catch (BadTrace e) {
+      throw new UserError(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private boolean validate(Trace trace) {
+    var name = model != null ? model : trace.head().model();
+    if (name == null) {
+      throw new UserError(trace.place() + ": no model is named: add --model MODEL");
+    }
+    var size = Size.named(name);
+    if (trace.steps().isEmpty()) {
+      throw new UserError(trace.place() + ": the trace has no steps");
+    }
+    for (var step : trace.steps()) {
+      if (size.isPresent() && (step.call() == null || step.state() != null)) {
+        throw new UserError(
+            trace.place(step) + ": in a generated cluster each line has an action and no state");
+      }
+    }
+    boolean withSpec = !kernelOnly && size.isEmpty();
+    if (withSpec && trace.steps().size() > SpecValidator.MOST_STEPS) {
+      throw new UserError(
+          "%s has %,d steps, and TLC is asked about %,d at most: add --kernel-only"
+              .formatted(file, trace.steps().size(), SpecValidator.MOST_STEPS));
+    }
+    var chosen =
+        size.map(it -> models.generate(it, trace.head()))
+            .orElseGet(() -> models.choose(name, trace));
+    var validator = new Validator(chosen.model(), trace);
+    var mismatch =
+        validator.run().or(() -> withSpec ? askSpec(chosen, validator) : Optional.empty());
+    var aborts = Breach.deaths(validator.last()).stream().findFirst().map(Object::toString);
+    var out = spec.commandLine().getOut();
+    if (json) {
+      var object =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("file", trace.file())
+              .put("model", name)
+              .put("protocol", chosen.protocol())
+              .put("agrees", mismatch.isEmpty())
+              .put("spec", withSpec)
+              .put("steps", validator.steps());
+      aborts.ifPresent(it -> object.put("assertion", it));
+      mismatch.ifPresent(it -> add(it, object));
+      out.println(object);
+    } else {
+      var valid =
+          "%s: %s (%s), %,d steps, all allowed by %s%s"
+              .formatted(
+                  file,
+                  name,
+                  chosen.protocol(),
+                  validator.steps(),
+                  withSpec ? "kernel and spec" : "the kernel",
+                  aborts.map(it -> "; the last aborts on assertion " + it).orElse(""));
+      mismatch.map(this::lines).orElse(List.of(valid)).forEach(line -> out.println(Plain.of(line)));
+    }
+    out.flush();
+    return mismatch.isEmpty();
+  }
+
+  private Optional<Mismatch> askSpec(ChosenModel chosen, Validator validator) {
+    var root = RootModule.of(ModelOptions.spec(), null, chosen.config().definitions());
+    try (var service =
+        SpecService.open(
+            tlc.jar(),
+            root.with(chosen.config().text()),
+            Runtime.getRuntime().availableProcessors())) {
+      return SpecValidator.run(service, chosen.model(), validator.explanation());
+    } catch (TlcException e) {
+      throw new UserError("TLC: " + e.getMessage(), e);
+    }
+  }
+
+  private List<String> lines(Mismatch mismatch) {
+    var lines = new ArrayList<String>();
+    lines.add(
+        "%s:%d: step %d: %s".formatted(file, mismatch.line(), mismatch.step(), mismatch.what()));
+    some(mismatch.differences().stream().map(it -> it + " (trace vs model)").toList())
+        .forEach(it -> lines.add("  " + it));
+    if (mismatch.step() > 0) {
+      lines.add(
+          "  allowed there: "
+              + (mismatch.allowed().isEmpty()
+                  ? "nothing"
+                  : String.join(", ", some(mismatch.allowed()))));
+    }
+    return lines;
+  }
+
+  private static List<String> some(List<String> all) {
+    return all.size() <= MOST_SHOWN
+        ? all
+        : Stream.concat(
+                all.stream().limit(MOST_SHOWN),
+                Stream.of("and %,d more".formatted(all.size() - MOST_SHOWN)))
+            .toList();
+  }
+
+  private static void add(Mismatch mismatch, ObjectNode object) {
+    object.put("line", mismatch.line()).put("step", mismatch.step()).put("what", mismatch.what());
+    mismatch.allowed().forEach(object.putArray("allowed")::add);
+    mismatch.differences().stream()
+        .map(Object::toString)
+        .forEach(object.putArray("differences")::add);
+  }
+}

@@ -1,0 +1,85 @@
+package tern.checker.fuzz;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tern.checker.engine.Outline;
+import tern.checker.explore.Member;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.tla.trace.Call;
+import tern.words.KernelMachine;
+import tern.words.codec.EventCodec;
+
+/// What makes a state of a cluster novel: the state of each rank, the phase of each export and
+/// import, and the types of the messages in flight. Thread-safe.
+final class ClusterOutline {
+  private final EventCodec codec = new EventCodec();
+  private final Map<String, Event> events = new ConcurrentHashMap<>();
+
+  Outline<Member, Input, Event> outline() {
+    return new Outline<>(
+        ClusterOutline::node,
+        ClusterOutline::detail,
+        ClusterOutline::message,
+        event -> call(event).toString());
+  }
+
+  /// The events that were given these names.
+  List<Event> events(List<String> schedule) {
+    return schedule.stream().flatMap(name -> Stream.ofNullable(events.get(name))).toList();
+  }
+
+  /// An event as a trace has it; its text is the event's name.
+  synchronized Call call(Event event) {
+    var call = KernelMachine.call(codec, event);
+    events.put(call.toString(), event);
+    return call;
+  }
+
+  private static String node(Member member) {
+    if (!(member instanceof Member.AtRank(var m, _, _))) {
+      return "";
+    }
+    var text = new StringBuilder(m.halted() ? "halted" : m.state().name());
+    m.exports()
+        .forEach((d, it) -> text.append(" exports ").append(d).append(type(it)).append(it.peer()));
+    m.imports().forEach((d, it) -> text.append(" imports ").append(d).append(type(it)));
+    return text.toString();
+  }
+
+  /// What a rank believes and what it waits for.
+  private static String detail(Member member) {
+    if (!(member instanceof Member.AtRank(var m, _, _))) {
+      return "";
+    }
+    var text = new StringBuilder(node(member));
+    m.cache().forEach((d, it) -> text.append(d).append(it.dirAuth()).append(it.replicas().size()));
+    m.waiting().forEach(it -> text.append(it.on()));
+    var recovery = m.recovery();
+    return text.append(
+            List.of(
+                m.ambiguousImports().size(),
+                m.delayedExpires().size(),
+                recovery.resolvesPending(),
+                recovery.rejoinsPending(),
+                recovery.resolveGather().size(),
+                recovery.rejoinGather().size(),
+                recovery.rejoinSent().size(),
+                recovery.rejoinAckGather().size()))
+        .toString();
+  }
+
+  private static String message(Input input) {
+    return switch (input) {
+      case Input.Mail(var message) -> type(message);
+      case Input.Said(var call) -> type(call);
+      default -> type(input);
+    };
+  }
+
+  private static String type(Object value) {
+    return value.getClass().getSimpleName();
+  }
+}

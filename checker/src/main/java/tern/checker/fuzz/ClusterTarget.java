@@ -1,0 +1,75 @@
+package tern.checker.fuzz;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Census;
+import tern.checker.engine.Question;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Walker;
+import tern.checker.engine.fuzz.Causes;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.explore.ClusterQuestions;
+import tern.checker.explore.ClusterSystem;
+import tern.checker.explore.Member;
+import tern.checker.findings.Finding;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.Behaviour;
+import tern.words.InForce;
+import tern.words.KernelMachine;
+
+/// A model as the spec has it.
+public final class ClusterTarget implements Target {
+  private final Model model;
+  private final ClusterOutline names = new ClusterOutline();
+  private final Walker<Cluster, Member, Input, Event> walker;
+
+  public ClusterTarget(
+      Model model, List<Question<Cluster, Member>> questions, @Nullable Census census) {
+    this.model = model;
+    this.walker =
+        new Walker<>(ClusterSystem.withinBounds(model), questions, names.outline(), census);
+  }
+
+  /// One that checks no property but that with this name.
+  public static ClusterTarget seeking(Model model, String name) {
+    return new ClusterTarget(
+        model, properties(model).stream().filter(it -> it.name().equals(name)).toList(), null);
+  }
+
+  /// All that must hold. Assertions are reported by their own names.
+  public static List<Question<Cluster, Member>> properties(Model model) {
+    return ClusterQuestions.all(model).stream()
+        .filter(it -> it.kind() != Question.Kind.REACH && !it.name().equals("NoAssertionInv"))
+        .toList();
+  }
+
+  @Override
+  public int searchLimit() {
+    return Shrinker.STATES;
+  }
+
+  @Override
+  public Subject subject() {
+    return walker;
+  }
+
+  /// Tells violations apart by the repairs that are not in force.
+  @Override
+  public Causes causes(List<Finding> findings) {
+    return InForce.of(model.repairs()).isAll()
+        ? Causes.NONE
+        : new RepairCauses(model, findings, this::events);
+  }
+
+  public List<Event> events(List<String> schedule) {
+    return names.events(schedule);
+  }
+
+  @Override
+  public Behaviour behaviour(List<String> schedule) {
+    return new KernelMachine(model).behaviour(walker.path(schedule));
+  }
+}

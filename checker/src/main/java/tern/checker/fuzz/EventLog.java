@@ -1,0 +1,35 @@
+package tern.checker.fuzz;
+
+import java.util.HashMap;
+import java.util.List;
+import tern.checker.value.Value;
+import tern.kernel.Event;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.Call;
+import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.TraceHead;
+import tern.words.KernelMachine;
+import tern.words.codec.EventCodec;
+
+/// Events as a trace in Tern's own format, without their states.
+public final class EventLog {
+  private EventLog() {}
+
+  public static String text(TraceHead head, List<Event> events) {
+    return NdjsonTrace.write(head, stateless(events), false);
+  }
+
+  /// A behaviour that is good for nothing but writing its actions.
+  public static Behaviour stateless(List<Event> events) {
+    var codec = new EventCodec();
+    var calls = new HashMap<Event, Call>();
+    var unwritten = Value.set();
+    var moves =
+        events.stream()
+            .map(event ->
+                new Behaviour.Move(
+                    calls.computeIfAbsent(event, _ -> KernelMachine.call(codec, event)), unwritten))
+            .toList();
+    return new Behaviour(unwritten, moves);
+  }
+}

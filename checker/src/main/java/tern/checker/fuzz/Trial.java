@@ -1,0 +1,75 @@
+package tern.checker.fuzz;
+
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Witness;
+
+/// The fuzzer on one known finding, with each of the fixed seeds. A walk counts if it violates the
+/// finding's property and the finding's repair removes that.
+///
+/// @param pinned the length of the finding's trace
+/// @param runs sorted by their events; seeds that found nothing are missing
+public record Trial(String finding, int pinned, List<Run> runs) {
+  public static final List<Long> SEEDS = List.of(1L, 2L, 3L);
+  public static final long EVENTS = 10_000_000;
+
+  /// A run that has found it.
+  ///
+  /// @param walked the length of the walk
+  /// @param reduced its length after reduction
+  /// @param millis the processor time of the reduction
+  public record Run(long seed, long events, int walked, int reduced, long millis) {}
+
+  public static Trial of(Path spec, Finding finding, long events, Strategy strategy) {
+    var model = Witness.model(spec, finding);
+
+    var runs =
+        SEEDS.stream()
+            .flatMap(seed ->
+                run(
+                    ClusterTarget.seeking(model, finding.property()),
+                    finding,
+                    Plan.of(seed, events, strategy))
+                    .stream())
+            .sorted(Comparator.comparingLong(Run::events))
+            .toList();
+    return new Trial(
+        finding.name(), Witness.read(spec.resolve("findings"), finding, model).length(), runs);
+  }
+
+  private static Optional<Run> run(ClusterTarget target, Finding finding, Plan plan) {
+    var causes = target.causes(List.of());
+    Predicate<List<String>> same =
+        schedule -> causes.removes(finding.repair().name(), finding.property(), schedule);
+    var found =
+        new Campaign(target.subject(), plan, null)
+            .first(hit -> hit.name().equals(finding.property()) && same.test(hit.schedule()));
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    var hit = found.get();
+    var clock = ManagementFactory.getThreadMXBean();
+    long begin = clock.getCurrentThreadCpuTime();
+    var shrinker = new Shrinker(target.subject(), hit.name(), hit.schedule(), same);
+    shrinker.shrink(Shrinker.STATES);
+    long millis = Duration.ofNanos(clock.getCurrentThreadCpuTime() - begin).toMillis();
+    return Optional.of(
+        new Run(
+            plan.seed(), hit.events(), hit.schedule().size(), shrinker.schedule().size(), millis));
+  }
+
+  /// The run with the median number of events, if that has found it.
+  public Optional<Run> median() {
+    return runs.stream().skip(SEEDS.size() / 2).findFirst();
+  }
+}

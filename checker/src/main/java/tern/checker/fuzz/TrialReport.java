@@ -1,0 +1,60 @@
+package tern.checker.fuzz;
+
+import java.util.List;
+import java.util.function.IntFunction;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The trials of several findings, for a reader and for a program.
+public record TrialReport(List<Trial> trials) {
+  /// A reduced trace is near the shortest if it has at most so many steps more.
+  private static final int NEAR = 3;
+
+  private static final String ROW = "%-26s %10s %10s %10s %5s %7s %6s";
+
+  public static String head() {
+    return ROW.formatted(
+        "events until found", "fewest", "median", "most", "walk", "reduced", "pinned");
+  }
+
+  /// The lengths are those of the median run.
+  public static String row(Trial trial) {
+    IntFunction<String> events =
+        run -> run < trial.runs().size() ? "%,d".formatted(trial.runs().get(run).events()) : "-";
+    var median = trial.median();
+    return ROW.formatted(
+        trial.finding(),
+        events.apply(0),
+        events.apply(1),
+        events.apply(2),
+        median.<Object>map(Trial.Run::walked).orElse("-"),
+        median.<Object>map(Trial.Run::reduced).orElse("-"),
+        trial.pinned());
+  }
+
+  /// How many are found by the median.
+  public long found() {
+    return trials.stream().filter(it -> it.median().isPresent()).count();
+  }
+
+  /// How many of these are reduced to near their pinned trace.
+  public long near() {
+    return trials.stream()
+        .filter(it -> it.median().filter(run -> run.reduced() <= it.pinned() + NEAR).isPresent())
+        .count();
+  }
+
+  public String summary() {
+    long slowest =
+        trials.stream()
+            .flatMap(it -> it.median().stream())
+            .mapToLong(Trial.Run::millis)
+            .max()
+            .orElse(0);
+    return "%d of %d found by the median of the seeds %s.\n%d reduced to at most %d steps over the pinned trace; the slowest took %,d ms."
+        .formatted(found(), trials.size(), Trial.SEEDS, near(), NEAR, slowest);
+  }
+
+  public static String json(Trial trial) {
+    return JsonMapper.shared().writeValueAsString(trial);
+  }
+}

@@ -1,0 +1,61 @@
+package tern.checker.large;
+
+import java.util.List;
+import java.util.Optional;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.fuzz.ClusterTarget;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Shape;
+
+/// One project of a generated cluster with the ranks around it, small enough for the engine. All
+/// projects are alike, so what goes wrong in any mostly does here, too, and in few steps.
+final class Corner {
+  private static final long EVENTS = 150_000;
+  private static final int RANKS = 4;
+  private static final int EXPORTS = 3;
+
+  private Corner() {}
+
+  /// A reduced trace to a violation there, if a short campaign finds one.
+  ///
+  /// @param nested whether the project migrates, and not only the directory in it
+  static Optional<List<Event>> find(Model large, String name, boolean nested) {
+    var target = ClusterTarget.seeking(model(large, nested), name);
+    return new Campaign(target.subject(), Plan.of(0, EVENTS, Strategy.GUIDED), null)
+        .first(hit -> hit.name().equals(name))
+        .map(hit -> {
+          var shrinker = new Shrinker(target.subject(), name, hit.schedule(), _ -> true);
+          shrinker.shrink(Shrinker.STATES);
+          return target.events(shrinker.schedule());
+        });
+  }
+
+  private static Model model(Model large, boolean nested) {
+    int ranks = Math.min(RANKS, large.shape().ranks());
+    var all = new Size(ranks, 3 * ranks + 1, Math.min(2, large.shape().clients().size())).shape();
+    var wishes =
+        all.exports()
+            .filter(it ->
+                Slice.home(it.dir()).equals(Size.home(1))
+                    && (nested || !all.parent().containsValue(it.dir())));
+    var budget = Budget.NONE;
+    for (var kind : Budget.Kind.values()) {
+      budget =
+          budget.with(
+              kind, Math.min(large.bounds().left(kind), kind == Budget.Kind.EXPORTS ? EXPORTS : 1));
+    }
+    // Without the other projects, to which the budgets would go.
+    var dirs =
+        all.parent().filterKeys(d -> d.equals(Dir.ROOT) || Slice.home(d).equals(Size.home(1)));
+    var shape =
+        Shape.plain(ranks, dirs, all.owner().filterKeys(dirs::containsKey), all.holds(), wishes)
+            .withClients(all.clients().filterValues(it -> it.caps().forAll(dirs::containsKey)));
+    return Model.of(shape, large.kills(), budget, large.repairs());
+  }
+}

@@ -1,0 +1,126 @@
+package tern.checker.large;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import tern.checker.engine.fuzz.Plan;
+import tern.kernel.Assertion;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// Walks of a large cluster. Each runs under load for the plan's steps, then comes to rest.
+public final class LargeFuzz {
+  /// The default for the steps of a walk.
+  public static final int STEPS = 250_000;
+
+  /// The default for how many steps a rank takes between two checks of what it has changed.
+  public static final int CHECK_EVERY = 500;
+
+  private static final long WHOLE_EVERY = 5_000_000;
+  private static final int BATCH = 256;
+
+  private final Model model;
+  private final Cluster initial;
+  private final Plan plan;
+  private final int checkEvery;
+  private final Inspector inspector;
+  private final Map<String, List<Event>> violations = new LinkedHashMap<>();
+  private List<Event> walk = new ArrayList<>();
+  private List<Event> longest = List.of();
+  private Cluster last;
+  private long events;
+  private int walks;
+
+  /// One that has not begun; with `checkEvery` 0 it checks nothing but assertions.
+  public LargeFuzz(Model model, Cluster initial, Plan plan, int checkEvery) {
+    this.model = model;
+    this.initial = initial;
+    this.last = initial;
+    this.plan = plan;
+    this.checkEvery = checkEvery;
+    this.inspector = new Inspector(model, name -> violations.put(name, List.copyOf(walk)));
+  }
+
+  /// Walks to the end of the plan, or until `enough`, which is asked now and then.
+  public void run(BooleanSupplier enough) {
+    var random = new SplittableRandom(plan.seed());
+    var workload = new Workload(model);
+    var late = plan.clock();
+    long whole = WHOLE_EVERY;
+    while (walk(
+        new Runner(model, workload, initial, random.split(), this::aborts),
+        () -> enough.getAsBoolean() || late.getAsBoolean())) {
+      if (events >= whole) {
+        checkWhole();
+        whole = events + WHOLE_EVERY;
+      }
+    }
+  }
+
+  /// Checks every property of the last state.
+  public void checkWhole() {
+    if (checkEvery > 0) {
+      inspector.whole(last);
+    }
+  }
+
+  /// Returns whether there is to be another walk.
+  private boolean walk(Runner runner, BooleanSupplier enough) {
+    walks++;
+    walk = new ArrayList<>();
+    last = initial;
+    var checked = initial.mds().values().toJavaList();
+    var steps = new int[checked.size()];
+    boolean over = false;
+    // A walk that does not come to rest, as a rank retries for ever, ends all the same.
+    while (events < plan.events() && walk.size() < (long) plan.steps() + STEPS) {
+      over = over || (events % BATCH == 0 && enough.getAsBoolean());
+      var event = runner.step(!over && walk.size() < plan.steps());
+      if (event == null) {
+        if (checkEvery > 0) {
+          inspector.rest(last);
+        }
+        break;
+      }
+      events++;
+      walk.add(event);
+      var before = last;
+      last = runner.cluster();
+      if (checkEvery > 0
+          && event instanceof Event.AtRank at
+          && ++steps[at.r().number()] % checkEvery == 0) {
+        inspector.changes(checked.set(at.r().number(), last.mds().get(at.r()).get()), before, last);
+      }
+    }
+    longest = walk.size() > longest.size() ? walk : longest;
+    return !over && !walk.isEmpty() && events < plan.events() && !enough.getAsBoolean();
+  }
+
+  private void aborts(Event event, Assertion assertion) {
+    violations.computeIfAbsent(
+        assertion.toString(), _ -> Stream.concat(walk.stream(), Stream.of(event)).toList());
+  }
+
+  /// The first walk to each assertion and property, in the order in which they were found.
+  public Map<String, List<Event>> violations() {
+    return Collections.unmodifiableMap(violations);
+  }
+
+  public List<Event> longest() {
+    return longest;
+  }
+
+  public long events() {
+    return events;
+  }
+
+  public int walks() {
+    return walks;
+  }
+}

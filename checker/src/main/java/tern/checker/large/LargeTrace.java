@@ -1,0 +1,171 @@
+package tern.checker.large;
+
+import io.vavr.collection.TreeMap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.findings.Finding;
+import tern.harness.Paper;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.words.Diagram;
+import tern.words.Endings;
+import tern.words.KernelMachine;
+import tern.words.Story;
+import tern.words.causality.Breach;
+
+/// A walk of a large cluster that ends in a violation, and its reduction.
+public final class LargeTrace {
+  /// How many steps a reduction may try in all.
+  private static final long WORK = 300_000;
+
+  /// What one look at an invariant counts as, for each directory of the cluster.
+  private static final double LOOK = 0.1;
+
+  private static final int LONGEST_STORY = 1_000;
+
+  private final Model model;
+  private final Cluster initial;
+  private final Breach breach;
+  private List<Event> events;
+  private long work;
+
+  public LargeTrace(Model model, Cluster initial, String name, List<Event> events) {
+    this.model = model;
+    this.initial = initial;
+    this.breach = Breach.named(name).orElseThrow();
+    this.events = events;
+  }
+
+  public List<Event> events() {
+    return events;
+  }
+
+  /// Tries the trace of a [Corner]; ever longer ends of the walk, since load moves on; and then
+  /// drops ever shorter runs of steps.
+  public void reduce() {
+    int walked = events.size();
+    for (boolean nested : List.of(false, true)) {
+      if (events.size() == walked) {
+        Corner.find(model, breach.name(), nested)
+            .filter(it -> it.size() < walked)
+            .ifPresent(this::attempt);
+      }
+    }
+    for (int end = 64; end < events.size() && work < WORK; end += end / 2) {
+      attempt(events.subList(events.size() - end, events.size()));
+    }
+    for (int before = Integer.MAX_VALUE; events.size() < before; ) {
+      before = events.size();
+      for (int size = before / 2; size > 0; size /= 2) {
+        for (int end = events.size();
+            end > 0 && work < WORK;
+            end = Math.min(end - size, events.size())) {
+          attempt(Shrinker.without(events, end, size));
+        }
+      }
+    }
+  }
+
+  private void attempt(List<Event> fewer) {
+    work +=
+        fewer.size()
+            + (breach instanceof Breach.Death ? 0 : (long) (LOOK * model.shape().parent().size()));
+    var taken = new ArrayList<Event>();
+    if (shows(model, fewer, step -> taken.add(step.event()))) {
+      events = taken;
+    }
+  }
+
+  /// Takes those events that are enabled; returns whether they end in the violation.
+  private boolean shows(Model rules, List<Event> some, Consumer<Step<Cluster, Event>> taken) {
+    var before = initial;
+    var cluster = initial;
+    for (var event : some) {
+      if (cluster.applyAlive(rules, event) instanceof Cluster.Outcome.Happened(var next)) {
+        taken.accept(new Step<>(event, next));
+        before = cluster;
+        cluster = next;
+        if (next.assertionAt(event) != null) {
+          break;
+        }
+      }
+    }
+    return breach.isIn(rules, before, cluster);
+  }
+
+  /// The repair of a known finding that removes it.
+  public Optional<String> repair(List<Finding> findings) {
+    return findings.stream()
+        .filter(it -> it.property().equals(breach.name()))
+        .map(Finding::repair)
+        .filter(it ->
+            !shows(
+                new Model(
+                    model.shape(),
+                    model.bounds(),
+                    model.rules().withRepairs(model.repairs().add(it))),
+                events,
+                _ -> {}))
+        .findFirst()
+        .map(Repair::toString);
+  }
+
+  /// A diagram of the nodes that act and the directories that change.
+  public String diagram(Endings.Repairs repairs, Paper paper) {
+    if (events.size() > LONGEST_STORY) {
+      return "%s: %,d steps are too many for a diagram.\n".formatted(breach.name(), events.size());
+    }
+    var steps = new ArrayList<Step<Cluster, Event>>();
+    shows(model, events, steps::add);
+    var nodes = new HashSet<Object>();
+    var dirs = new HashSet<Dir>();
+    for (var step : steps) {
+      if (step.event() instanceof Event.AtRank at) {
+        nodes.add(at.r());
+        dirs.addAll(
+            Slice.changed(initial.mds().get(at.r()).get(), step.next().mds().get(at.r()).get()));
+      } else if (step.event() instanceof Event.AtClient at) {
+        nodes.add(at.c());
+      }
+    }
+    var slice = Slice.of(model.rules().tree(), dirs);
+    var behaviour =
+        new KernelMachine(model)
+            .behaviour(
+                new Path<>(
+                    cut(initial, nodes, slice),
+                    steps.stream()
+                        .map(it -> new Step<>(it.event(), cut(it.next(), nodes, slice)))
+                        .toList()));
+    return Diagram.of(
+        Story.of(behaviour),
+        List.of(),
+        Endings.at(behaviour.last(), List.of(breach), repairs),
+        paper);
+  }
+
+  private static Cluster cut(Cluster cluster, Set<Object> nodes, Slice slice) {
+    return new Cluster(
+        some(cluster.mds(), nodes).mapValues(slice::cut),
+        some(cluster.net(), nodes),
+        some(cluster.maps(), nodes),
+        cluster.monitor(),
+        some(cluster.clients(), nodes),
+        some(cluster.calls(), nodes),
+        cluster.budget());
+  }
+
+  private static <K, V> TreeMap<K, V> some(TreeMap<K, V> all, Set<Object> nodes) {
+    return all.filterKeys(nodes::contains);
+  }
+}

@@ -1,0 +1,193 @@
+package tern.checker.large;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Subject;
+import tern.kernel.Assertion;
+import tern.kernel.Effect;
+import tern.kernel.Event;
+import tern.kernel.Kernel;
+import tern.kernel.Rank;
+import tern.kernel.Transition;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// One walk of a large cluster: draws a source, then tries its events. A source without an enabled
+/// event sleeps until its node changes, so no step looks at the whole cluster. Not thread-safe.
+final class Runner {
+  /// One source in so many is slow for the whole walk, and by this factor.
+  private static final int SLOW = 16;
+
+  /// How much more often a source is drawn than the workload.
+  private static final int HASTE = 2;
+
+  private static final int VAIN_DRAWS = 10_000;
+
+  private final Model model;
+  private final Workload workload;
+  private final SplittableRandom random;
+  private final BiConsumer<Event, Assertion> aborts;
+  private final long salt;
+  private final List<Source> awake = new ArrayList<>();
+  private final Set<Source> listed = new HashSet<>();
+
+  /// By rank; under [Rank#NONE] those of clients, which wait for the monitor.
+  private final Map<Rank, Set<Source>> asleep = new HashMap<>();
+
+  private Cluster cluster;
+
+  /// One at the start; `aborts` is told of each step that aborts, which is not taken.
+  Runner(
+      Model model,
+      Workload workload,
+      Cluster initial,
+      SplittableRandom random,
+      BiConsumer<Event, Assertion> aborts) {
+    this.model = model;
+    this.workload = workload;
+    this.cluster = initial;
+    this.random = random;
+    this.aborts = aborts;
+    this.salt = random.nextLong();
+  }
+
+  Cluster cluster() {
+    return cluster;
+  }
+
+  /// Takes a step; null if none is found.
+  ///
+  /// @param load whether it may be a fault or an external event
+  @Nullable Event step(boolean load) {
+    var event = draw(load);
+    if (event == null) {
+      wakeAll();
+      event = draw(false);
+    }
+    return event;
+  }
+
+  private @Nullable Event draw(boolean load) {
+
+    for (int vain = 0; !awake.isEmpty() || (load && vain < VAIN_DRAWS); vain++) {
+      boolean external = load && random.nextInt(HASTE * awake.size() + 1) == 0;
+      var event = external ? takeExternal() : takeFrom(random.nextInt(awake.size()));
+      if (event != null) {
+        return event;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Event takeExternal() {
+    var event = workload.draw(cluster, random);
+    return event != null && take(event) ? event : null;
+  }
+
+  private @Nullable Event takeFrom(int place) {
+    var source = awake.get(place);
+    if (Subject.mix(salt, source.hashCode()) % SLOW == 0 && random.nextInt(SLOW) != 0) {
+      return null;
+    }
+    var events = source.events(cluster);
+    int first = random.nextInt(Math.max(1, events.size()));
+    for (int i = 0; i < events.size(); i++) {
+      var event = events.get((first + i) % events.size());
+      if (take(event)) {
+        return event;
+      }
+    }
+    awake.set(place, awake.getLast());
+    awake.removeLast();
+    listed.remove(source);
+    if (!events.isEmpty()) {
+      asleep
+          .computeIfAbsent(
+              source instanceof Source.AtRank at ? at.r() : Rank.NONE, _ -> new LinkedHashSet<>())
+          .add(source);
+    }
+    return null;
+  }
+
+  private boolean take(Event event) {
+    if (event instanceof Event.AtRank at) {
+      return cluster.affords(at) && takeAtRank(at);
+    }
+    if (!(cluster.applyAlive(model, event) instanceof Cluster.Outcome.Happened(var next))) {
+      return false;
+    }
+    var assertion = next.assertionAt(event);
+    if (assertion != null) {
+      aborts.accept(event, assertion);
+      return false;
+    }
+    cluster = next;
+    if (event instanceof Event.Listening at) {
+      wake(new Source.Up(at.c(), at.r()));
+      if (at instanceof Event.ClientHandleCaps) { // it may speak to the other rank of a migration
+        next.clients()
+            .get(at.c())
+            .get()
+            .sessions()
+            .forEach((r, _) -> wake(new Source.Up(at.c(), r)));
+      }
+    } else {
+      wakeAll();
+    }
+    return true;
+  }
+
+  private boolean takeAtRank(Event.AtRank event) {
+    var r = event.r();
+    switch (Kernel.step(model.rules(), cluster.mds().get(r).get(), event, cluster.input(event))) {
+      case Transition.Disabled _ -> {}
+      case Transition.Died(var assertion) -> aborts.accept(event, assertion);
+      case Transition.Taken(var next, var effects) -> {
+        cluster = cluster.after(event, next, effects);
+        wake(new Source.Own(r));
+        wakeAt(r);
+        for (var effect : effects) {
+          wake(
+              switch (effect) {
+                case Effect.Send(var to, _) -> new Source.Channel(r, to);
+                case Effect.Say(var to, _) -> new Source.Down(to, r);
+                case Effect.Ask _, Effect.LoseMail _ -> new Source.OfMonitor();
+              });
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void wake(Source source) {
+    if (listed.add(source)) {
+      awake.add(source);
+    }
+  }
+
+  private void wakeAt(Rank r) {
+    Objects.requireNonNullElse(asleep.remove(r), Set.<Source>of()).forEach(this::wake);
+  }
+
+  private void wakeAll() {
+    wake(new Source.OfMonitor());
+    wakeAt(Rank.NONE);
+    cluster
+        .mds()
+        .forEach((r, _) -> {
+          wake(new Source.Own(r));
+          wake(new Source.Timeouts(r));
+          wakeAt(r);
+        });
+  }
+}

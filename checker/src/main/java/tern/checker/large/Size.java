@@ -1,0 +1,136 @@
+package tern.checker.large;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tern.kernel.Dir;
+import tern.kernel.Rank;
+import tern.kernel.Rules.Wish;
+import tern.kernel.Settings;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Shape;
+import tern.kernel.session.Client;
+import tern.tla.UserError;
+
+/// A generated cluster. Each rank owns a home `/hN` that is full of projects `/hN/pM` of ten
+/// directories. The first projects of a home, and one directory in each, migrate among its rank and
+/// the next two; each client holds a cap in one of them.
+public record Size(int ranks, int directories, int clients) {
+  private static final int PROJECT = 10;
+  private static final int BUSY = 8;
+  private static final Pattern NAME = Pattern.compile("cluster-(\\d{1,9})-(\\d{1,9})-(\\d{1,9})");
+
+  public Size {
+    require("--ranks", ranks, 2, 256);
+    require("--directories", directories, 2 * ranks + 1, 1_000_000);
+    require("--clients", clients, 0, 10_000);
+  }
+
+  private static void require(String option, int number, int least, int most) {
+    if (number < least || number > most) {
+      throw new UserError("%s must be from %,d to %,d: %d".formatted(option, least, most, number));
+    }
+  }
+
+  /// The one that a trace names as its model, if it names such a one.
+  public static Optional<Size> named(String model) {
+    var name = NAME.matcher(model);
+    return name.matches()
+        ? Optional.of(
+            new Size(
+                Integer.parseInt(name.group(1)),
+                Integer.parseInt(name.group(2)),
+                Integer.parseInt(name.group(3))))
+        : Optional.empty();
+  }
+
+  /// Its name as a model.
+  @Override
+  public String toString() {
+    return "cluster-%d-%d-%d".formatted(ranks, directories, clients);
+  }
+
+  /// The budgets that are as good as endless unless they are set; the others are 0.
+  public static Budget budgets() {
+    var budget = Budget.NONE;
+    for (var kind : Workload.FREQUENT) {
+      budget = budget.with(kind, Integer.MAX_VALUE);
+    }
+    return budget;
+  }
+
+  public Shape shape() {
+    TreeMap<Dir, Dir> parent = TreeMap.of(Dir.ROOT, Dir.NONE);
+    TreeMap<Dir, Rank> owner = TreeMap.of(Dir.ROOT, Rank.ROOT);
+    var wishes = new ArrayList<Wish>();
+    for (int r = 0; r < ranks; r++) {
+      var home = home(r);
+      parent = parent.put(home, Dir.ROOT);
+      owner = r == 0 ? owner : owner.put(home, new Rank(r));
+      var project = home;
+      for (int i = 0; i < inHome(r); i++) {
+        boolean first = i % PROJECT == 0;
+        var dir = first ? project(r, i / PROJECT) : new Dir(project.path() + "/" + i % PROJECT);
+        parent = parent.put(dir, first ? home : project);
+        project = first ? dir : project;
+        if (i / PROJECT < BUSY && i % PROJECT < 2) {
+          addWishes(r, dir, wishes);
+        }
+      }
+    }
+    var exports = TreeSet.ofAll(wishes);
+    return new Shape(
+        ranks,
+        parent,
+        owner,
+        TreeMap.empty(),
+        exports,
+        TreeSet.empty(),
+        holdings(),
+        TreeSet.empty(),
+        TreeSet.empty(),
+        TreeSet.empty(),
+        Settings.NONE,
+        Shape.Sizing.none(parent));
+  }
+
+  private int inHome(int r) {
+    int all = directories - 1 - ranks;
+    return all / ranks + (r < all % ranks ? 1 : 0);
+  }
+
+  static Dir home(int r) {
+    return new Dir("/h" + r);
+  }
+
+  private static Dir project(int r, int number) {
+    return new Dir("/h" + r + "/p" + number);
+  }
+
+  private void addWishes(int r, Dir dir, List<Wish> wishes) {
+    int peers = Math.min(3, ranks);
+    for (int from = r; from < r + peers; from++) {
+      for (int to = r; to < r + peers; to++) {
+        if (from != to) {
+          wishes.add(new Wish(new Rank(from % ranks), dir, new Rank(to % ranks)));
+        }
+      }
+    }
+  }
+
+  private TreeMap<Client, Shape.Holding> holdings() {
+    TreeMap<Client, Shape.Holding> all = TreeMap.empty();
+    for (int c = 0; c < clients; c++) {
+      int r = c % ranks;
+      var dir = project(r, c / ranks % Math.min(BUSY, Math.ceilDiv(inHome(r), PROJECT)));
+      all =
+          all.put(
+              new Client("c" + (c + 1)),
+              new Shape.Holding(TreeSet.of(dir), TreeSet.of(new Rank(r)), TreeMap.empty()));
+    }
+    return all;
+  }
+}

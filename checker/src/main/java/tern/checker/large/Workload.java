@@ -1,0 +1,111 @@
+package tern.checker.large;
+
+import io.vavr.collection.Vector;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Event;
+import tern.kernel.Rank;
+import tern.kernel.Rules;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Budget.Kind;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.cluster.Model;
+import tern.kernel.session.Client;
+
+/// Draws faults and external events without listing them; many are not enabled. Load that is spread
+/// evenly would make no races, so nearly all of it is on a hot spot of a few projects, which moves.
+final class Workload {
+  /// What happens all the time, each as often as it stands here.
+  static final List<Kind> FREQUENT =
+      List.of(
+          Kind.EXPORTS,
+          Kind.EXPORTS,
+          Kind.EXPORTS,
+          Kind.EXPORTS,
+          Kind.EXPORTS,
+          Kind.EXPORTS,
+          Kind.PINS,
+          Kind.LOCKS,
+          Kind.WAITERS,
+          Kind.TRIMS,
+          Kind.TRIMS);
+
+  /// One draw in so many is of what else the budgets allow, such as a failure.
+  private static final int RARE = 1_000;
+
+  /// The hot spot: how many neighbouring wishes it has, and for how many draws it stays.
+  private static final int HOT = 24;
+
+  private static final int STAY = 2_000;
+
+  /// One draw in so many is anywhere.
+  private static final int COLD = 50;
+
+  private int spot;
+  private final Model model;
+  private final List<Rules.Wish> wishes;
+  private final List<Client> clients;
+
+  Workload(Model model) {
+    this.model = model;
+    this.wishes =
+        model
+            .rules()
+            .exports()
+            .toJavaStream()
+            .sorted(Comparator.comparing(Rules.Wish::dir))
+            .toList();
+    this.clients = model.rules().clients().toJavaList();
+  }
+
+  /// Null in place of an export that plainly cannot begin, which most cannot.
+  @Nullable Event draw(Cluster cluster, SplittableRandom random) {
+    spot = random.nextInt(STAY) == 0 ? random.nextInt(wishes.size()) : spot;
+    var wish =
+        random.nextInt(COLD) == 0
+            ? any(wishes, random)
+            : wishes.get((spot + random.nextInt(HOT)) % wishes.size());
+    var r = wish.from();
+    var d = wish.dir();
+    var rare = random.nextInt(RARE) == 0 ? rare(cluster, r, random) : List.<Event>of();
+    if (!rare.isEmpty()) {
+      return any(rare, random);
+    }
+    return switch (any(FREQUENT, random)) {
+      case PINS -> new Event.AuthPin(r, d);
+      case LOCKS -> new Event.TakeLock(r, d);
+      case WAITERS -> new Event.RemoteWaiter(r, d);
+      case TRIMS -> random.nextBoolean() ? new Event.TrimDirfrag(r, d) : new Event.TrimInode(r, d);
+      default ->
+          cluster.mds().get(r).get().cache().get(d).exists(it -> it.auth() && !it.inFreeze())
+              ? new Event.ExportDir(r, d, wish.to())
+              : null;
+    };
+  }
+
+  private List<Event> rare(Cluster cluster, Rank r, SplittableRandom random) {
+    var budget = cluster.budget();
+    for (var kind : FREQUENT) {
+      budget = budget.with(kind, 0);
+    }
+    if (budget.equals(Budget.NONE)) {
+      return List.of();
+    }
+    var m = cluster.mds().get(r).get();
+    Vector<? extends Event> events =
+        switch (random.nextInt(clients.isEmpty() ? 3 : 4)) {
+          case 0 -> Enabled.environment(model.rules(), m, budget);
+          case 1 -> Enabled.halt(m, cluster.monitor().map().stateOf(r), budget);
+          case 2 -> Enabled.monitor(cluster.monitor(), cluster.instances(), budget);
+          default -> Enabled.wishes(model.rules(), any(clients, random), budget);
+        };
+    return List.copyOf(events.asJava());
+  }
+
+  private static <T> T any(List<T> list, SplittableRandom random) {
+    return list.get(random.nextInt(list.size()));
+  }
+}

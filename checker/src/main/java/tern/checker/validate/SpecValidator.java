@@ -1,0 +1,64 @@
+package tern.checker.validate;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Diff;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.words.Actions;
+import tern.words.codec.ClusterCodec;
+import tern.words.codec.EventCodec;
+
+/// Asks TLC whether the spec allows steps of the kernel.
+public final class SpecValidator {
+  /// How many steps a trace may have.
+  public static final int MOST_STEPS = 100_000;
+
+  private static final int BATCH = 256;
+
+  private SpecValidator() {}
+
+  /// The first step that the spec does not allow, with the same action and the same next state.
+  public static Optional<Mismatch> run(SpecService spec, Model model, List<Validator.Taken> steps) {
+    var events = new EventCodec();
+    var cluster = Cluster.initial(model);
+    if (!spec.initialStates().contains(new ClusterCodec().encode(cluster))) {
+      return Optional.of(
+          new Mismatch(
+              1, 0, "the spec begins in another state than the kernel", List.of(), List.of()));
+    }
+    for (int first = 0; first < steps.size(); first += BATCH) {
+      var batch = steps.subList(first, Math.min(steps.size(), first + BATCH));
+      var codec = ClusterCodec.remembering();
+      var states = new ArrayList<>(List.of(codec.encode(cluster)));
+      for (var step : batch) {
+        cluster = ((Cluster.Outcome.Happened) cluster.apply(model, step.event())).next();
+        states.add(codec.encode(cluster));
+      }
+      var allowed = spec.expand(states.subList(0, batch.size()));
+      for (int i = 0; i < batch.size(); i++) {
+        var taken = new TraceStep(events.encode(batch.get(i).event()), states.get(i + 1));
+        if (!allowed.get(i).contains(taken)) {
+          return Optional.of(mismatch(batch.get(i).line(), first + i + 1, taken, allowed.get(i)));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Mismatch mismatch(int line, int step, TraceStep taken, List<TraceStep> allowed) {
+    return new Mismatch(
+        line,
+        step,
+        Actions.text(taken.action()) + " is a step of the kernel, but not of the spec",
+        allowed.stream().map(it -> Actions.text(it.action())).distinct().toList(),
+        allowed.stream()
+            .filter(it -> it.action().equals(taken.action()))
+            .findFirst()
+            .map(it -> Diff.between(taken.state(), it.state()))
+            .orElse(List.of()));
+  }
+}

@@ -1,0 +1,114 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tern.checker.cli.MainTest.Outcome;
+
+/// `fuzz` and `validate` on the files that they write and read; their texts are in the transcripts.
+final class FuzzCommandTest {
+  @TempDir private Path directory = Path.of("");
+
+  private Outcome tern(int status, String command) {
+    var outcome =
+        MainTest.tern(
+            TranscriptTest.split(command).stream()
+                .map(it -> it.replace("TMP", directory.toString()))
+                .toArray(String[]::new));
+    assertEquals(status, outcome.status(), outcome.toString());
+    return outcome;
+  }
+
+  private void says(String text, int status, String command) {
+    var out = tern(status, command).out();
+    assertTrue(out.contains(text), out);
+  }
+
+  @Test
+  void theSameSeedGivesTheSameOutputOnSeveralThreads() {
+    var command = "fuzz cancel --events 5000 --threads 3 --random-seed 7";
+    var out = tern(1, command).out();
+    assertEquals(out, tern(1, command + " --time 1h").out());
+    for (var text :
+        List.of(
+            "HandleExportCancelUnknown: 7 steps (shortest)",
+            "removed by: IgnoreUnknownCancel",
+            "% of its steps",
+            "tern explore does better")) {
+      assertTrue(out.contains(text), out);
+    }
+  }
+
+  @Test
+  void aViolationIsWrittenReplaysAndStaysInTheCorpus() {
+    var command = "fuzz cancel --scale 2 --random-seed 1 --corpus TMP/corpus --events ";
+    tern(1, command + "5000 --output TMP");
+    says("7 steps", 0, "replay TMP/cancel-HandleExportCancelUnknown-IgnoreUnknownCancel.ndjson");
+    assertTrue(
+        Files.exists(
+            directory.resolve("FuzzCancelHandleExportCancelUnknownIgnoreUnknownCancelTest.java")));
+    says("\"event\":0,\"steps\":7", 1, command + "1 --json");
+  }
+
+  @Test
+  void aSituationIsSoughtInPlaceOfViolations() {
+    says(
+        "✗ r1 importing /a: 2 steps (shortest)",
+        1,
+        "fuzz cancel r1 importing /a --events 9999 --random-seed 1");
+  }
+
+  @Test
+  void aFaultOfTheNetworkIsDrawnAndReplays() {
+    var command = "fuzz handover --protocol sound --network loss ";
+    says("RestInv: 2 steps (shortest)", 1, command + "--events 2000 --random-seed 1 --output TMP");
+    says("Lose(r0, r1)", 1, command + "--replay TMP/handover-RestInv-no-loss.steps");
+    tern(2, "fuzz handover --replay TMP/handover-RestInv-no-loss.steps");
+  }
+
+  /// A delayed message and the one that overtakes it may be taken by events of the same name.
+  @Test
+  void messagesOfOneTypeOvertakeEachOther() {
+    says(
+        "Delay(r0, r1)",
+        1,
+        "fuzz bystander --protocol sound --network reorder --events 20000 --random-seed 1");
+  }
+
+  @Test
+  void logsAreValid() {
+    tern(0, "fuzz client --protocol sound --events 500 --log TMP/small");
+    says("all allowed by kernel and spec", 0, "validate TMP/small");
+    tern(
+        0,
+        "fuzz --ranks 9 --clients 9 --protocol sound --events 500 --check-every 1 --random-seed 1 --log TMP/large");
+    says("500 steps, all allowed by the kernel", 0, "validate TMP/large");
+  }
+
+  @Test
+  void aLogReadsTheSameFromAnyEditor() throws IOException {
+    var text = Files.readString(ModelOptions.spec().resolve("findings/unknown-cancel.ndjson"));
+    Files.writeString(directory.resolve("log"), "\uFEFF" + text.replace("\n", "\r\n"));
+    says("aborts on assertion HandleExportCancelUnknown", 0, "validate TMP/log --kernel-only");
+  }
+
+  @Test
+  void theBenchmarkFailsWhereAFindingIsMissed() {
+    says("0 of 1 found", 1, "fuzz --findings early-ack --scheduler uniform --events 100000");
+  }
+
+  @Test
+  void aClassIsFuzzedToo() {
+    says(
+        "✗ Early, after",
+        1,
+        "fuzz org.example.HourClock --set hours=5 --events 100 --random-seed 1 --output TMP");
+    tern(0, "replay TMP/HourClock-Early.ndjson");
+  }
+}
