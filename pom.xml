@@ -19,6 +19,7 @@
   <modules>
     <module>kernel</module>
     <module>checker/engine</module>
+    <module>checker/jqwik</module>
     <module>checker/tla</module>
     <module>checker/words</module>
     <module>checker</module>

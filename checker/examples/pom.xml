@@ -20,5 +20,12 @@
       <artifactId>checker</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Their schedules as parameters of properties. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>jqwik</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -12,6 +12,7 @@ import tern.examples.LeaseLock.Client;
 import tern.examples.LeaseLock.Event;
 import tern.examples.LeaseLock.State;
 import tern.harness.Check;
+import tern.harness.Fuzz;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
@@ -25,6 +26,12 @@ class LeaseLockTest {
     assertEquals(
         List.of("✗ Exclusive does not hold after 8 steps"),
         result.violations().stream().map(violation -> violation.what()).toList());
+  }
+
+  @Test
+  void randomWalksFindItAmongManyClients() {
+    var result = Fuzz.of(new LeaseLock(8, 2)).seed(1).untilFirst().run();
+    assertEquals(8, result.violations().firstEntry().getValue().steps().size());
   }
 
   @Test

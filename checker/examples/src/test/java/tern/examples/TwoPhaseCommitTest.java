@@ -3,11 +3,13 @@ package tern.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.conform.SameGraph;
 import tern.harness.Check;
+import tern.harness.Fuzz;
 
 class TwoPhaseCommitTest {
   /// The counts are those of Lamport's spec of the same protocol.
@@ -16,6 +18,13 @@ class TwoPhaseCommitTest {
   void nobodyCommitsWhatAnotherAborts(int managers, int states) {
     var result = Check.of(new TwoPhaseCommit(managers)).run().requireHolds();
     assertEquals(states, result.graph().size());
+  }
+
+  /// Ten managers have too many states for a test to explore.
+  @Test
+  void randomWalksFindNothingAndReachTheCommit() {
+    var result = Fuzz.of(new TwoPhaseCommit(10)).seed(1).events(30_000).run().requireHolds();
+    assertEquals(List.of(), result.unreached());
   }
 
   @Test

@@ -1,0 +1,55 @@
+package tern.jqwik;
+
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Shrinkable;
+import net.jqwik.api.ShrinkingDistance;
+import tern.checker.engine.NodeSystem;
+import tern.harness.Fuzz;
+import tern.harness.Sampler;
+import tern.harness.Schedule;
+
+/// Random schedules of a protocol. They shrink by whole steps: a list of random numbers would not,
+/// since leaving one out changes the meaning of all that follow.
+///
+/// ```java
+/// @Provide
+/// Arbitrary<Schedule<State, Event>> schedules() {
+///   return Schedules.of(new TwoPhaseCommit(5));
+/// }
+/// ```
+public final class Schedules {
+  private static final int STEPS = 100;
+
+  private Schedules() {}
+
+  /// Schedules of up to 100 steps, which end early where one of the protocol's invariants is
+  /// violated.
+  public static <S, N, M, E> Arbitrary<Schedule<S, E>> of(NodeSystem<S, N, M, E> protocol) {
+    return of(Fuzz.of(protocol), STEPS);
+  }
+
+  /// The same with the protocol and the invariants of a [Fuzz], and another length.
+  public static <S, E> Arbitrary<Schedule<S, E>> of(Fuzz<S, E> fuzz, int steps) {
+    if (steps < 1) {
+      throw new IllegalArgumentException("steps must be at least 1: " + steps);
+    }
+    var sampler = fuzz.sampler();
+    return Arbitraries.fromGenerator(
+        random -> new Sample<>(sampler, sampler.draw(random.nextLong(), steps)));
+  }
+
+  private record Sample<S, E>(Sampler<S, E> sampler, Schedule<S, E> value)
+      implements Shrinkable<Schedule<S, E>> {
+    @Override
+    public Stream<Shrinkable<Schedule<S, E>>> shrink() {
+      return sampler.shorter(value).map(shorter -> new Sample<>(sampler, shorter));
+    }
+
+    @Override
+    public ShrinkingDistance distance() {
+      return ShrinkingDistance.of(value.steps().size());
+    }
+  }
+}

@@ -1,0 +1,7 @@
+/// Schedules of a protocol as parameters of jqwik properties.
+///
+/// Stable: programs may rely on this package.
+@NullMarked
+package tern.jqwik;
+
+import org.jspecify.annotations.NullMarked;
