@@ -98,8 +98,8 @@ class CheckTest {
               switch  lamp
           1   ●       │   Press
               │       │   • false → true
-              │       │   ▶ sends on to lamp
-          2   ├──on──▶●   Light
+              ├─╮     │   ▶ sends on to lamp
+          2   │ ╰on──▶●   Light
               │       │   ◀ on from switch, sent in step 1
               │       │   • false → true
         ✗ Dark does not hold after 2 steps

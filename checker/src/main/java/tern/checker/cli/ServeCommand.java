@@ -14,7 +14,7 @@ import tern.tla.UserError;
     name = "serve",
     description = {
       "Serves the page on 127.0.0.1 and opens it, until Ctrl-C.",
-      "Exit code: 2 the port cannot be had, or interrupted.",
+      "Exit code: 0 never, as it does not end by itself; 2 bad input, a port in use, or Ctrl-C.",
     },
     footerHeading = "%nExamples:%n",
     footer = {"  tern serve", "  tern serve --port 0"})

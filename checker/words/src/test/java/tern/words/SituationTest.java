@@ -187,7 +187,7 @@ final class SituationTest {
     assertWrong(
         "r0 jumps",
         4,
-        "expected exporting, importing, not, sees, holds, owns, doubts, is, aborted; found jumps");
+        "expected exporting, importing, not, sees, holds, owns, doubts, works, is, aborted; found jumps");
     assertWrong(
         "SingleWriterIv fails",
         1,

@@ -22,6 +22,9 @@ public final class PageBuild {
 
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}%#\"\\\\<]");
 
+  /// Type comments and indentation.
+  private static final Pattern UNNEEDED = Pattern.compile("(?ms)/\\*\\*\\s.*?\\*/\\s*|^ +");
+
   private final Path web;
   private final String index;
   private final String kernel;
@@ -63,7 +66,8 @@ public final class PageBuild {
     modules.put("lit-html", lit());
     try (var files = Files.list(web)) {
       for (var file : files.filter(f -> f.toString().endsWith(".js")).toList()) {
-        modules.put("tern/" + file.getFileName(), Files.readString(file));
+        modules.put(
+            "tern/" + file.getFileName(), UNNEEDED.matcher(Files.readString(file)).replaceAll(""));
       }
     }
     modules.remove("tern/worker.js"); // it is no module
