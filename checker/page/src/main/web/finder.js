@@ -78,7 +78,7 @@ function submit(event) {
 async function find(here) {
   const { place } = state;
   const steps = here ? place.steps.slice(0, place.at) : [];
-  const job = search({ ...place, steps, situation: query.text.trim(), limit: LIMIT }, states => {
+  const job = search({ ...place, steps, situation: query.text.trim().replace(/^(a )?crash(es)?$/i, 'any aborted'), limit: LIMIT }, states => {
     query.states = states;
     changed();
   });
@@ -89,7 +89,7 @@ async function find(here) {
   query.job = null;
   if (!answer) query.note = 'Stopped.';
   else if (answer.problem) query.note = `${answer.problem} Your run is still here.`;
-  else if (!answer.found) query.note = answer.complete ? `This never happens: all ${plural(answer.states, 'possible situation')} checked.` : `Not found among the first ${plural(answer.states, 'situation')}.`;
+  else if (!answer.found) query.note = answer.complete ? `This never happens: all ${plural(answer.states, 'possible situation')} checked. Try another cluster, or switch off a rule.` : `Not found among the first ${plural(answer.states, 'situation')}.`;
   else if (state.place !== place) query.note = '';
   else {
     query.note = answer.way.length ? `${plural(answer.way.length, 'step')}, and there is no shorter way.` : 'This is the case already.';

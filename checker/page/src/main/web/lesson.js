@@ -16,7 +16,7 @@ export function lesson() {
 }
 
 /** @param {Lesson} it */
-const taught = it => html`<p class="quiet">Lesson ${data.lessons.indexOf(it) + 1} of ${data.lessons.length}</p>
+const taught = it => html`<p class="quiet">Lesson ${data.lessons.indexOf(it) + 1} of ${data.lessons.length} · <a href="#">All lessons</a></p>
   <h2 tabindex="-1">${it.title}</h2><div class="idea">${prose(it.idea)}</div>
   <nav class="parts" aria-label="Parts of the lesson">${/** @type {Part[]} */ (Object.keys(PARTS)).map(part => html`<a href="#lesson=${it.id}&part=${part}" data-key="p${part}" aria-current=${part === state.place.part ? 'step' : nothing}>
     ${PARTS[part]}${isDone(it.id, part) ? html` <span aria-hidden="true">✓</span><span class="unseen"> done</span>` : nothing}</a>`)}</nav>`;
@@ -25,7 +25,7 @@ function finding() {
   const it = findingOf(state.place);
   if (!it) return nothing;
   return html`<p class="quiet">Error ${data.findings.indexOf(it) + 1} of ${data.findings.length} in Ceph 14.2.9</p>
-    <h2 tabindex="-1">${it.title}</h2><div class="idea">${prose(`**An operator sees:** ${it.seen}\n\n**Today’s Ceph:** ${it.today}`)}
+    <h2 tabindex="-1">${line(it.title)}</h2><div class="idea">${prose(`**An operator sees:** ${it.seen}\n\n**Today’s Ceph:** ${it.today}`)}
       <p class="quiet">${line(model(it.task.model)?.purpose ?? '')}</p></div>
     <p><a href="#lesson=free&model=${it.task.model}">Play freely with these servers</a></p>`;
 }

@@ -4,6 +4,7 @@
  */
 import { html, nothing } from 'lit-html';
 import { hinted, pick } from 'tern/choice.js';
+import { configOf } from 'tern/data.js';
 import { ask } from 'tern/kernel.js';
 import { chip } from 'tern/prose.js';
 import { state } from 'tern/state.js';
@@ -16,8 +17,8 @@ export function mail(seen) {
     ${some ? html`<div class="wires n${seen.ranks.length}">${pipes}</div>` : html`<p class="quiet">No messages.</p>`}</section>`;
 }
 
-/** Attempts are told apart as soon as there is a second. @param {Look} seen */
-const manyAttempts = seen => [...seen.letters, ...seen.scenes.flatMap(s => s.arrival ?? [])].some(l => /\bt[2-9]/.test(l.name));
+/** Attempts are told apart where there can be a second. */
+const manyAttempts = () => Number([...configOf(state.place).matchAll(/^MaxExports=(\d+)/gm)].pop()?.[1]) > 1;
 
 /** @param {Look} seen @param {Rank} from @param {Rank} to @param {number} i @param {number} j */
 function pipe(seen, from, to, i, j) {
@@ -35,7 +36,7 @@ function pipe(seen, from, to, i, j) {
 function letter(seen, l, first) {
   const here = seen.offers.filter(o => o.letter === l.id);
   const arrives = here.find(o => !/~[a-z]+$/.test(o.title));
-  const attempt = manyAttempts(seen) ? /\bt\d+/.exec(l.name)?.[0] : undefined;
+  const attempt = manyAttempts() || /\bt[2-9]/.test(l.name) ? /\bt\d+/.exec(l.name)?.[0] : undefined;
   const text = html`“${l.says}”${attempt ? html`<sup title="Attempt ${attempt.slice(1)}">${attempt}</sup>` : nothing}`;
   const name = `${l.name} ${l.about}`;
   return html`${arrives

@@ -66,7 +66,7 @@ export function ending(seen) {
   const dead = seen.scenes[state.place.at - 1]?.fate === 'DIED' ? seen.scenes[state.place.at - 1].at : '';
   const stuck = violated.includes('RestInv');
   const waits = stuck ? ask('waits', state.place.at) : [];
-  const title = dead ? `${dead} crashed. ${plainly}` : stuck ? 'Stuck for ever: nobody has anything left to do, and yet it is not finished.' : 'A promise of the protocol is broken.';
+  const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It has met a case that its authors thought impossible.' : plainly}` : stuck ? 'Stuck for ever: nobody has anything left to do, and yet it is not finished.' : `A promise is broken: ${plainly || violated[0]}`;
   return html`<div class="ending" role="alert"><h3>${title}</h3>
     ${Array.isArray(waits) ? circle(waits) : nothing}
     <details class="whole" ?open=${state.place.view === 'free'}><summary>What the checker says</summary>${[headline, ...lines].map(l => html`<p>${line(l, false)}</p>`)}</details></div>`;

@@ -17,7 +17,7 @@ export function task() {
   const exercise = exerciseOf(state.place);
   if (!exercise) return nothing;
   return html`<section id="task" class="task ${state.solved ? 'solved' : ''}" aria-label="What to do" tabindex="-1">
-    ${exercise.rule ? html`<p class="gone-rule"><b>Rule taken away</b> ${line(exercise.rule)}</p>` : nothing}
+    ${exercise.rule ? html`<p class="gone-rule"><b>No longer true:</b> ${line(exercise.rule)}</p>` : nothing}
     <div class="asked">${prose(exercise.text)}</div>
     ${exercise.part === 'predict' ? predict(exercise) : current() ? standing(exercise) : replayed()}</section>`;
 }

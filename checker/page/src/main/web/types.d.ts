@@ -21,7 +21,7 @@ export interface Migration { dir: string; peer: string; phase: string }
 
 export interface Rank {
   name: string; state: string; instance: number; epoch: number; died: string; dirs: Dir[];
-  exports: Migration[]; imports: Migration[]; durable: string[]; journal: string[];
+  exports: Migration[]; imports: Migration[]; waiting: string[]; durable: string[]; journal: string[];
 }
 
 export interface Letter { id: number; from: string; to: string; name: string; says: string; about: string; sentIn: number }

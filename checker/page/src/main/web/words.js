@@ -42,7 +42,7 @@ const EXPORT = {
 /** @type {Record<string, string>} */
 const IMPORT = {
   DISCOVERING: 'looks it up',
-  DISCOVERED: 'has found it',
+  DISCOVERED: 'knows where it is',
   PREPPING: 'gets ready',
   PREPPED: 'is ready',
   LOGGINGSTART: 'writes to its journal that it takes it',

@@ -71,16 +71,28 @@ final class Session {
 
   private static Map<String, Object> rank(Beliefs rank) {
     return object(
-        "name", rank.rank().toString(),
-        "state", rank.state(),
-        "instance", rank.instance(),
-        "epoch", rank.epoch(),
-        "died", rank.died(),
-        "dirs", rank.dirs().stream().map(Session::dir).toList(),
-        "exports", rank.exports().stream().map(Session::migration).toList(),
-        "imports", rank.imports().stream().map(Session::migration).toList(),
-        "journal", rank.journal(),
-        "durable", rank.durable());
+        "name",
+        rank.rank().toString(),
+        "state",
+        rank.state(),
+        "instance",
+        rank.instance(),
+        "epoch",
+        rank.epoch(),
+        "died",
+        rank.died(),
+        "dirs",
+        rank.dirs().stream().map(Session::dir).toList(),
+        "exports",
+        rank.exports().stream().map(Session::migration).toList(),
+        "imports",
+        rank.imports().stream().map(Session::migration).toList(),
+        "journal",
+        rank.journal(),
+        "waiting",
+        rank.waiting(),
+        "durable",
+        rank.durable());
   }
 
   private static Map<String, Object> dir(Beliefs.OfDir dir) {

@@ -13,6 +13,7 @@ import tern.tla.trace.Fields;
 /// @param epoch the map that it knows
 /// @param died the assertion that it has aborted on, or nothing
 /// @param dirs directory by directory
+/// @param waiting the requests and exports that wait, a line each
 /// @param durable what its journal has on disk, a line each
 /// @param journal what is not durable yet, a line each
 public record Beliefs(
@@ -24,6 +25,7 @@ public record Beliefs(
     List<OfDir> dirs,
     List<Migration> exports,
     List<Migration> imports,
+    List<String> waiting,
     List<String> durable,
     List<String> journal) {
   public Beliefs {
@@ -31,6 +33,7 @@ public record Beliefs(
     exports = List.copyOf(exports);
     imports = List.copyOf(imports);
     journal = List.copyOf(journal);
+    waiting = List.copyOf(waiting);
     durable = List.copyOf(durable);
   }
 
@@ -75,8 +78,22 @@ public record Beliefs(
         dirs.stream().map(dir -> new OfDir(dir, cached(mds, dir))).toList(),
         migrations(mds, "exports"),
         migrations(mds, "imports"),
+        waiting(mds),
         durable(mds),
         Fields.sequence(Fields.field(mds, "journal")).stream().map(Speech::entry).toList());
+  }
+
+  private static List<String> waiting(Value mds) {
+    var lines = new ArrayList<String>();
+    Fields.mappings(Fields.field(mds, "requests"))
+        .forEach((dir, rank) ->
+            lines.add("the request in " + Fields.text(dir) + " waits for a pin from r" + rank));
+    var queue = Fields.field(mds, "exportQueue");
+    var paused = Fields.number(Fields.field(queue, "maxSize")) == 0 ? " (paused)" : "";
+    for (var entry : Fields.sequence(Fields.field(queue, "entries"))) {
+      lines.add(Words.dir(entry) + " waits in the queue" + paused);
+    }
+    return lines;
   }
 
   private static List<String> durable(Value mds) {

@@ -26,7 +26,7 @@ public final class Captions {
         "{r} cannot take anything now. It says no and keeps no note of it.");
     add(
         "ResumeExportDiscover",
-        "Get back to the question",
+        "Answer the question",
         "{r} has looked up the path, and answers if it has found the directory.",
         "{r} can no longer take the directory, and says no.");
     add(
@@ -95,7 +95,7 @@ public final class Captions {
     add(
         "HandleExportCancel",
         "Forget the handover",
-        "{r} looks for its note of this handover, to throw it away.");
+        "{r} looks for its note of this handover, to throw it away. It sends no more answers.");
     add("HandleDiscover", "Show the path", "{r} tells {p} how to find the directory.");
     add("RetryDiscover", "Show the path now");
     add(
@@ -138,7 +138,10 @@ public final class Captions {
     add("AdvanceQueues", "Read a message that was put aside");
     add("FailExportDiscover", "Look for a directory that has moved");
     add("HandleAckAfterSplit", "Look for a directory that was split");
-    add("HandleMdsMap", "Read the monitor's news", "Only now does {r} know this, and act on it.");
+    add(
+        "HandleMdsMap",
+        "Read the monitor's news",
+        "Only now does {r} know this. It starts no handover with a server that is leaving or dead.");
     add(
         "BootStart",
         "Start up",
@@ -151,7 +154,10 @@ public final class Captions {
         "ShutdownTrimDirfrag",
         "Drop the copy of {d}",
         "{r} has to leave, so it clears its memory.");
-    add("ShutdownTrimInode", "Forget where {d} is", "{r} has to leave, so it clears its memory.");
+    add(
+        "ShutdownTrimInode",
+        "Drop the copy of {d} and its name",
+        "{r} has to leave, so it clears its memory.");
     add("ShutdownTrimEmptyImport", "Return the empty {d}");
     add("ShutdownSessions", "Close all sessions");
     add(
@@ -215,7 +221,7 @@ public final class Captions {
         "TrimDirfrag",
         "Drop the copy of {d}",
         "{r} needs the memory, and tells whoever it takes for the owner.");
-    add("TrimInode", "Forget where {d} is", "{r} needs the memory.");
+    add("TrimInode", "Drop the copy of {d} and its name", "{r} needs the memory.");
     add("TrimEmptyImport", "Return the empty {d}");
     add("StartSegment", "Start a new journal segment");
     add(

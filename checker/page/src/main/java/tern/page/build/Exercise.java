@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
 import tern.checker.model.Manifest.Protocol;
@@ -19,17 +20,29 @@ public record Exercise(String id, String title, String seen, String today, Task 
   /// How many steps are left to the reader.
   private static final int LEFT = 5;
 
-  /// One for each repair, from its shortest finding; the short ones come first.
+  /// One for each repair, from its first finding, which the others refer to; the short ones come
+  /// first.
   public static List<Exercise> all(Path home) {
     var spec = home.resolve("spec");
     var exercises = new LinkedHashMap<Repair, Exercise>();
-    Witness.all(spec, Findings.of(spec)).stream()
-        .sorted(Comparator.comparingInt(Witness::length))
-        .forEachOrdered(it -> exercises.putIfAbsent(it.finding().repair(), of(it)));
-    return List.copyOf(exercises.values());
+    var findings = Findings.of(spec);
+    Witness.all(spec, findings)
+        .forEach(it -> exercises.putIfAbsent(it.finding().repair(), of(it, findings)));
+    return exercises.values().stream()
+        .sorted(Comparator.comparingInt(it -> it.task().begin().size()))
+        .toList();
   }
 
-  private static Exercise of(Witness witness) {
+  /// The page does not name findings: one that is referred to is told first.
+  private static String title(Finding finding, Findings findings) {
+    var title = finding.consequence();
+    for (var other : findings.all()) {
+      title = title.replace("As " + other.name() + ",", other.consequence() + " Here: the same,");
+    }
+    return title;
+  }
+
+  private static Exercise of(Witness witness, Findings findings) {
     var finding = witness.finding();
     int left = Math.min(LEFT, witness.length());
     var begin =
@@ -50,6 +63,10 @@ public record Exercise(String id, String title, String seen, String today, Task 
             "Make this error happen. It is at most " + left + " steps away.",
             "The repair `" + finding.repair() + "`: " + finding.repair().sentence());
     return new Exercise(
-        finding.repair().toString(), finding.consequence(), finding.seen(), finding.today(), task);
+        finding.repair().toString(),
+        title(finding, findings),
+        finding.seen(),
+        finding.today(),
+        task);
   }
 }
