@@ -9,15 +9,13 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 import tern.checker.engine.Explorer;
 import tern.checker.value.Value;
 import tern.kernel.Kernel;
+import tern.words.codec.ClusterCodec;
 
 /// The code that decides which states there are and how they are numbered and written.
 public final class Code {
-  private static final List<String> PACKAGES = List.of("explore", "codec");
-
   private Code() {}
 
   /// A hash of its classes: of the whole kernel, and of what explores it.
@@ -27,9 +25,8 @@ public final class Code {
       add(Kernel.class, "tern/kernel", digest);
       add(Explorer.class, "tern/checker/engine", digest);
       add(Value.class, "tern/checker/value", digest);
-      for (var name : PACKAGES) {
-        add(Code.class, "tern/checker/" + name, digest);
-      }
+      add(Code.class, "tern/checker/explore", digest);
+      add(ClusterCodec.class, "tern/words/codec", digest);
       return HexFormat.of().formatHex(digest.digest(), 0, 16);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
