@@ -28,6 +28,13 @@ final class ValueReaderTest {
   }
 
   @Test
+  void aModelValueMayBeginWithDigits() {
+    assertEquals(
+        Value.tuple(Value.of("1st"), Value.of("2_a"), Value.of(3)),
+        ValueReader.parse("<<1st, 2_a, 3>>"));
+  }
+
+  @Test
   void aFunctionOnOneToNIsTheTuple() {
     assertEquals(Value.tuple(Value.of(5), Value.of(6)), ValueReader.parse("(2 :> 6 @@ 1 :> 5)"));
   }

@@ -162,7 +162,7 @@ public final class ValueReader {
     if (c == '"') {
       return string();
     }
-    if (c == '-' || Character.isDigit(c)) {
+    if (c == '-' || (Character.isDigit(c) && !isName())) {
       return integer();
     }
     String name = name();
@@ -172,6 +172,16 @@ public final class ValueReader {
       case "FALSE" -> Value.of(false);
       default -> Value.of(name);
     };
+  }
+
+  /// Whether the digits here begin a name, such as `1st`.
+  private boolean isName() {
+    int end = position;
+    while (end < text.length()
+        && (Character.isDigit(text.charAt(end)) || text.charAt(end) == '_')) {
+      end++;
+    }
+    return end < text.length() && Character.isLetter(text.charAt(end));
   }
 
   private List<Value> list(String end) {
