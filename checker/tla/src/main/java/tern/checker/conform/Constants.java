@@ -6,6 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tern.checker.value.Bool;
+import tern.checker.value.Fn;
+import tern.checker.value.Int;
+import tern.checker.value.SetOf;
+import tern.checker.value.Str;
+import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -15,7 +21,9 @@ import tern.tla.config.Config;
 public final class Constants {
   private static final Pattern DECLARATION =
       Pattern.compile("\\bCONSTANTS?\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
-  private static final Pattern COMMENT = Pattern.compile("(?s)\\(\\*.*?\\*\\)|\\\\\\*[^\\n]*");
+  private static final Pattern OUTSIDE_COMMENT =
+      Pattern.compile("\\(\\*|\\\\\\*.*|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+  private static final Pattern INSIDE_COMMENT = Pattern.compile("\\(\\*|\\*\\)");
 
   private Constants() {}
 
@@ -31,8 +39,13 @@ public final class Constants {
     }
     var config = new StringBuilder("SPECIFICATION Spec\n");
     for (var constant : declared(TextFiles.read(module))) {
-      config.append("CONSTANT ").append(constant).append(" = ");
-      config.append(component(protocol, constant, name)).append('\n');
+      var value = component(protocol, constant, name);
+      if (!isLiteral(value)) {
+        throw new UserError(
+            "%s: TLC cannot read %s = %s in a configuration: define an operator with this value, and write CONSTANT %s <- ItsName in %s"
+                .formatted(name, constant, value, constant, file.getFileName()));
+      }
+      config.append("CONSTANT ").append(constant).append(" = ").append(value).append('\n');
     }
     return config.toString();
   }
@@ -63,10 +76,43 @@ public final class Constants {
   private static List<String> declared(String text) {
     var names = new ArrayList<String>();
     DECLARATION
-        .matcher(COMMENT.matcher(text).replaceAll(" "))
+        .matcher(code(text))
         .results()
         .forEach(found -> names.addAll(List.of(found.group(1).split("\\s*,\\s*"))));
     return names;
+  }
+
+  /// A module without its strings and its comments, which nest.
+  private static String code(String text) {
+    var code = new StringBuilder();
+    var mark = OUTSIDE_COMMENT.matcher(text);
+    int depth = 0;
+    int start = 0;
+    while (mark.usePattern(depth == 0 ? OUTSIDE_COMMENT : INSIDE_COMMENT).find(start)) {
+      if (depth == 0) {
+        code.append(text, start, mark.start()).append(' ');
+      }
+      depth +=
+          switch (mark.group()) {
+            case "(*" -> 1;
+            case "*)" -> -1;
+            default -> 0;
+          };
+      start = mark.end();
+    }
+    return code.append(text, start, text.length()).toString();
+  }
+
+  /// Whether TLC reads a value in a configuration as it does in a module. It refuses a minus sign
+  /// there, and keeps the backslashes of a string.
+  private static boolean isLiteral(Value value) {
+    return switch (value) {
+      case Bool _ -> true;
+      case Int integer -> integer.number() >= 0;
+      case Str string -> !string.toString().contains("\\");
+      case SetOf set -> set.elements().stream().allMatch(Constants::isLiteral);
+      case Tuple _, Fn _ -> false;
+    };
   }
 
   private static Value component(Object protocol, String name, String module) {

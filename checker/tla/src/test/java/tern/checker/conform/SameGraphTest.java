@@ -68,6 +68,24 @@ final class SameGraphTest {
   }
 
   @Test
+  void commentsAndStringsDeclareNothing() throws IOException {
+    var noise = "(* (* old *) CONSTANT least *) Text == \"(* CONSTANT other\" \\* CONSTANT x\n";
+    Files.writeString(module, COUNTER.replace("CONSTANT", noise + "CONSTANT"));
+    assertEquals(4, SameGraph.require(new Counter(3), module).states());
+  }
+
+  @Test
+  void aValueThatTlcWouldMisreadIsRefused() {
+    record Holder(Object most) {}
+    assertEquals(
+        "Counter.tla: TLC cannot read most = -1 in a configuration: define an operator with this value, and write CONSTANT most <- ItsName in Counter.cfg",
+        assertThrows(UserError.class, () -> Constants.config(module, new Holder(-1))).getMessage());
+    for (var value : List.of("a\"b", List.of(1))) {
+      assertThrows(UserError.class, () -> Constants.config(module, new Holder(value)));
+    }
+  }
+
+  @Test
   void aConstantHasTheSameValueOnBothSides() throws IOException {
     var config = directory.resolve("Counter.cfg");
     Files.writeString(config, "SPECIFICATION Spec\nCONSTANT most = 2\n");
