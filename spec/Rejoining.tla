@@ -75,7 +75,8 @@ RejoinGatherFinish(t) ==
 (* sent later. A subtree may have two authorities only if the first, its   *)
 (* exporter, gets a rejoin now, and the second, its importer, does not. In *)
 (* Nautilus that fails when the exporter got its own before another        *)
-(* failure, and at a rank that is alone.                                   *)
+(* failure, and at a rank that is alone. Every subtree must have a known   *)
+(* owner.                                                                  *)
 (***************************************************************************)
 LOCAL Unsent(m) ==
     {q \in m.recovery.recoverySet \ m.recovery.rejoinSent :
@@ -86,8 +87,9 @@ LOCAL CheckSubtrees(t) ==
         to == Unsent(m)
         rejoining == IF CountSentRejoins THEN to \cup m.recovery.rejoinSent ELSE to
         pairs == {pair \in {m.cache[d].dirAuth : d \in Held(m)} : IsAmbiguous(pair)}
-    IN Check(Check(t, \A pair \in pairs : pair[1] \in rejoining, "RejoinSendRejoinsFirst"),
-             \A pair \in pairs : pair[2] \notin to, "RejoinSendRejoinsSecond")
+        first == Check(t, \A pair \in pairs : pair[1] \in rejoining, "RejoinSendRejoinsFirst")
+        second == Check(first, \A pair \in pairs : pair[2] \notin to, "RejoinSendRejoinsSecond")
+    IN Check(second, \A d \in Held(m) : m.cache[d].dirAuth # Undef, "RejoinSendRejoinsOwner")
 
 LOCAL Rejoin(m, q, strong) ==
     LET theirs == {d \in Held(m) \ Own(m) : AuthorityOf(m, d) = Sole(q)}

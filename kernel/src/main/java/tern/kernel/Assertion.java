@@ -277,7 +277,10 @@ public enum Assertion {
       "A tree that thaws at its owner does not name one rank twice.", "CDir::unfreeze_tree"),
   UnfreezeTreeRoot("A tree that thaws was not frozen here.", "CDir::unfreeze_tree"),
   VerifySubtreeBounds(
-      "The bounds are not those that were named.", "MDCache::verify_subtree_bounds");
+      "The bounds are not those that were named.", "MDCache::verify_subtree_bounds"),
+  RejoinSendRejoinsOwner(
+      "A rank that sends its rejoins does not know the owner of a subtree.",
+      "MDCache::rejoin_send_rejoins");
 
   private final String sentence;
   private final String ceph;

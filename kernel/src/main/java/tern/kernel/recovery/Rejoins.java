@@ -70,17 +70,19 @@ public final class Rejoins {
 
   /// A subtree may have two authorities only if the first, its exporter, gets a rejoin now, and the
   /// second does not. In the seed that fails when the exporter got its own before another failure.
-  /// TLA+: `CheckSubtrees`.
+  /// Every subtree must have a known owner. TLA+: `CheckSubtrees`.
   private static Step checkSubtrees(Step t, TreeSet<Rank> to) {
     boolean counts = t.rules().repairs(Repair.CountSentRejoins);
     var rejoining = counts ? to.addAll(t.mds().recovery().rejoinSent()) : to;
-    var ambiguous = t.mds().cache().values().map(Dirfrag::dirAuth).filter(DirAuth::isAmbiguous);
+    var pairs = t.mds().cache().values().map(Dirfrag::dirAuth);
+    var ambiguous = pairs.filter(DirAuth::isAmbiguous);
     return t.check(
             ambiguous.forAll(auth -> rejoining.contains(auth.first())),
             Assertion.RejoinSendRejoinsFirst)
         .check(
             ambiguous.forAll(auth -> !to.contains(auth.second())),
-            Assertion.RejoinSendRejoinsSecond);
+            Assertion.RejoinSendRejoinsSecond)
+        .check(!pairs.contains(DirAuth.UNDEF), Assertion.RejoinSendRejoinsOwner);
   }
 
   /// A survivor has replicas with the nonces that the instance before has given them; who recovers

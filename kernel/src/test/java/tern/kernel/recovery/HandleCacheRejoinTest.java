@@ -186,6 +186,11 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
+  void everySubtreeMustHaveAKnownOwner() {
+    assertEquals(died(Assertion.RejoinSendRejoinsOwner), rejoins(DirAuth.UNDEF, TreeSet.empty()));
+  }
+
+  @Test
   void ofTwoAuthoritiesOnlyTheExporterMayBeWrittenTo() {
     var moving = new DirAuth(R0, R1);
     assertInstanceOf(Transition.Taken.class, rejoins(moving, TreeSet.empty()));
