@@ -3,6 +3,7 @@ package tern.checker.findings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,9 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.tla.trace.Replay;
 import tern.words.KernelMachine;
+import tern.words.TraceFile;
 import tern.words.codec.SmallModel;
 
 /// The events that stand for a laggy spell or a changed path distort no result: see `scope.md`.
@@ -77,6 +80,18 @@ final class ApproximationsTest {
     assertTrue(
         before.net().get(last.p()).get().get(last.r()).get().head()
             instanceof Message.MCacheExpire);
+  }
+
+  /// Ceph asserts that it does not happen.
+  @Test
+  void theRepairedProtocolCanAnswerARejoinTwice() {
+    var trace = TraceFile.read(Path.of("src/test/resources/traces/answered-twice.ndjson"));
+    var machine = new KernelMachine(model("client-recovers-again", Protocol.SOUND));
+    var replay = (Replay.Agreement) Replay.run(trace, machine);
+    var steps = KernelMachine.path(replay.behaviour()).steps();
+    var last = (Event.HandleCacheRejoinAck) steps.getLast().event();
+    var receiver = steps.get(steps.size() - 2).next().mds().get(last.r()).get();
+    assertTrue(receiver.recovery().rejoinAckGather().isEmpty());
   }
 
   @Test
