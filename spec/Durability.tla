@@ -1,0 +1,118 @@
+----------------------------- MODULE Durability -----------------------------
+(***************************************************************************)
+(* Why an acknowledged update survives handovers and crashes. Handover     *)
+(* says which journal counts; this module adds what is in the journals.    *)
+(*                                                                         *)
+(* Dirs migrates as one tree. The module follows one update of it, which a *)
+(* client may request at any time: a behaviour that loses any update loses *)
+(* this one in the same way.                                               *)
+(***************************************************************************)
+EXTENDS Handover, Naturals
+
+CONSTANTS MaxAttempts,  \* how many exports may begin
+          Without       \* the rules that are out of force, for negative controls
+
+Rules == {"ReplyWhenSafe",  \* a rank acknowledges an update when it is durable
+          "DrainPins",      \* it sends a tree when no update is in progress
+          "StayFrozen",     \* and begins none until the export has ended
+          "LogData",        \* EImportStart holds the data of the tree
+          "MatchAttempt"}   \* EExport follows the EImportStart of its own attempt
+
+ASSUME Without \subseteq Rules
+
+Rule(name, condition) == name \in Without \/ condition
+
+VARIABLES pending,       \* the ranks that have submitted the update to their journal
+          stored,        \* the ranks whose durable journal has it
+          acknowledged,  \* whether the client has been told that it is safe
+          sent,          \* the MExportDir of every attempt, which may arrive at any time
+          exporting,     \* rank -> the attempt for which it has frozen the tree, or 0
+          imported       \* rank -> the attempt of its ambiguous import, or 0
+
+update == <<pending, stored, acknowledged>>
+attempts == <<sent, exporting, imported>>
+
+Owns(r) == \A d \in Dirs : journal[r][d] = "owned"
+
+DurableInit ==
+    /\ Init /\ \E r \in Ranks : Owns(r)
+    /\ pending = {} /\ stored = {} /\ acknowledged = FALSE
+    /\ sent = {} /\ exporting = [r \in Ranks |-> 0] /\ imported = [r \in Ranks |-> 0]
+
+---------------------------------------------------------------------------
+(* The owner pins the tree and submits the update. An importer may do so   *)
+(* before its EImportFinish is durable, but the update follows that entry  *)
+(* in the journal.                                                         *)
+Submit(r) ==
+    /\ Owns(r) /\ ~acknowledged
+    /\ Rule("StayFrozen", exporting[r] = 0)
+    /\ pending' = pending \cup {r}
+    /\ UNCHANGED <<journal, stored, acknowledged, attempts>>
+
+(* The update is durable, and its pin is released.                         *)
+Commit(r) ==
+    /\ r \in pending
+    /\ pending' = pending \ {r} /\ stored' = stored \cup {r}
+    /\ UNCHANGED <<journal, acknowledged, attempts>>
+
+(* The safe reply reaches the client.                                      *)
+Acknowledge(r) ==
+    /\ r \in pending \cup stored
+    /\ Rule("ReplyWhenSafe", r \in stored)
+    /\ acknowledged' = TRUE
+    /\ UNCHANGED <<journal, pending, stored, attempts>>
+
+---------------------------------------------------------------------------
+(* The exporter has frozen the tree, and sends what is committed in it.    *)
+Send(p, q) ==
+    \E n \in 1..MaxAttempts :
+        /\ {m.attempt : m \in sent} = 1..(n - 1)
+        /\ Owns(p) /\ p # q /\ exporting[p] = 0
+        /\ Rule("DrainPins", p \notin pending)
+        /\ sent' = sent \cup {[attempt |-> n, from |-> p, to |-> q, updated |-> p \in stored]}
+        /\ exporting' = [exporting EXCEPT ![p] = n]
+        /\ UNCHANGED <<journal, update, imported>>
+
+(* The data replace what the importer's journal had of the tree.           *)
+ImportStart(m) ==
+    /\ LogImportStart(m.from, m.to, Dirs)
+    /\ stored' = IF "LogData" \in Without THEN stored
+                 ELSE IF m.updated THEN stored \cup {m.to} ELSE stored \ {m.to}
+    /\ imported' = [imported EXCEPT ![m.to] = m.attempt]
+    /\ UNCHANGED <<pending, acknowledged, sent, exporting>>
+
+Export(m) ==
+    /\ exporting[m.from] = m.attempt
+    /\ Rule("MatchAttempt", imported[m.to] = m.attempt)
+    /\ LogExport(m.from, m.to, Dirs)
+    /\ exporting' = [exporting EXCEPT ![m.from] = 0]
+    /\ UNCHANGED <<update, sent, imported>>
+
+SettleImport(q) ==
+    /\ LogImportFinish(q, Dirs) \/ LogImportAbort(q, Dirs)
+    /\ imported' = [imported EXCEPT ![q] = 0]
+    /\ UNCHANGED <<update, sent, exporting>>
+
+(* The rank loses what is not durable, and its export ends. A cancellation *)
+(* has the same effect, since a frozen tree has no pending update.         *)
+Crash(r) ==
+    /\ pending' = pending \ {r}
+    /\ exporting' = [exporting EXCEPT ![r] = 0]
+    /\ UNCHANGED <<journal, stored, acknowledged, sent, imported>>
+
+DurableNext ==
+    \/ \E r \in Ranks : Submit(r) \/ Commit(r) \/ Acknowledge(r) \/ SettleImport(r) \/ Crash(r)
+    \/ \E p \in Ranks, q \in Ranks : Send(p, q)
+    \/ \E m \in sent : ImportStart(m) \/ Export(m)
+
+DurableSpec == DurableInit /\ [][DurableNext]_<<journal, update, attempts>>
+
+---------------------------------------------------------------------------
+(* An acknowledged update is in the durable journal of the rank that would *)
+(* own the tree if all ranks crashed now.                                  *)
+(* Without it: a file is gone after its fsync has returned.                *)
+AcknowledgedInv == acknowledged => \A d \in Dirs : Owner[d] \in stored
+
+(* Durability refines Handover.                                            *)
+HandoverProp == Spec
+=============================================================================
