@@ -117,10 +117,15 @@ TakeLock(r, d) ==
        /\ auth => CanAuthPin(m, Parent[d])
        /\ Act(r, IF auth THEN AuthPinOn(locked, Parent[d]) ELSE locked)
 
+(* A lock waits, with its pin, for the caps that it revokes. By default    *)
+(* Nautilus never evicts a client that keeps one and renews its session.   *)
+RevocationEnds(d) == d \in Tree.settings.unanswered => EvictUnresponsive
+
 ReleaseLock(r, d) ==
     LET m == mds[r]
         free == FinishWaiters(Begin([m EXCEPT !.locked = Drop(@, {d})]), d)
     IN /\ d \in DOMAIN m.locked
+       /\ RevocationEnds(d)
        /\ Act(r, IF m.locked[d] THEN AuthUnpinOn(free, Parent[d]) ELSE free)
        /\ UNCHANGED budget
 

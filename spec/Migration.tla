@@ -167,7 +167,8 @@ Unseen == 1..(2 * MaxStops + Cardinality(Tree.untargeted) + MaxEpochs + MaxFailu
 Limits == Tree.sizing.resizes \cup {Tree.sizing.maxSize}
 
 (* Fair actions: every message, journal entry, context and map is handled  *)
-(* in the end, and every request and lock is released.                     *)
+(* in the end, and every request and lock is released, unless the lock     *)
+(* waits for a client that does not answer.                                *)
 Protocol ==
     \/ \E r \in Ranks : DispatchExportDir(r)
     \/ \E r \in Ranks, p \in Ranks : HandleExportAuthPin(r, p)

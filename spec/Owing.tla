@@ -17,7 +17,9 @@ OwesJournal(r) == Idle(r) /\ mds[r].journal # <<>>
 OwesMap(r) == (Idle(r) /\ maps[r] # <<>>) \/ (Alive /\ Unbooted(r))
 OwesFlush(r) == Idle(r) /\ mds[r].flushes # {}
 OwesRequest(r) ==
-    Idle(r) /\ (mds[r].clientPins # {} \/ mds[r].locked # Empty \/ mds[r].uncommitted # {})
+    /\ Idle(r)
+    /\ \/ mds[r].clientPins # {} \/ mds[r].uncommitted # {}
+       \/ \E d \in DOMAIN mds[r].locked : RevocationEnds(d)
 
 OwesTick(r) ==
     LET m == mds[r]

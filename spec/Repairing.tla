@@ -159,6 +159,10 @@ CloseForcedSessions == "CloseForcedSessions" \in Repairs
 (* the path was locked until the exporter gave up.                         *)
 AwaitCancel == "AwaitCancel" \in Repairs
 
+(* A client that does not answer the revocation of a cap is evicted in     *)
+(* time: mds_cap_revoke_eviction_timeout is set.                           *)
+EvictUnresponsive == "EvictUnresponsive" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -171,5 +175,5 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "OpenRejoinSessions", "AwaitInstance", "OpenSessionsAgain",
                "ForgetRejoinedCaps", "HoldRejoins", "EndRequestsOfStopped", "HoldStarting",
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
-               "AwaitCancel"}
+               "AwaitCancel", "EvictUnresponsive"}
 =============================================================================

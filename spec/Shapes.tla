@@ -32,8 +32,10 @@
 (*              and whether the monitor can leave a rank unanswered for so *)
 (*              long that it puts messages aside: then it is laggy. Also   *)
 (*              whether clients rename and remove directories, and these   *)
-(*              split and merge, where no export locks them. What a        *)
-(*              topology leaves out is as in NoSettings                    *)
+(*              split and merge, where no export locks them; and the       *)
+(*              directories on whose inode a client leaves the revocation  *)
+(*              of a cap unanswered. What a topology leaves out is as in   *)
+(*              NoSettings                                                 *)
 (* sizing       the size of each dirfrag without its nested dirfrags, the  *)
 (*              size from which a tree is split, and the other values of   *)
 (*              that limit                                                 *)
@@ -44,7 +46,7 @@ EXTENDS Integers, Sequences, FiniteSets
 
 (* Nothing is set. *)
 NoSettings == [exportPins |-> <<>>, thrashExports |-> FALSE, staleFreezes |-> TRUE,
-               injectSessionRace |-> FALSE, laggy |-> FALSE, renames |-> FALSE]
+               injectSessionRace |-> FALSE, laggy |-> FALSE, renames |-> FALSE, unanswered |-> {}]
 
 (* Sizes do not matter: every export takes the whole tree at once. *)
 LOCAL Plain(ranks, parent, owner, holds, exports) ==
@@ -204,6 +206,8 @@ Shapes ==
       thirdRenames |-> [Plain(3, OneDir, RootAt0, Replicas(3, {1}), {<<0, "/a", 1>>}) EXCEPT
                            !.settings.renames = TRUE],
       thirdBound   |-> Plain(4, Chain, BoundAt(2), Replicas(4, {1}), {<<0, "/a", 1>>}),
+      unanswered   |-> [Plain(2, Chain, RootAt0, Nobody2, {<<0, "/a", 1>>}) EXCEPT
+                           !.settings.unanswered = {"/a/b"}],
       pinned       |-> [Plain(2, Chain, RootAt0, Nobody2,
                               {<<0, "/a", 1>>, <<0, "/a/b", 1>>, <<1, "/a", 0>>, <<1, "/a/b", 0>>}) EXCEPT
                            !.settings.exportPins =

@@ -121,7 +121,10 @@ public enum Repair {
       "Server::find_idle_sessions"),
   AwaitCancel(
       "An importer that cannot find the directory to import waits for the cancel: its path was locked until the exporter gave up.",
-      "handle_export_discover");
+      "handle_export_discover"),
+  EvictUnresponsive(
+      "A client that does not answer the revocation of a cap is evicted in time: mds_cap_revoke_eviction_timeout is set.",
+      "Server::evict_cap_revoke_non_responders");
 
   private final String sentence;
   private final String ceph;

@@ -59,6 +59,12 @@ public record Rules(
     return settings.staleFreezes() || repairs(Repair.LimitFreezeTimeout);
   }
 
+  /// Whether a lock of an inode gets the caps back that it revokes, if only by an eviction. TLA+:
+  /// `RevocationEnds`.
+  public boolean revocationEnds(Dir d) {
+    return !settings.unanswered().contains(d) || repairs(Repair.EvictUnresponsive);
+  }
+
   /// The rank that a dirfrag is to be at, by the pin of it or of the nearest around it that has
   /// one, or [Rank#NONE]. TLA+: `ExportPin`. Ceph: `CInode::get_export_pin`.
   public Rank exportPin(Dir d) {

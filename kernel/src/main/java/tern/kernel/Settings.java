@@ -1,6 +1,7 @@
 package tern.kernel;
 
 import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
 import lombok.With;
 
 /// What the administrator has set.
@@ -17,6 +18,8 @@ import lombok.With;
 ///   aside. Ceph: `Beacon::is_laggy`
 /// @param renames whether clients rename and remove directories, and these split and merge, where
 ///   no export locks them. Ceph: `Server::handle_client_rename`, `MDCache::dispatch_fragment_dir`
+/// @param unanswered the directories on whose inode a client has a cap that it does not return when
+///   a lock revokes it, though it renews its session. Ceph: `Locker::get_late_revoking_clients`
 @With
 public record Settings(
     TreeMap<Dir, Rank> exportPins,
@@ -24,10 +27,29 @@ public record Settings(
     boolean staleFreezes,
     boolean injectSessionRace,
     boolean laggy,
-    boolean renames) {
+    boolean renames,
+    TreeSet<Dir> unanswered) {
   /// Nothing is set. TLA+: `NoSettings`.
   public static final Settings NONE =
       new Settings(TreeMap.empty(), false, true, false, false, false);
+
+  /// Those in which clients answer every revocation.
+  public Settings(
+      TreeMap<Dir, Rank> exportPins,
+      boolean thrashExports,
+      boolean staleFreezes,
+      boolean injectSessionRace,
+      boolean laggy,
+      boolean renames) {
+    this(
+        exportPins,
+        thrashExports,
+        staleFreezes,
+        injectSessionRace,
+        laggy,
+        renames,
+        TreeSet.empty());
+  }
 
   /// Those in which no directory changes.
   public Settings(

@@ -80,6 +80,11 @@ final class CausesTest {
   }
 
   @Test
+  void aFreezeThatALockHoldsUpIsToldWithTheClient() {
+    assertSays("unanswered-revoke", "It waits for the lock of /a/b, which waits for a client");
+  }
+
+  @Test
   void aDirfragInNoJournalIsToldWithWhatWasWritten() {
     assertSays(
         "early-ack",

@@ -106,6 +106,7 @@ final class EveryStateTest {
     "client-far-recovers",
     "client-stops",
     "around-for-ever",
+    "unanswered",
     "session-race",
     "remote-pin",
     "remote-pin-fails",

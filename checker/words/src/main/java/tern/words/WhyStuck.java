@@ -88,12 +88,32 @@ final class WhyStuck {
   private void migration(Standing standing, Side side, String dir) {
     Value mds = chronicle.rank(standing.node(), last);
     Value entry = side.entry(mds, dir).orElseThrow();
+    List<String> locks = locks(mds, entry, dir);
+    if (!locks.isEmpty()) {
+      sentences.add(
+          "It waits for the lock of %s, which waits for a client that does not return its cap."
+              .formatted(Chronicle.and(locks)));
+      return;
+    }
     Set<Node> clients = Flushes.awaited(mds, entry, dir);
     clients.forEach(client ->
         new Flushes(chronicle, standing.node(), dir).told(client).forEach(sentences::add));
     for (Node other : clients.isEmpty() ? awaited(entry) : unanswered(entry)) {
       awaited(standing, side, dir, other);
     }
+  }
+
+  /// The locks in the way of an export. At rest, only an unanswered revocation keeps one.
+  private static List<String> locks(Value mds, Value entry, String dir) {
+    String state = Fields.text(Fields.field(entry, "state"));
+    return Fields.names(Fields.field(mds, "locked")).stream()
+        .filter(lock ->
+            switch (state) {
+              case "LOCKING" -> lock.startsWith(dir + "/") || (dir + "/").startsWith(lock + "/");
+              case "FREEZING" -> lock.startsWith(dir + "/");
+              default -> false;
+            })
+        .toList();
   }
 
   /// What a rank on its way back still waits for, and what keeps any rank's resolve.

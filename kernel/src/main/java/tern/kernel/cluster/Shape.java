@@ -78,6 +78,7 @@ public record Shape(
           possible.requireDir(d, "pinned to a rank");
           possible.requireRank(r, "the one that " + d + " is pinned to");
         });
+    settings.unanswered().forEach(d -> possible.requireDir(d, "one with an unanswered revocation"));
     possible.requireSizes(sizing);
   }
 

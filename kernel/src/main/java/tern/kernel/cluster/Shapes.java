@@ -74,6 +74,7 @@ public final class Shapes {
         .merge(returns())
         .merge(stops())
         .merge(queues())
+        .put("unanswered", unanswered())
         .put("pinned", pinned())
         .put("around", around())
         .put("aroundFor", around().withSettings(Settings.NONE.withStaleFreezes(false)))
@@ -200,6 +201,12 @@ public final class Shapes {
             TreeSet.of(
                 new Request(rank(0), dir("/a"), dir("/b")),
                 new Request(rank(1), dir("/b"), dir("/a"))));
+  }
+
+  /// A client does not return a cap inside the tree that is to be exported.
+  private static Shape unanswered() {
+    return plain(2, CHAIN, ROOT_AT_0, wish(0, "/a", 1))
+        .withSettings(Settings.NONE.withUnanswered(TreeSet.of(dir("/a/b"))));
   }
 
   /// One directory is to be at rank 1, one in it at rank 0.

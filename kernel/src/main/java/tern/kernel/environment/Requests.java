@@ -17,7 +17,7 @@ import tern.kernel.exporting.Dispatch;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Requests of clients, and how they end, which they always do.
+/// Requests of clients, and how they end, which they do unless a lock waits for a client.
 public final class Requests {
   private Requests() {}
 
@@ -92,6 +92,7 @@ public final class Requests {
   public static Transition releaseLock(Turn turn, Dir d) {
     var tree = turn.rules().tree();
     return turn.when("d \\in DOMAIN m.locked", m -> m.locked().containsKey(d))
+        .when("RevocationEnds(d)", _ -> turn.rules().revocationEnds(d))
         .act(t -> {
           boolean pinned = t.mds().locked().get(d).get();
           var free = Dispatch.finishWaiters(t.with(m -> m.withLocked(m.locked().remove(d))), d);

@@ -3,6 +3,7 @@ package tern.kernel.environment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static tern.kernel.Scene.A;
+import static tern.kernel.Scene.B;
 import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.disabled;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Message;
+import tern.kernel.Repair;
 import tern.kernel.Scene;
 import tern.kernel.Waiter.On;
 import tern.kernel.exporting.Export;
@@ -54,6 +56,27 @@ final class ReleaseLockTest {
     assertInstanceOf(Export.Discovering.class, m.exportOf(A));
     assertInstanceOf(Export.Locking.class, m.exportOf(OTHER));
     assertEquals(true, m.waits(On.Lock, OTHER));
+  }
+
+  private static Scene revoking(Repair... repairs) {
+    return Scene.of("unanswered", repairs)
+        .then(new Event.TakeLock(R0, B), new Event.ExportDir(R0, A, R1))
+        .rest();
+  }
+
+  @Test
+  void anUnansweredRevocationHoldsAFreezeUpUntilAnotherRankWaits() {
+    var stuck = revoking();
+    assertEquals(disabled("RevocationEnds(d)"), stuck.step(new Event.ReleaseLock(R0, B)));
+    assertInstanceOf(Export.Freezing.class, stuck.at(R0).exportOf(A));
+    var cancelled =
+        stuck.then(new Event.RemoteWaiter(R0, A), new Event.FindStaleExportFreeze(R0, A));
+    assertEquals(true, cancelled.at(R0).exports().isEmpty());
+  }
+
+  @Test
+  void afterAnEvictionTheTreeMoves() {
+    assertEquals(true, revoking(Repair.EvictUnresponsive).at(R1).dirfrag(A).auth());
   }
 
   @Test

@@ -52,15 +52,7 @@ record Freezes(World world) {
     m.locked()
         .filter((x, pins) -> pins && world.model().rules().tree().parentOf(x).equals(d))
         .keySet()
-        .forEach(x ->
-            waits.add(
-                pinned(
-                    topic,
-                    root,
-                    ": a client's request holds the lock of %s, and so an auth pin on %s"
-                        .formatted(x, d),
-                    world.step(new Event.ReleaseLock(r, x)),
-                    otherwise)));
+        .forEach(x -> waits.add(byLock(topic, root, x, otherwise)));
     if (m.journal().exists(entry -> brings(entry, d))) {
       waits.add(
           pinned(
@@ -115,6 +107,32 @@ record Freezes(World world) {
               Export.Notifying _ ->
               false;
         };
+  }
+
+  /// The locks in the tree of an export that wait for a client which does not answer.
+  List<Wait> unanswered(Topic topic, Supplier<List<Optional<Way>>> otherwise) {
+    var rules = world.model().rules();
+    var m = world.mds(topic.at());
+    return m.locked()
+        .filter((x, pins) -> pins && !rules.revocationEnds(x))
+        .keySet()
+        .toJavaStream()
+        .filter(x -> m.dirfrag(rules.tree().parentOf(x)).freeze().equals(topic.dir()))
+        .map(x -> byLock(topic, topic.dir(), x, otherwise))
+        .toList();
+  }
+
+  private Wait byLock(Topic topic, Dir root, Dir x, Supplier<List<Optional<Way>>> otherwise) {
+    var rules = world.model().rules();
+    var stuck =
+        rules.revocationEnds(x) ? "" : "; the lock waits for a client that does not return its cap";
+    return pinned(
+        topic,
+        root,
+        ": a client's request holds the lock of %s, and so an auth pin on %s%s"
+            .formatted(x, rules.tree().parentOf(x), stuck),
+        world.step(new Event.ReleaseLock(topic.at(), x)),
+        otherwise);
   }
 
   private Wait byGrant(

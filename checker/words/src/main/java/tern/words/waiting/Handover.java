@@ -25,6 +25,14 @@ record Handover(Exports e) {
         e.isIn(Export.Prepping.class) ? Exports.join(e.waits(), deaf()) : e.waits());
   }
 
+  /// The way of whoever waits for its freeze, which a lock may hold up for good.
+  Way freezing() {
+    return e.isIn(Export.Discovering.class)
+        ? new Way.Through(
+            Exports.join(e.waits(), new Freezes(world()).unanswered(topic(), e.turning()::back)))
+        : e.way();
+  }
+
   private List<Wait> deaf() {
     return world().model().rules().repairs(Repair.SkipDownBystander)
         ? List.of()

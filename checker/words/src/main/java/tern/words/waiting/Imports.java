@@ -104,7 +104,9 @@ record Imports(World world, Topic topic, Migration m) {
   private Wait prep() {
     return m.peerSays(
         new Exchange("MExportDirPrep", this::isPrep),
-        () -> exporter(Export.Discovering.class, Export.Freezing.class).map(Exports::way),
+        () ->
+            exporter(Export.Discovering.class, Export.Freezing.class)
+                .map(e -> e.handover().freezing()),
         end()::forgotten);
   }
 
