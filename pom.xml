@@ -294,5 +294,21 @@
         </plugins>
       </build>
     </profile>
+    <!-- `mvn -Pmutants -pl checker -am test` runs the mutation analysis of docs/mutants.md instead of the tests. -->
+    <profile>
+      <id>mutants</id>
+      <properties>
+        <test>MutationAnalysis</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><failIfNoTests>false</failIfNoTests></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
