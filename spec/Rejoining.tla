@@ -165,6 +165,12 @@ LOCAL Gathered(t, from) ==
     Then(Check(t, from \in t.mds.recovery.rejoinGather, "HandleCacheRejoinGather"),
          LAMBDA x : [x EXCEPT !.mds.recovery.rejoinGather = @ \ {from}])
 
+(* A rank that still owes answers from its own rejoin must not repeat this *)
+(* one.                                                                    *)
+LOCAL NoteAnswer(t, to) ==
+    IF OpenRejoinSessions /\ t.mds.rank \in t.mds.recovery.rejoinAckGather
+    THEN [t EXCEPT !.mds.recovery.rejoinAckSent = @ \cup {to}] ELSE t
+
 LOCAL SurviveRejoin(t, from, message) ==
     LET declared == Own(t.mds) \cap DOMAIN message.dirs
         struck == Strike(Replicate(t, declared, from), Own(t.mds) \ declared, from)
@@ -172,7 +178,7 @@ LOCAL SurviveRejoin(t, from, message) ==
         gathered == Gathered(struck, from)
     IN IF OpenRejoinSessions /\ ~(ClientsOf(caps) \subseteq Opened(t.mds))
        THEN Then(gathered, LAMBDA x : OpenRejoinedSessions(NoteCaps(x, from, caps)))
-       ELSE SendAcks(gathered, {from}, NoteCapImports(Empty, from, caps), Met(t.mds))
+       ELSE SendAcks(NoteAnswer(gathered, from), {from}, NoteCapImports(Empty, from, caps), Met(t.mds))
 
 (* A recovering rank may have declared replicas as a survivor before it    *)
 (* failed.                                                                 *)
@@ -203,7 +209,8 @@ LOCAL HandleRejoinAck(t, from, message) ==
         take(x, d) == [x EXCEPT !.mds.cache[d].nonce = message.dirs[d]]
         renewed == ForgetOpenInos(FoldDown(take, t, told), DOMAIN message.imported)
         exported == ExportRejoinedCaps(renewed, from, message.imported)
-        taken == Then(exported, LAMBDA x : [x EXCEPT !.mds.recovery.rejoinAckGather = @ \ {from}])
+        awaited == Check(exported, from \in t.mds.recovery.rejoinAckGather, "HandleCacheRejoinAckGather")
+        taken == Then(awaited, LAMBDA x : [x EXCEPT !.mds.recovery.rejoinAckGather = @ \ {from}])
     IN Then(taken, LAMBDA x : IF State(x.mds) = "rejoin" THEN RejoinMaybeDone(x) ELSE x)
 
 HandleCacheRejoinAck(r, p) == /\ Receive(r, p, "MMDSCacheRejoinAck", HandleRejoinAck)

@@ -280,7 +280,10 @@ public enum Assertion {
       "The bounds are not those that were named.", "MDCache::verify_subtree_bounds"),
   RejoinSendRejoinsOwner(
       "A rank that sends its rejoins does not know the owner of a subtree.",
-      "MDCache::rejoin_send_rejoins");
+      "MDCache::rejoin_send_rejoins"),
+  HandleCacheRejoinAckGather(
+      "An answer to a rejoin arrives from a rank that is not waited for.",
+      "MDCache::handle_cache_rejoin_ack");
 
   private final String sentence;
   private final String ceph;

@@ -1,6 +1,7 @@
 package tern.checker.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -84,14 +85,10 @@ final class ApproximationsTest {
 
   /// Ceph asserts that it does not happen.
   @Test
-  void theRepairedProtocolCanAnswerARejoinTwice() {
+  void theRepairedProtocolAnswersNoRejoinTwice() {
     var trace = TraceFile.read(Path.of("src/test/resources/traces/answered-twice.ndjson"));
     var machine = new KernelMachine(model("client-recovers-again", Protocol.SOUND));
-    var replay = (Replay.Agreement) Replay.run(trace, machine);
-    var steps = KernelMachine.path(replay.behaviour()).steps();
-    var last = (Event.HandleCacheRejoinAck) steps.getLast().event();
-    var receiver = steps.get(steps.size() - 2).next().mds().get(last.r()).get();
-    assertTrue(receiver.recovery().rejoinAckGather().isEmpty());
+    assertFalse(Replay.run(trace, machine) instanceof Replay.Agreement);
   }
 
   @Test

@@ -154,7 +154,16 @@ public final class Rejoins {
             && !RejoinedCaps.isOpened(t.mds(), RejoinedCaps.clients(caps));
     return opens
         ? RejoinedCaps.openSessions(RejoinedCaps.note(t, from, caps))
-        : answer(t, TreeSet.of(from), Rejoin.of(from, caps), met(t.mds()));
+        : answer(noteAnswer(t, from), TreeSet.of(from), Rejoin.of(from, caps), met(t.mds()));
+  }
+
+  /// A rank that still owes answers from its own rejoin must not repeat this one. TLA+:
+  /// `NoteAnswer`.
+  private static Step noteAnswer(Step t, Rank to) {
+    boolean owes = t.mds().recovery().rejoinAckGather().contains(t.mds().rank());
+    return owes && t.rules().repairs(Repair.OpenRejoinSessions)
+        ? with(t, x -> x.withRejoinAckSent(x.rejoinAckSent().add(to)))
+        : t;
   }
 
   private static TreeSet<Client> met(Mds m) {
@@ -299,6 +308,9 @@ public final class Rejoins {
             TreeSet.ofAll(message.dirs().keySet()),
             (x, d) -> renew(x, d, message.dirs().get(d).get()));
     return RejoinedCaps.exportRejoinedCaps(renewed, from, message.imported())
+        .check(
+            t.mds().recovery().rejoinAckGather().contains(from),
+            Assertion.HandleCacheRejoinAckGather)
         .then(
             x -> with(x, y -> y.withOpenInos(y.openInos().removeAll(message.imported().keySet()))))
         .then(x -> with(x, y -> y.withRejoinAckGather(y.rejoinAckGather().remove(from))))
