@@ -13,6 +13,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Durable;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
+import tern.kernel.journal.Segments;
 import tern.kernel.pinning.RemoteRequests;
 import tern.kernel.queue.ExportQueue;
 import tern.kernel.recovery.Recovery;
@@ -89,6 +90,16 @@ public record Mds(
     @With RemoteRequests remoteRequests,
     boolean halted,
     @With @Nullable Assertion assertion) {
+
+  /// A rank whose instance has ended, from its journal alone: `BootStart` begins the next one. The
+  /// limit on the size of an export is the largest that the rules allow.
+  ///
+  /// @param incarnation the instance that has run last
+  /// @param entries the durable entries, beginning with [Segments#head]
+  public static Mds recovered(Rules rules, Rank rank, int incarnation, Vector<Entry> entries) {
+    var empty = empty(rank, incarnation, rules.firstMap(), rules.limits().last(), true);
+    return Segments.replay(rules, empty, entries);
+  }
 
   /// Whether it holds a dirfrag. TLA+: `d \in Held(m)`.
   public boolean holds(Dir d) {
@@ -184,6 +195,14 @@ public record Mds(
   }
 
   private Mds instance(int incarnation, MdsMap map, Vector<Entry> journal, boolean halted) {
+    return empty(rank, incarnation, map, exportQueue.maxSize(), halted)
+        .withJournal(journal)
+        .withDurably(durably())
+        .withSessionMap(sessionMap.halted())
+        .withAskedToStop(askedToStop);
+  }
+
+  private static Mds empty(Rank rank, int incarnation, MdsMap map, int maxSize, boolean halted) {
     return new Mds(
         rank,
         incarnation,
@@ -191,17 +210,17 @@ public record Mds(
         TreeMap.empty(),
         TreeMap.empty(),
         TreeMap.empty(),
-        ExportQueue.of(exportQueue.maxSize()),
+        ExportQueue.of(maxSize),
         TreeMap.empty(),
         TreeMap.empty(),
         Recovery.NONE,
         Vector.empty(),
         false,
         Vector.empty(),
-        journal,
-        durable,
-        durableImports,
-        durableError,
+        Vector.empty(),
+        TreeMap.empty(),
+        TreeSet.empty(),
+        null,
         TreeMap.empty(),
         TreeSet.empty(),
         TreeSet.empty(),
@@ -209,8 +228,8 @@ public record Mds(
         TreeSet.empty(),
         0,
         0,
-        sessionMap.halted(),
-        askedToStop,
+        SessionMap.NONE,
+        false,
         false,
         TreeMap.empty(),
         RemoteRequests.NONE,

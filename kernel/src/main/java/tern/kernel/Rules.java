@@ -23,10 +23,10 @@ import tern.kernel.session.Client;
 /// @param repairs the repairs in force
 public record Rules(
     @With Tree tree,
-    TreeSet<Wish> exports,
+    @With TreeSet<Wish> exports,
     TreeSet<Dir> caps,
     TreeSet<Client> clients,
-    TreeMap<Dir, Integer> sizes,
+    @With TreeMap<Dir, Integer> sizes,
     TreeSet<Integer> limits,
     TreeSet<Request> requests,
     Settings settings,

@@ -100,6 +100,6 @@ public record Dirfrag(
 
   /// The same without a flag. TLA+: `Unflag`.
   public Dirfrag unflag(Flag flag) {
-    return withState(state.remove(flag));
+    return state.contains(flag) ? withState(state.remove(flag)) : this;
   }
 }

@@ -1,5 +1,7 @@
 package tern.kernel.cache;
 
+import io.vavr.Tuple2;
+import io.vavr.collection.List;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
@@ -86,8 +88,8 @@ public final class Freezing {
   public static Step freezeReplicaTree(Step t, Dir d) {
     return t.then(x -> {
       var m = x.mds();
-      var tree = Authority.region(x.tree(), m, d);
-      boolean idle = tree.forAll(y -> !m.dirfrag(y).inFreeze());
+      var tree = Walk.region(x.tree(), m, d, _ -> true);
+      boolean idle = tree.forAll(y -> !y._2.inFreeze());
       return x.check(idle, Assertion.FreezeReplicaTreeBusy).with(y -> mark(y, tree, d, true));
     });
   }
@@ -99,7 +101,9 @@ public final class Freezing {
           var m = x.mds();
           var tree = Walk.region(x.tree(), m, d, f -> f.freeze().equals(d));
           var thawed = x.with(y -> mark(y, tree, Dir.NONE, false));
-          return settle(thawed, d, m.dirfrag(d)).foldDown(tree, (y, z) -> y.wake(On.Unfreeze, z));
+          var awaited = m.waiting().isEmpty() ? TreeSet.<Dir>empty() : Walk.names(tree);
+          return settle(thawed, d, m.dirfrag(d))
+              .foldDown(awaited, (y, z) -> y.wake(On.Unfreeze, z));
         });
   }
 
@@ -118,10 +122,8 @@ public final class Freezing {
         : thawed;
   }
 
-  private static Mds mark(Mds m, TreeSet<Dir> dirs, Dir root, boolean frozen) {
-    return m.withCache(
-        dirs.foldLeft(
-            m.cache(), (cache, y) -> cache.put(y, m.dirfrag(y).withFreeze(root, frozen))));
+  private static Mds mark(Mds m, List<Tuple2<Dir, Dirfrag>> dirs, Dir root, boolean frozen) {
+    return Authority.changeAll(m, dirs, f -> f.withFreeze(root, frozen));
   }
 
   /// Completes a freeze whose own pin is the last. TLA+: `MaybeFinishFreeze`. Ceph:
@@ -140,8 +142,7 @@ public final class Freezing {
   }
 
   private static int freezePins(Step t, Dir d) {
-    return Walk.members(t.tree(), t.mds(), d)
-        .foldLeft(0, (n, x) -> n + t.mds().dirfrag(x).authPins());
+    return Walk.members(t.tree(), t.mds(), d).foldLeft(0, (n, x) -> n + x._2.authPins());
   }
 
   /// What is nested in a tree without sharing its freeze becomes a subtree of its own; the tree

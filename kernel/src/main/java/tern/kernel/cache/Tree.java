@@ -13,15 +13,35 @@ import tern.kernel.Dir;
 /// @param parent each dirfrag's containing dirfrag, [Dir#NONE] for the root
 /// @param children the dirfrags directly in each
 /// @param index the same by hash: a walk down a large tree asks at every dirfrag
+/// @param paths whether each name is that of its parent with one more part
 public record Tree(
     TreeMap<Dir, Dir> parent,
     TreeMap<Dir, TreeSet<Dir>> children,
-    HashMap<Dir, TreeSet<Dir>> index) {
+    HashMap<Dir, TreeSet<Dir>> index,
+    boolean paths) {
   private static final TreeSet<Dir> LEAF = TreeSet.empty();
+
+  /// The tree with these parents, children and index.
+  public Tree(
+      TreeMap<Dir, Dir> parent,
+      TreeMap<Dir, TreeSet<Dir>> children,
+      HashMap<Dir, TreeSet<Dir>> index) {
+    this(
+        parent,
+        children,
+        index,
+        parent.forAll(link -> link._1.equals(Dir.ROOT) || isIn(link._1.path(), link._2.path())));
+  }
 
   /// The tree with these parents and children.
   public Tree(TreeMap<Dir, Dir> parent, TreeMap<Dir, TreeSet<Dir>> children) {
     this(parent, children, HashMap.ofEntries(children));
+  }
+
+  private static boolean isIn(String path, String above) {
+    return path.startsWith(above)
+        && path.lastIndexOf('/') == (above.equals("/") ? 0 : above.length())
+        && !path.endsWith("/");
   }
 
   /// The tree with these parents.

@@ -126,7 +126,7 @@ record Start(
     TreeMap<Dir, Standing> durable =
         owned
             .getOrElse(r, List.empty())
-            .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, Standing.OWNED));
+            .foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, Standing.OWNED));
     var cache =
         shape
             .owner()

@@ -2,6 +2,7 @@ package tern.kernel.exporting;
 
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.bounds;
+import static tern.kernel.cache.Authority.dirfrags;
 import static tern.kernel.cache.Authority.region;
 import static tern.kernel.cache.Authority.trySubtreeMerge;
 import static tern.kernel.cache.Freezing.authUnpinAll;
@@ -16,6 +17,7 @@ import tern.kernel.KillPoint;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Step;
+import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cache.Trimming;
@@ -129,12 +131,20 @@ public final class Finish {
   /// What was this rank's is a replica now, its caps are theirs, and who waited in it looks again.
   /// TLA+: `FinishExportDir`. Ceph: `Migrator::finish_export_dir`.
   private static Step finishExportDir(Step t, Dir d, Export e) {
-    return t.foldDown(
-        region(t.tree(), t.mds(), d),
-        (x, y) ->
-            x.check(x.mds().dirfrag(y).auth(), Assertion.FinishExportDirAuth)
-                .then(z -> Caps.finishExportInodeCaps(z, y, e.peer(), imported(e)))
-                .with(m -> m.withDirfrag(y, f -> f.handedOver(FIRST_NONCE)))
-                .takeWaiting(y));
+    var region = dirfrags(t.tree(), t.mds(), d);
+    var told =
+        region.foldLeft(
+            t,
+            (x, y) ->
+                x.check(y._2.auth(), Assertion.FinishExportDirAuth)
+                    .then(z -> Caps.finishExportInodeCaps(z, y._1, e.peer(), imported(e)))
+                    .takeWaiting(y._1));
+    // The tree thaws later in this step. If that wakes nobody, one pass below its root does both.
+    boolean thaws = t.mds().waiting().isEmpty() && region.forAll(y -> y._2.freeze().equals(d));
+    return told.with(m ->
+        Authority.changeAll(
+            m.withDirfrag(d, f -> f.handedOver(FIRST_NONCE)),
+            region.tail(),
+            f -> (thaws ? f.withFreeze(Dir.NONE, false) : f).handedOver(FIRST_NONCE)));
   }
 }

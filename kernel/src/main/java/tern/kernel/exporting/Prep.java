@@ -2,13 +2,13 @@ package tern.kernel.exporting;
 
 import static tern.kernel.cache.Authority.bounds;
 import static tern.kernel.cache.Authority.isInodeAuth;
-import static tern.kernel.cache.Authority.region;
 import static tern.kernel.cache.Freezing.authPinAll;
 import static tern.kernel.cache.Freezing.isFrozenRoot;
 import static tern.kernel.cache.Freezing.isInodeFrozen;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
+import java.util.function.Predicate;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
@@ -20,6 +20,7 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
+import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cache.Discovery;
@@ -102,9 +103,13 @@ public final class Prep {
   /// no name here, it just takes its time. TLA+: `FlushClientSessions`. Ceph:
   /// `Server::flush_client_sessions`, `Migrator::get_export_client_set`.
   private static Step flushClientSessions(Step t, Dir d, Export.Prepping e) {
-    var tree = region(t.tree(), t.mds(), d);
-    boolean others = tree.exists(t.rules().caps()::contains);
-    var asked = Flushing.asked(t.mds().sessionMap(), tree);
+    // The tree is frozen, and so a subtree of its own.
+    Predicate<Dir> inTree =
+        x -> t.mds().holds(x) && Authority.subtreeRoot(t.tree(), t.mds(), x).equals(d);
+    boolean others = t.rules().caps().exists(inTree);
+    var sessions = t.mds().sessionMap();
+    var asked =
+        Flushing.asked(sessions, TreeSet.ofAll(sessions.caps().keysIterator().filter(inTree)));
     if (!others && asked.isEmpty()) {
       return t;
     }

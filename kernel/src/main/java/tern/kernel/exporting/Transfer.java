@@ -2,10 +2,13 @@ package tern.kernel.exporting;
 
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.bounds;
+import static tern.kernel.cache.Authority.dirfrags;
 import static tern.kernel.cache.Authority.region;
 import static tern.kernel.cache.Freezing.isFrozenRoot;
 
+import io.vavr.Tuple2;
 import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.KillPoint;
@@ -54,13 +57,15 @@ public final class Transfer {
   /// which cap. TLA+: `ExportDirMessage`. Ceph: `Migrator::encode_export_dir`.
   private static Message exportDirMessage(Step t, Dir d, int tid) {
     var m = t.mds();
-    var region = region(t.tree(), m, d);
+    var region = dirfrags(t.tree(), m, d);
     var replicas =
         region.foldLeft(
-            TreeMap.<Dir, TreeMap<Rank, Integer>>empty(),
-            (all, x) -> all.put(x, m.dirfrag(x).replicas()));
-    var empty = region.filter(x -> m.dirfrag(x).isEmpty());
-    var caps = Caps.exportedCaps(m, region);
+            TreeMap.<Dir, TreeMap<Rank, Integer>>empty(Dir.ORDER),
+            (all, x) -> all.put(x._1, x._2.replicas()));
+    var empty = TreeSet.ofAll(region.filter(x -> x._2.isEmpty()).map(Tuple2::_1));
+    var caps =
+        Caps.exportedCaps(
+            m, TreeSet.ofAll(m.sessionMap().caps().keySet()).filter(replicas::containsKey));
     return new Message.MExportDir(d, tid, bounds(t.tree(), m, d), replicas, empty, caps);
   }
 

@@ -3,6 +3,9 @@ package tern.kernel.importing;
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.verifySubtreeBounds;
 
+import io.vavr.Tuple;
+import io.vavr.Tuple2;
+import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
@@ -105,28 +108,44 @@ public final class Take {
   /// Makes what came this rank's own, and the inodes in it known. TLA+: `Decode`. Ceph:
   /// `Migrator::decode_import_dir`.
   private static Step decode(Step t, Rank from, Message.MExportDir message) {
-    var came = TreeSet.ofAll(message.replicas().keySet());
-    var inodes =
-        came.foldLeft(TreeSet.<Dir>empty(), (all, y) -> all.addAll(t.tree().childrenOf(y)));
-    return t.foldDown(came, (x, y) -> takeDir(x, y, from, message))
-        .foldDown(inodes, (x, z) -> x.with(m -> know(m, z)));
+    var came = message.replicas();
+    var tree = t.tree();
+    var taken = t.with(m -> takeDirs(m, from, message));
+    return (t.mds().waiting().isEmpty()
+            ? taken
+            : came.keysIterator().foldLeft(taken, Step::deferToUnfreeze))
+        .with(m ->
+            m.inodes().size() == tree.parent().size()
+                ? m
+                : came.foldLeft(m, (x, y) -> tree.childrenOf(y._1).foldLeft(x, Take::know)));
   }
 
-  private static Step takeDir(Step t, Dir y, Rank from, Message.MExportDir message) {
-    var replicas = message.replicas().get(y).get().remove(t.mds().rank()).put(from, FIRST_NONCE);
-    return t.with(
-            m -> {
-              var taken = frozen(m, message.dir(), y).withAuth(true, replicas, 0);
-              boolean empty = message.empty().contains(y);
-              return m.withCache(m.cache().put(y, empty ? taken.flag(Flag.EMPTY) : taken));
-            })
-        .deferToUnfreeze(y);
+  /// A dirfrag as it was here, and what came of it.
+  private record Arrival(Dirfrag here, TreeMap<Rank, Integer> holders, boolean empty) {
+    /// What came is part of the freeze, also what was not here before.
+    Dirfrag taken(Rank by, Rank from, Dir root) {
+      var taken =
+          here.withFreeze(here.inFreeze() ? here.freeze() : root, true)
+              .withAuth(true, holders.remove(by).put(from, FIRST_NONCE), 0);
+      return empty ? taken.flag(Flag.EMPTY) : taken;
+    }
   }
 
-  /// What came is part of the freeze, also what was not here before.
-  private static Dirfrag frozen(Mds m, Dir d, Dir y) {
-    var here = m.cache().getOrElse(y, Dirfrag.replica(DirAuth.INHERIT, 0));
-    return here.withFreeze(here.inFreeze() ? here.freeze() : d, true);
+  /// Most dirfrags are like the one before, and share its result.
+  private static Mds takeDirs(Mds m, Rank from, Message.MExportDir message) {
+    var cache = m.cache();
+    var unknown = Dirfrag.replica(DirAuth.INHERIT, 0);
+    Tuple2<Arrival, Dirfrag> last = null;
+    for (var y : message.replicas()) {
+      var arrival =
+          new Arrival(cache.getOrElse(y._1, unknown), y._2, message.empty().contains(y._1));
+      last =
+          last != null && last._1.equals(arrival)
+              ? last
+              : Tuple.of(arrival, arrival.taken(m.rank(), from, message.dir()));
+      cache = cache.put(y._1, last._2);
+    }
+    return m.withCache(cache);
   }
 
   /// Ceph: `Migrator::decode_import_inode`.

@@ -1,5 +1,6 @@
 package tern.kernel.journal;
 
+import io.vavr.collection.List;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
@@ -42,7 +43,7 @@ public final class Replay {
       case Entry.EImportFinish(var dir, var bounds, var success) ->
           finish(durable, dir, covered(tree, dir, bounds), success);
       case Entry.EExport(var dir, var bounds) ->
-          durable.with(durable.standing().removeAll(covered(tree, dir, bounds)), durable.imports());
+          durable.with(without(tree, durable.standing(), dir, bounds), durable.imports());
       case Entry.ESubtreeMap map -> verify(durable, map);
       case Entry.ExportGo _, Entry.ESession _, Entry.ESessions _, Entry.ERejoinSessions _ ->
           durable;
@@ -50,7 +51,7 @@ public final class Replay {
   }
 
   /// Ceph: `EImportStart::replay`.
-  private static Durable start(Durable durable, Dir base, TreeSet<Dir> covered) {
+  private static Durable start(Durable durable, Dir base, List<Dir> covered) {
     return durable.imports().contains(base)
         ? durable.failed(Assertion.EImportStartReplay)
         : durable.with(
@@ -58,7 +59,7 @@ public final class Replay {
   }
 
   /// Ceph: `EImportFinish::replay`.
-  private static Durable finish(Durable durable, Dir base, TreeSet<Dir> covered, boolean success) {
+  private static Durable finish(Durable durable, Dir base, List<Dir> covered, boolean success) {
     var standing = durable.standing();
     return durable.imports().contains(base)
         ? durable.with(
@@ -80,19 +81,35 @@ public final class Replay {
     return m.journal().foldLeft(m.durably(), (durable, entry) -> replay(tree, durable, entry));
   }
 
+  /// If most of the tree goes, it is quicker to collect what stays.
+  private static TreeMap<Dir, Standing> without(
+      Tree tree, TreeMap<Dir, Standing> durable, Dir dir, TreeSet<Dir> bounds) {
+    var gone = covered(tree, dir, bounds);
+    if (2 * gone.size() < tree.parent().size()) {
+      return durable.removeAll(gone);
+    }
+    var others =
+        bounds.foldLeft(
+            covered(tree, Dir.ROOT, TreeSet.of(dir)),
+            (all, b) -> cover(all, tree, b, TreeSet.of(dir).remove(b)));
+    return others
+        .filter(durable::containsKey)
+        .foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, durable.get(d).get()));
+  }
+
   private static TreeMap<Dir, Standing> set(
-      TreeMap<Dir, Standing> durable, TreeSet<Dir> dirs, Standing standing) {
+      TreeMap<Dir, Standing> durable, List<Dir> dirs, Standing standing) {
     return dirs.foldLeft(durable, (map, d) -> map.put(d, standing));
   }
 
-  private static TreeSet<Dir> covered(Tree tree, Dir dir, TreeSet<Dir> bounds) {
-    return cover(TreeSet.empty(), tree, dir, bounds);
+  private static List<Dir> covered(Tree tree, Dir dir, TreeSet<Dir> bounds) {
+    return cover(List.empty(), tree, dir, bounds);
   }
 
-  private static TreeSet<Dir> cover(TreeSet<Dir> found, Tree tree, Dir dir, TreeSet<Dir> bounds) {
+  private static List<Dir> cover(List<Dir> found, Tree tree, Dir dir, TreeSet<Dir> bounds) {
     return bounds.contains(dir)
         ? found
         : tree.childrenOf(dir)
-            .foldLeft(found.add(dir), (all, child) -> cover(all, tree, child, bounds));
+            .foldLeft(found.prepend(dir), (all, child) -> cover(all, tree, child, bounds));
   }
 }

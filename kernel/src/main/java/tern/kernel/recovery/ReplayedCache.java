@@ -22,12 +22,12 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
 
   /// What is this rank's, what is directly in that, and what leads there.
   TreeMap<Dir, Dirfrag> cache() {
-    return held().foldLeft(TreeMap.empty(), (all, d) -> all.put(d, dirfrag(d)));
+    return held().foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, dirfrag(d)));
   }
 
   /// The inodes of those, which nothing pins.
   TreeMap<Dir, TreeSet<Pin>> inodes() {
-    return held().foldLeft(TreeMap.empty(), (all, d) -> all.put(d, TreeSet.empty()));
+    return held().foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, TreeSet.empty()));
   }
 
   /// The imports that are in doubt, with their bounds.

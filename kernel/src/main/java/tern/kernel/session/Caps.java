@@ -117,6 +117,9 @@ public final class Caps {
   public static Step finishExportInodeCaps(
       Step t, Dir d, Rank to, TreeMap<Dir, TreeMap<Client, Imported>> imported) {
     var caps = t.mds().sessionMap().capsOn(d);
+    if (!t.mds().sessionMap().caps().containsKey(d)) {
+      return t;
+    }
     var given = imported.getOrElse(d, TreeMap.empty());
     var told =
         fold(t, caps.keySet(), (x, c) -> finishExported(x, d, c, caps.get(c).get(), to, given));
