@@ -18,6 +18,7 @@
 
   <modules>
     <module>kernel</module>
+    <module>checker/runtime</module>
     <module>checker/engine</module>
     <module>checker/jqwik</module>
     <module>checker/tla</module>
@@ -299,6 +300,22 @@
       <id>mutants</id>
       <properties>
         <test>MutationAnalysis</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><failIfNoTests>false</failIfNoTests></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `mvn -Pkills -pl checker -am test` kills 1,000 real servers and leads every finding, instead of the tests. -->
+    <profile>
+      <id>kills</id>
+      <properties>
+        <test>FieldTrials</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
       <build>

@@ -12,6 +12,12 @@
   <name>Tern checker</name>
 
   <dependencies>
+    <!-- The processes of `tern run`. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>runtime</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- What is checked. -->
     <dependency>
       <groupId>${project.groupId}</groupId>

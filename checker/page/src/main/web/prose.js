@@ -39,5 +39,6 @@ export function line(text, explained = true) {
   return [...parts, text.slice(end)];
 }
 
-/** Paragraphs, with empty lines between them. @param {string} text */
-export const prose = text => text.split(/\n\s*\n/).filter(Boolean).map(paragraph => html`<p>${line(paragraph)}</p>`);
+/** Paragraphs, with empty lines between them; one between fences is a terminal's output. @param {string} text */
+export const prose = text => text.split(/\n\s*\n/).filter(Boolean)
+  .map(paragraph => paragraph.startsWith('```') ? html`<pre class="output">${paragraph.slice(4, -4)}</pre>` : html`<p>${line(paragraph)}</p>`);

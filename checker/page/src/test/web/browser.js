@@ -10,7 +10,7 @@ export const launch = () => chromium.launch({
 /** Opens an address, and hands the tab to `use`. */
 export async function visit(browser, address, use, options = {}) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
-  const own = ['data:', 'blob:', address.split('#')[0]];
+  const own = ['data:', 'blob:', address.split(/#|live\.html$/)[0]];
   const faults = [];
   page.setDefaultTimeout(60000);
   page.on('pageerror', error => faults.push(error.message));

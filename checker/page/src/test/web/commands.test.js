@@ -79,3 +79,16 @@ test('the served page searches under its security policy', { timeout: 300000 }, 
     server.kill();
   }
 });
+
+test('a run shows its servers live, and then its verdict', { timeout: 300000 }, async () => {
+  const run = spawn(env.TERN, 'run --page --ranks 2 --clients 0 --files 20 --handovers 1 --kill 0'.split(' '), { env });
+  try {
+    const [address] = /http\S+/.exec(await once(run.stdout, 'data'));
+    await visit(browser, address, async page => {
+      await says(page, '[role=status]', 'All is well.');
+      await says(page, '.boxes .r1', '/a');
+    });
+  } finally {
+    run.kill();
+  }
+});

@@ -46,6 +46,7 @@ import tern.tla.config.Nearest;
       ReplayCommand.class,
       ValidateCommand.class,
       ExplainCommand.class,
+      RunCommand.class,
       PageCommand.class,
       ServeCommand.class,
       CoverageCommand.class,

@@ -17,8 +17,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
@@ -35,22 +37,35 @@ public final class PageServer implements AutoCloseable {
       Pattern.compile("<script type=\"importmap\">([^<]*)</script>");
 
   private final Map<String, String> files;
+  private final @Nullable Supplier<String> live;
   private final String policy;
   private final HttpServer server;
 
-  private PageServer(Map<String, String> files, HttpServer server) {
+  private PageServer(
+      Map<String, String> files, @Nullable Supplier<String> live, HttpServer server) {
+    this.live = live;
     this.files = files;
-    this.policy = policy(files.getOrDefault(INDEX, ""));
+    this.policy =
+        policy(files.getOrDefault(INDEX, "")) + (live == null ? "" : "; connect-src 'self'");
     this.server = server;
   }
 
   /// Starts one; port 0 is any that is free.
   public static PageServer start(int port) {
+    return start(port, null);
+  }
+
+  /// Starts one on any port that also serves `/live.json`, which is computed for each request.
+  public static PageServer live(Supplier<String> json) {
+    return start(0, json);
+  }
+
+  private static PageServer start(int port, @Nullable Supplier<String> live) {
     var files = read(BuiltPage.directory().resolve(BuiltPage.SITE));
     try {
       var server =
           HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);
-      var page = new PageServer(files, server);
+      var page = new PageServer(files, live, server);
       server.createContext("/", page::answer);
       server.setExecutor(Thread::startVirtualThread);
       server.start();
@@ -104,6 +119,8 @@ public final class PageServer implements AutoCloseable {
       } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
         refuse(exchange, 405, "Nothing can be sent to this server");
+      } else if (live != null && name.equals("/live.json")) {
+        send(exchange, 200, "application/json", live.get());
       } else if (file == null) {
         refuse(exchange, 404, "There is no such file");
       } else {
@@ -149,6 +166,7 @@ public final class PageServer implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    // The answer with the verdict may be on its way.
+    server.stop(live == null ? 0 : 1);
   }
 }

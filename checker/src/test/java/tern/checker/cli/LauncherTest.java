@@ -22,7 +22,8 @@ final class LauncherTest {
       Path.of(System.getProperty("tern.home", ".."), "checker", "tern");
 
   private static final List<String> PARTS =
-      List.of("kernel", "checker/engine", "checker/tla", "checker/words", "checker");
+      List.of(
+          "kernel", "checker/runtime", "checker/engine", "checker/tla", "checker/words", "checker");
 
   @TempDir private Path directory = Path.of("");
 

@@ -71,6 +71,7 @@ public final class PageBuild {
       }
     }
     modules.remove("tern/worker.js"); // it is no module
+    modules.remove("tern/live.js"); // it needs the server of a run
     return modules;
   }
 
@@ -129,6 +130,7 @@ public final class PageBuild {
   private void site(Path out, String data) throws IOException {
     Files.writeString(out.resolve("index.html"), PageFile.with(index, "data", data));
     Files.writeString(out.resolve("kernel-classes.js"), kernel);
+    Files.writeString(out.resolve("live.html"), read("live.html"));
     Files.writeString(out.resolve("lit-html.js"), lit());
     try (var files = Files.list(web)) {
       files

@@ -1,0 +1,64 @@
+package tern.examples;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The session of docs/embed.md.
+class CounterServerTest {
+  private final List<Process> started = new ArrayList<>();
+
+  private Process start(Path home, String... words) throws IOException {
+    var command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                CounterServer.class.getName(),
+                home.toString()));
+    command.addAll(List.of(words));
+    started.add(new ProcessBuilder(command).redirectErrorStream(true).start());
+    return started.getLast();
+  }
+
+  private String say(Path home, String... words) throws IOException {
+    return new String(start(home, words).getInputStream().readAllBytes(), UTF_8).strip();
+  }
+
+  @Test
+  void aCounterMigratesAndSurvivesAKill(@TempDir Path home) throws IOException {
+    try {
+      start(home, "monitor");
+      start(home, "rank", "0");
+      var importer = start(home, "rank", "1");
+      assertEquals("Done[result=1]", say(home, "add", "/a"));
+      assertEquals("Done[result=]", say(home, "export", "/a", "0", "1"));
+      assertEquals("r1 /a CAME", importer.inputReader(UTF_8).readLine());
+      assertEquals("Done[result=2]", say(home, "add", "/a"));
+      assertEquals(
+          home.resolve("r1.journal") + " is in use by another instance", say(home, "rank", "1"));
+      importer.destroyForcibly().onExit().join();
+      start(home, "rank", "1");
+      assertEquals("Done[result=3]", say(home, "add", "/a"));
+    } finally {
+      started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+  }
+
+  @Test
+  void itIsShort() throws IOException {
+    assertTrue(
+        Files.readAllLines(Path.of("src/main/java/tern/examples/CounterServer.java")).size()
+            <= 150);
+  }
+}

@@ -1,0 +1,104 @@
+package tern.runtime;
+
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.kernel.MdsMap;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.session.Call;
+import tern.kernel.session.Client;
+
+/// What has arrived at a rank, and what of it an event takes: its end of the model's channels.
+final class Inbox {
+  private final Map<Rank, Queue<Parcel.Mail>> mail = new LinkedHashMap<>();
+  private final Map<Client, Queue<Call>> calls = new LinkedHashMap<>();
+  private Vector<MdsMap> maps = Vector.empty();
+  private TreeSet<Client> gone = TreeSet.empty();
+  private int called;
+
+  Queue<Parcel.Mail> from(Rank p) {
+    return mail.computeIfAbsent(p, _ -> new ArrayDeque<>());
+  }
+
+  private Queue<Call> from(Client c) {
+    return calls.computeIfAbsent(c, _ -> new ArrayDeque<>());
+  }
+
+  void add(Parcel.FromClient said) {
+    if (said.instance() >= called && !gone.contains(said.from())) {
+      from(said.from()).add(said.call());
+    }
+  }
+
+  void add(MdsMap map) {
+    maps = maps.append(map);
+  }
+
+  Vector<MdsMap> maps() {
+    return maps;
+  }
+
+  void shutOut(TreeSet<Client> clients) {
+    gone = clients;
+    gone.forEach(calls::remove);
+  }
+
+  /// This instance calls on a client: what that has said to its predecessors is void.
+  void called(Client c, int instance) {
+    called = instance;
+    calls.remove(c);
+  }
+
+  Vector<Message> messages() {
+    return Vector.ofAll(mail.values()).flatMap(queue -> queue).map(Parcel.Mail::message);
+  }
+
+  /// The events that would take the head of a channel.
+  List<Event.AtRank> offers(Rank r) {
+    var all = new ArrayList<Event.AtRank>();
+    mail.forEach((p, queue) -> {
+      if (!queue.isEmpty()) {
+        Enabled.deliveries(r, p, queue.element().message())
+            .filter(e -> Enabled.isOwed(e, false))
+            .forEach(all::add);
+      }
+    });
+    calls.forEach((c, queue) -> {
+      if (!queue.isEmpty()) {
+        all.add(Enabled.hear(r, c, queue.element()));
+      }
+    });
+    return all;
+  }
+
+  Input input(Event.AtRank event) {
+    return switch (event) {
+      case Event.Delivery e when !from(e.p()).isEmpty() ->
+          new Input.Mail(from(e.p()).element().message());
+      case Event.Seeing e when e.k() >= 1 && e.k() <= maps.size() ->
+          new Input.Published(maps.get(e.k() - 1));
+      case Event.ReconnectTick(_, var c) when gone.contains(c) -> new Input.Lease(true);
+      case Event.Hearing e when !from(e.c()).isEmpty() -> new Input.Said(from(e.c()).element());
+      case Event.FindIdleSessions(_, var c) -> new Input.Lease(gone.contains(c));
+      default -> Input.NOTHING;
+    };
+  }
+
+  void consume(Event.AtRank event) {
+    switch (event) {
+      case Event.Delivery e -> from(e.p()).remove();
+      case Event.Seeing e -> maps = maps.drop(e.k());
+      case Event.Hearing e -> from(e.c()).poll();
+      default -> {}
+    }
+  }
+}

@@ -1,0 +1,264 @@
+package tern.runtime;
+
+import io.vavr.Tuple;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import tern.kernel.Event;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Rank;
+import tern.kernel.Repair;
+import tern.kernel.Rules;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.cluster.Instance;
+import tern.kernel.cluster.Monitor;
+
+/// The monitor, stepped by the kernel's [Monitor]. It knows only what [Report]s say. Silence makes
+/// it give a rank up; but it appoints a successor only when another process has the rank's journal.
+public final class MonitorNode {
+  /// Ticks of silence after which a rank has failed, or a vote has.
+  private static final int GRACE = 30;
+
+  /// The same for a client.
+  private static final int LEASE = 600;
+
+  /// So many bulletins are kept for those who lag. A rank may skip maps.
+  public static final int KEPT = 256;
+
+  /// What the monitor needs from the world.
+  public interface World {
+    /// Returns when the bulletin is durable.
+    void save(Bulletin bulletin);
+
+    /// Sends to the process that a beacon came from.
+    void send(Report.Beacon to, Bulletin bulletin);
+
+    /// Answers a request.
+    void answer(Request request, Answer answer);
+  }
+
+  private final Rules rules;
+  private final World world;
+  private final TreeSet<String> members;
+  private final Map<String, Report.Beacon> beacons = new LinkedHashMap<>();
+  private final Map<String, Integer> silence = new HashMap<>();
+  private final Set<String> agreed = new HashSet<>();
+  private Vector<Bulletin> history;
+  private Option<Request> proposer = Option.none();
+  private int votingTicks;
+  private boolean led;
+
+  /// A monitor with the last bulletins that its predecessors have saved. A new one says nothing
+  /// until it has heard from all ranks and clients.
+  public MonitorNode(Rules rules, Vector<Bulletin> saved, World world) {
+    this.rules = rules;
+    this.world = world;
+    members = Names.members(rules);
+    history = saved.isEmpty() ? Vector.of(Bulletin.none(rules.firstMap())) : saved;
+    votingTicks = GRACE;
+  }
+
+  /// What holds now.
+  public Bulletin last() {
+    return history.last();
+  }
+
+  /// From now on it takes no step but by [#take].
+  public void lead() {
+    led = true;
+  }
+
+  /// A report has arrived from a member.
+  public void report(Report report) {
+    switch (report) {
+      case Report.Beacon beacon -> heard(beacon);
+      case Report.Vote vote when vote.bulletin() == last().number() && proposer.isDefined() ->
+          count(vote);
+      case Report.Vote _ -> {}
+    }
+  }
+
+  private void heard(Report.Beacon beacon) {
+    if (beacon.seen() > last().number()) {
+      throw new StopException(
+          "the monitor's journal lacks bulletins that " + beacon.member() + " has seen");
+    }
+    if (beacon.life() >= beacons.getOrDefault(beacon.member(), beacon).life()) {
+      beacons.put(beacon.member(), beacon);
+      silence.remove(beacon.member());
+    }
+    inform(beacon);
+    if (last().number() == 0 && members.forAll(beacons::containsKey)) {
+      publish(last().proposing(Option.none()));
+    }
+    settle();
+  }
+
+  /// A process needs the bulletins since it was appointed, and at least the last.
+  private void inform(Report.Beacon to) {
+    for (var bulletin : history.takeRight(last().number() - to.seen())) {
+      if (bulletin.number() == last().number()
+          || bulletin
+              .lives()
+              .exists(it -> it._2 == to.life() && Names.of(it._1).equals(to.member()))) {
+        world.send(to, bulletin);
+      }
+    }
+  }
+
+  private void publish(Bulletin next) {
+    if (next.cause().isDefined()) {
+      conclude(new Answer.Refused("the map has changed during the vote"));
+    }
+    world.save(next);
+    history = history.append(next).takeRight(KEPT);
+    beacons.values().forEach(this::inform);
+  }
+
+  /// [Clock#TICK] milliseconds have passed. Ticks that were missed are not made up for, so a
+  /// monitor that was paused blames nobody.
+  public void tick() {
+    if (last().number() == 0) {
+      return;
+    }
+    members.forEach(member -> silence.merge(member, 1, Integer::sum));
+    if (last().proposal().isDefined() && ++votingTicks > GRACE) {
+      reject("not every rank has voted");
+    }
+    settle();
+  }
+
+  private void settle() {
+    boolean moved = !led && last().number() > 0;
+    while (moved) {
+      moved = duties().exists(event -> take(event).isEmpty());
+    }
+  }
+
+  private Vector<Event> duties() {
+    var silent =
+        last().lives().keysIterator().filter(r -> silence.getOrDefault(Names.of(r), 0) > GRACE);
+    var gone =
+        rules
+            .clients()
+            .diff(last().gone())
+            .iterator()
+            .filter(c -> silence.getOrDefault(c.name(), 0) > LEASE);
+    return Vector.<Event>ofAll(silent.map(Event.PublishFailed::new))
+        .appendAll(gone.map(Event.ClientGone::new))
+        .appendAll(
+            Enabled.monitor(monitor(), instances(), Budget.NONE.with(Budget.Kind.STANDBYS, 1)));
+  }
+
+  private Report.Beacon beacon(Rank r) {
+    return beacons.getOrDefault(Names.of(r), new Report.Beacon(Names.of(r), 0, 0, Option.none()));
+  }
+
+  private Monitor monitor() {
+    return last()
+        .lives()
+        .filter((r, life) -> beacon(r).life() == life && beacon(r).wanted().isDefined())
+        .foldLeft(
+            new Monitor(last().map(), TreeMap.empty()),
+            (all, it) -> all.ask(it._1, beacon(it._1).wanted().get()));
+  }
+
+  private TreeMap<Rank, Instance> instances() {
+    return last().lives().map((r, life) -> Tuple.of(r, instance(r, life)));
+  }
+
+  /// A rank asks to stop until it has seen that it has.
+  private Instance instance(Rank r, int life) {
+    var beacon = beacon(r);
+    if (beacon.life() > life) {
+      return Instance.HALTED;
+    }
+    return beacon.life() == life
+            && beacon.wanted().isEmpty()
+            && last().map().stateOf(r) == State.STOPPED
+        ? Instance.STOPPED
+        : Instance.RUNS;
+  }
+
+  /// Takes a step of the monitor or shuts a client out, or tells which guard does not hold.
+  public Option<String> take(Event event) {
+    var last = last();
+    if (last.number() == 0) {
+      return Option.some("the cluster has started");
+    }
+    if (event instanceof Event.ClientGone(var c) && rules.clients().diff(last.gone()).contains(c)) {
+      publish(last.after(event, last.map(), last.lives()));
+      return Option.none();
+    }
+    if (!(event instanceof Event.AtMonitor at)
+        || !Mentions.of(Rank.class, at).forAll(last.lives()::containsKey)) {
+      return Option.some("it is an event of this monitor");
+    }
+    return switch (monitor().step(at, instances(), rules.repairs(Repair.HoldStarting))) {
+      case Monitor.Publication.Disabled(var guard) -> Option.some(guard);
+      case Monitor.Publication.Published(Monitor(var map, _), _) -> {
+        publish(
+            last.after(
+                event,
+                map,
+                last.lives()
+                    .map((r, life) ->
+                        Tuple.of(
+                            r,
+                            map.incarnationOf(r) > last.map().incarnationOf(r)
+                                ? beacon(r).life()
+                                : life))));
+        yield Option.none();
+      }
+    };
+  }
+
+  /// An administrator asks for something.
+  public void request(Request request) {
+    switch (request.operation()) {
+      case Operation.Wish(var event) ->
+          world.answer(
+              request,
+              take(event)
+                  .<Answer>map(guard -> new Answer.Refused("this does not hold: " + guard))
+                  .getOrElse(Answer.DONE));
+      case Operation.Reshape _ when last().number() == 0 || last().map().isDegraded() ->
+          world.answer(request, new Answer.Refused("a rank is down or recovers"));
+      case Operation.Reshape _ when last().proposal().isDefined() ->
+          world.answer(request, new Answer.Refused("another change is being decided"));
+      case Operation.Reshape(var change) -> {
+        agreed.clear();
+        votingTicks = 0;
+        proposer = Option.some(request);
+        publish(last().proposing(Option.some(change)));
+      }
+      case Operation.InDir _ -> world.answer(request, new Answer.Elsewhere(Rank.ROOT));
+    }
+  }
+
+  private void count(Report.Vote vote) {
+    if (vote.objection().isDefined()) {
+      reject(vote.objection().get());
+    } else if (agreed.add(vote.member()) && agreed.size() == last().lives().size()) {
+      publish(last().accepted());
+      conclude(Answer.DONE);
+    }
+  }
+
+  private void reject(String why) {
+    publish(last().proposing(Option.none()));
+    conclude(new Answer.Refused(why));
+  }
+
+  private void conclude(Answer answer) {
+    proposer.forEach(request -> world.answer(request, answer));
+    proposer = Option.none();
+  }
+}

@@ -1,0 +1,135 @@
+package tern.runtime;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.control.Option;
+import java.util.HashMap;
+import java.util.Map;
+import tern.kernel.Dir;
+import tern.kernel.Effect;
+import tern.kernel.Event;
+import tern.kernel.Kernel;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Message;
+import tern.kernel.Transition;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.journal.Entry;
+import tern.kernel.session.Call;
+import tern.runtime.JournalRecord.Logged;
+import tern.runtime.wire.Bytes;
+
+/// Takes a step of the kernel, and derives from the values before and after it what a server owes.
+final class Stepper {
+  private final Core core;
+  private final Inbox inbox;
+  private final Ledger ledger;
+
+  /// The contents of trees that have arrived and have no `EImportStart` yet.
+  private final Map<Dir, TreeMap<Dir, Bytes>> arrived = new HashMap<>();
+
+  private Option<State> wanted = Option.none();
+
+  Stepper(Core core, Inbox inbox, Ledger ledger) {
+    this.core = core;
+    this.inbox = inbox;
+    this.ledger = ledger;
+  }
+
+  /// The state that the rank waits for.
+  Option<State> wanted() {
+    return wanted;
+  }
+
+  boolean takes(Event.AtRank event) {
+    return take(event).isEmpty();
+  }
+
+  /// Takes the step, or tells which guard does not hold.
+  Option<String> take(Event.AtRank event) {
+    var before = core.mds;
+    boolean completes =
+        before
+            .journal()
+            .headOption()
+            .exists(entry -> Enabled.complete(before.rank(), entry).equals(event));
+    if (core.end.isDefined()) {
+      return core.end;
+    }
+    if (completes && !(ledger.durable() instanceof Logged)) {
+      return Option.some("the entry is durable");
+    }
+    switch (Kernel.step(Node.allowing(core.rules, event), before, event, inbox.input(event))) {
+      case Transition.Disabled(var guard) -> {
+        return Option.some(guard);
+      }
+      case Transition.Died(var assertion) -> {
+        core.mds = before.withAssertion(assertion);
+        core.stop("aborts on assertion " + assertion);
+      }
+      case Transition.Taken(var next, var effects) -> {
+        core.mds = next;
+        consume(event);
+        journal(before, completes);
+        wanted = next.state() == before.state() ? wanted : Option.none();
+        effects.forEach(this::owe);
+      }
+    }
+    core.steps.add(new Ready.Stepped(event, core.mds));
+    return Option.none();
+  }
+
+  private void consume(Event.AtRank event) {
+    if (event instanceof Event.HandleExportDir(_, var p)
+        && inbox.from(p).element()
+            instanceof Parcel.Mail(_, _, Message.MExportDir tree, var contents)) {
+      arrived.put(tree.dir(), contents);
+    }
+    inbox.consume(event);
+  }
+
+  private void journal(Mds before, boolean completes) {
+    var next = core.mds;
+    var old = before.journal().drop(completes ? 1 : 0);
+    if (completes) {
+      ledger.commit();
+    }
+    int kept = next.halted() ? old.count(entry -> !(entry instanceof Entry.ExportGo)) : old.size();
+    for (var entry : next.journal().drop(kept)) {
+      var contents = entry instanceof Entry.EImportStart start ? arrived.remove(start.dir()) : null;
+      ledger.submit(new Logged(entry, contents == null ? TreeMap.empty() : contents), () -> {});
+    }
+    if (next.incarnation() != before.incarnation()
+        || next.askedToStop() != before.askedToStop()
+        || next.exportQueue().maxSize() != before.exportQueue().maxSize()) {
+      ledger.demandCheckpoint();
+    }
+  }
+
+  private void owe(Effect effect) {
+    var r = core.mds.rank();
+    switch (effect) {
+      case Effect.Send(var to, var message) ->
+          core.parcels.add(
+              new Parcel.Mail(
+                  r,
+                  to,
+                  message,
+                  message instanceof Message.MExportDir tree
+                      ? core.storage.pack(tree.replicas()::containsKey)
+                      : TreeMap.empty()));
+      case Effect.Say(var to, var call) -> {
+        if (call instanceof Call.Reconnect(var instance)) {
+          inbox.called(to, instance);
+        }
+        core.parcels.add(new Parcel.ToClient(r, to, call));
+      }
+      case Effect.Ask(var state) -> wanted = Option.some(state);
+      case Effect.LoseMail _ -> {
+        // Whoever leads decides how much of the journal survives, and kills then.
+        if (!core.led) {
+          core.stop("has reached a kill point");
+        }
+      }
+    }
+  }
+}

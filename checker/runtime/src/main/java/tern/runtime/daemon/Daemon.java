@@ -1,0 +1,128 @@
+package tern.runtime.daemon;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.control.Option;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import tern.kernel.Event;
+import tern.kernel.Rank;
+import tern.kernel.session.Client;
+import tern.runtime.Answer;
+import tern.runtime.ClientNode;
+import tern.runtime.Clock;
+import tern.runtime.Names;
+import tern.runtime.StopException;
+import tern.runtime.local.Site;
+import tern.runtime.wire.Wire;
+
+/// `Daemon DIRECTORY NAME`: the monitor, a rank or a client. It ends with its standard input, so
+/// that it never outlives who started it; or with one line and exit code 2.
+public final class Daemon {
+  private Daemon() {}
+
+  public static void main(String[] args) throws IOException {
+    Thread.ofPlatform().daemon().start(Daemon::awaitEnd);
+    try {
+      run(Path.of(args[0]), args[1]);
+    } catch (StopException e) {
+      System.err.println(e.getMessage());
+      System.exit(2);
+    }
+  }
+
+  private static void awaitEnd() {
+    try {
+      System.in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException _) {
+      // That is an end, too.
+    }
+    System.exit(0);
+  }
+
+  private static void run(Path home, String name) throws IOException {
+    var setup = Setup.read(home);
+    var site = setup.site(home, name);
+    var rank = setup.shape().allRanks().find(r -> Names.of(r).equals(name));
+    try (var notes = new NoteLog(home, name)) {
+      if (rank.isDefined()) {
+        try (var seat = site.rank(rank.get())) {
+          new RankDaemon(setup, site, rank.get(), seat, notes).run();
+        }
+      } else if (name.equals(Names.MONITOR)) {
+        monitor(setup, site, notes);
+      } else {
+        client(setup, site, new Client(name), notes);
+      }
+    }
+  }
+
+  private static void monitor(Setup setup, Site site, NoteLog notes) {
+    try (var server = site.monitor(bulletin -> notes.add(new Note.OfMonitor(bulletin)))) {
+      var node = server.node();
+      var orders = new Orders(server.requests());
+      if (setup.led()) {
+        node.lead();
+      }
+      while (true) {
+        server.turn();
+        for (var it = orders.receive(); it != null; it = orders.receive()) {
+          node.request(it);
+        }
+        orders.obey(
+            order -> order instanceof Order.Take take ? node.take(take.event()) : Option.none(),
+            _ ->
+                new Status(
+                    node.last().number(),
+                    node.last().map().state(),
+                    TreeMap.empty(),
+                    node.last().proposal().isEmpty(),
+                    0,
+                    Wire.digest(node.last().map())));
+      }
+    }
+  }
+
+  private static void client(Setup setup, Site site, Client client, NoteLog notes) {
+    try (var endpoint = site.client(client)) {
+      var node =
+          new ClientNode(
+              site.model(),
+              client,
+              endpoint.transport(),
+              endpoint.monitor(),
+              step ->
+                  notes.add(
+                      new Note.OfClient(step.event(), step.heard(), Wire.digest(step.next()))));
+      var orders = new Orders(endpoint.requests());
+      long nextTick = endpoint.millis();
+      while (true) {
+        endpoint.await(nextTick - endpoint.millis());
+        node.receive();
+        if (!setup.led()) {
+          node.settle();
+        }
+        if (endpoint.millis() >= nextTick) {
+          nextTick = endpoint.millis() + Clock.TICK;
+          node.tick();
+        }
+        for (var it = orders.receive(); it != null; it = orders.receive()) {
+          orders.answer(it, new Answer.Elsewhere(Rank.ROOT));
+        }
+        orders.obey(
+            order ->
+                order instanceof Order.Take(Event.AtClient event, _)
+                    ? node.take(event)
+                    : Option.none(),
+            _ ->
+                new Status(
+                    node.seen(),
+                    TreeMap.empty(),
+                    TreeMap.empty(),
+                    setup.led() || node.isIdle(),
+                    0,
+                    Wire.digest(node.state())));
+      }
+    }
+  }
+}

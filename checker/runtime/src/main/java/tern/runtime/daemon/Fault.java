@@ -1,0 +1,167 @@
+package tern.runtime.daemon;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.ArrayDeque;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Mds;
+import tern.kernel.Message;
+import tern.runtime.Access;
+import tern.runtime.Answer;
+import tern.runtime.Host;
+import tern.runtime.Journal;
+import tern.runtime.JournalRecord;
+import tern.runtime.JournalRecord.Checkpoint;
+import tern.runtime.JournalRecord.Logged;
+import tern.runtime.Operation;
+import tern.runtime.Parcel;
+import tern.runtime.Request;
+import tern.runtime.Requests;
+import tern.runtime.Transport;
+
+/// An obligation of the host that is broken on purpose, to see which check notices.
+public enum Fault {
+  /// A write is acknowledged when it arrives.
+  EARLY_ACK,
+  /// Writes go on in a frozen directory, without a pin.
+  THAWED,
+  /// A tree travels without its contents.
+  EMPTY_EXPORT,
+  /// The contents that came are not in the record of their `EImportStart`.
+  EMPTY_IMPORT,
+  /// The journal is trimmed without the contents.
+  EMPTY_CHECKPOINT,
+  /// The journal reports records before it has written them.
+  UNSYNCED,
+  /// The transport loses the last message of a migration.
+  LOSSY;
+
+  /// The host with this fault.
+  public Host breaking(Host host, Supplier<Mds> rank) {
+    return switch (this) {
+      case EARLY_ACK, THAWED -> host.with(new Hasty(this, host, rank));
+      case EMPTY_EXPORT, LOSSY -> host.with(new Careless(this, host.transport()));
+      case EMPTY_IMPORT, EMPTY_CHECKPOINT -> host.with(new Forgetful(this, host.journal()));
+      case UNSYNCED -> host.with(new Boastful(host.journal()));
+    };
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private record Hasty(Fault fault, Host host, Supplier<Mds> rank) implements Requests {
+    @Override
+    public @Nullable Request receive() {
+      var request = host.requests().receive();
+      if (request != null && request.operation() instanceof Operation.Write(var d, var update)) {
+        var access = Access.of(rank.get(), d);
+        if (fault == EARLY_ACK && access == Access.HERE) {
+          answer(request, Answer.DONE);
+        } else if (fault == THAWED
+            && access == Access.WAIT
+            && rank.get().exports().containsKey(d)) {
+          host.storage().apply(d, update);
+          answer(request, Answer.DONE);
+          return receive();
+        }
+      }
+      return request;
+    }
+
+    @Override
+    public void answer(Request request, Answer answer) {
+      host.requests().answer(request, answer);
+    }
+  }
+
+  private record Careless(Fault fault, Transport transport) implements Transport {
+    @Override
+    public void send(Parcel parcel) {
+      if (fault == EMPTY_EXPORT
+          && parcel instanceof Parcel.Mail(var from, var to, var message, _)) {
+        transport.send(new Parcel.Mail(from, to, message, TreeMap.empty()));
+      } else if (!(parcel instanceof Parcel.Mail(_, _, Message.MExportDirFinish _, _))) {
+        transport.send(parcel);
+      }
+    }
+
+    @Override
+    public @Nullable Parcel receive() {
+      return transport.receive();
+    }
+  }
+
+  private record Forgetful(Fault fault, Journal journal) implements Journal {
+    @Override
+    public Vector<JournalRecord> read() {
+      return journal.read();
+    }
+
+    @Override
+    public void append(JournalRecord record) {
+      journal.append(
+          switch (record) {
+            case Logged logged when fault == EMPTY_IMPORT ->
+                new Logged(logged.entry(), TreeMap.empty());
+            case Checkpoint it when fault == EMPTY_CHECKPOINT ->
+                new Checkpoint(
+                    it.rank(),
+                    it.life(),
+                    it.incarnation(),
+                    it.treeVersion(),
+                    it.parent(),
+                    it.entries(),
+                    it.error(),
+                    it.askedToStop(),
+                    it.maxSize(),
+                    TreeMap.empty());
+            default -> record;
+          });
+    }
+
+    @Override
+    public int saved() {
+      return journal.saved();
+    }
+  }
+
+  /// Keeps the last updates in memory, like a disk with a cache.
+  private static final class Boastful implements Journal {
+    private static final int CACHED = 16;
+
+    private final Journal journal;
+    private final Queue<JournalRecord> cache = new ArrayDeque<>();
+    private int unreported;
+
+    Boastful(Journal journal) {
+      this.journal = journal;
+    }
+
+    @Override
+    public Vector<JournalRecord> read() {
+      return journal.read();
+    }
+
+    @Override
+    public void append(JournalRecord record) {
+      unreported++;
+      cache.add(record);
+      while (cache.size() > (record instanceof JournalRecord.Update ? CACHED : 0)) {
+        journal.append(cache.remove());
+      }
+    }
+
+    @Override
+    public int saved() {
+      journal.saved();
+      int claimed = unreported;
+      unreported = 0;
+      return claimed;
+    }
+  }
+}

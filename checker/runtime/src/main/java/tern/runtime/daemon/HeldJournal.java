@@ -1,0 +1,50 @@
+package tern.runtime.daemon;
+
+import io.vavr.collection.Vector;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import tern.runtime.Journal;
+import tern.runtime.JournalRecord;
+import tern.runtime.JournalRecord.Checkpoint;
+
+/// A journal that holds the kernel's entries back, as a slow disk would, until a trace needs them.
+final class HeldJournal implements Journal {
+  private final Journal journal;
+  private final Queue<JournalRecord> held = new ArrayDeque<>();
+  private int writing;
+
+  HeldJournal(Journal journal) {
+    this.journal = journal;
+  }
+
+  @Override
+  public Vector<JournalRecord> read() {
+    return journal.read();
+  }
+
+  @Override
+  public void append(JournalRecord record) {
+    held.add(record);
+    if (record instanceof Checkpoint) {
+      release(held.size());
+    }
+  }
+
+  void release(int records) {
+    for (int i = 0; i < records; i++) {
+      journal.append(held.remove());
+      writing++;
+    }
+  }
+
+  @Override
+  public int saved() {
+    int saved = journal.saved();
+    writing -= saved;
+    return saved;
+  }
+
+  boolean isIdle() {
+    return writing == 0;
+  }
+}

@@ -1,0 +1,53 @@
+package tern.runtime.daemon;
+
+import io.vavr.control.Option;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Dir;
+import tern.runtime.Answer;
+import tern.runtime.Operation;
+import tern.runtime.Request;
+import tern.runtime.Requests;
+import tern.runtime.wire.Wire;
+
+/// Requests without the [Order]s among them, which wait here.
+final class Orders implements Requests {
+  private final Requests requests;
+  private final Queue<Request> orders = new ArrayDeque<>();
+
+  Orders(Requests requests) {
+    this.requests = requests;
+  }
+
+  @Override
+  public @Nullable Request receive() {
+    var request = requests.receive();
+    while (request != null
+        && request.operation() instanceof Operation.Read read
+        && read.dir().equals(Dir.NONE)) {
+      orders.add(request);
+      request = requests.receive();
+    }
+    return request;
+  }
+
+  @Override
+  public void answer(Request request, Answer answer) {
+    requests.answer(request, answer);
+  }
+
+  /// Carries them out: `act` tells why one cannot be.
+  void obey(Function<Order, Option<String>> act, Function<Order, Status> status) {
+    while (!orders.isEmpty()) {
+      var request = orders.remove();
+      var order = Wire.read(Order.class, ((Operation.Read) request.operation()).query());
+      answer(
+          request,
+          act.apply(order)
+              .<Answer>map(Answer.Refused::new)
+              .getOrElse(() -> status.apply(order).answer()));
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package tern.runtime.daemon;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.control.Option;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.invariant.QuietInvariants;
+import tern.runtime.Access;
+import tern.runtime.Ready;
+import tern.runtime.Server;
+import tern.runtime.local.FileStorage;
+import tern.runtime.local.Site;
+import tern.runtime.wire.Wire;
+
+/// A rank that serves files.
+final class RankDaemon {
+  /// Files written back on one order: few enough for the next beacon to be in time.
+  private static final int BATCH = 32;
+
+  private final Setup setup;
+  private final NoteLog notes;
+  private final FileStorage storage;
+  private final HeldJournal held;
+  private final Orders orders;
+  private final Server server;
+
+  RankDaemon(Setup setup, Site site, Rank rank, Site.Seat seat, NoteLog notes) {
+    this.setup = setup;
+    this.notes = notes;
+    storage = new FileStorage(Setup.files(site.home()));
+    held = new HeldJournal(seat.journal());
+    orders = new Orders(seat.endpoint().requests());
+    var host = seat.host(storage).with(orders).with(setup.led() ? held : seat.journal());
+    server =
+        new Server(
+            site.model(),
+            rank,
+            setup.fault().map(it -> it.breaking(host, this::mds)).getOrElse(host),
+            this::note);
+  }
+
+  private Mds mds() {
+    return server.node().mds();
+  }
+
+  void run() {
+    if (setup.led()) {
+      server.node().lead();
+    }
+    if (mds().halted()) {
+      notes.add(new Note.Opened(mds().rank(), server.node().treeVersion(), Note.kept(mds())));
+    }
+    while (true) {
+      server.turn();
+      orders.obey(this::act, this::status);
+      server.await();
+    }
+  }
+
+  private void note(Ready ready) {
+    for (var step : ready.steps()) {
+      notes.add(
+          new Note.OfRank(
+              step.event(),
+              step.next().map().epoch(),
+              setup.isSmall() ? Option.some(Wire.digest(step.next())) : Option.none()));
+    }
+  }
+
+  private Option<String> act(Order order) {
+    var node = server.node();
+    switch (order) {
+      case Order.Look _ -> {}
+      case Order.Audit _ ->
+          notes.add(new Note.Audited(mds().rank(), node.treeVersion(), Wire.digest(mds())));
+      case Order.WriteBack _ -> storage.writeBack(node::isWritable, BATCH);
+      case Order.Save(var entries) -> held.release(entries);
+      case Order.Take(var event, var epoch) -> {
+        var refusal =
+            node.take(
+                event instanceof Event.Seeing
+                    ? Enabled.map(mds(), 1 + node.maps().indexWhere(map -> map.epoch() == epoch))
+                    : (Event.AtRank) event);
+        server.turn();
+        return refusal;
+      }
+    }
+    return Option.none();
+  }
+
+  private Status status(Order order) {
+    var m = mds();
+    var dirs = order instanceof Order.Look look ? look.dirs() : TreeSet.<Dir>empty();
+    return new Status(
+        server.node().seen(),
+        m.halted() ? TreeMap.empty() : TreeMap.of(m.rank(), m.state()),
+        dirs.foldLeft(TreeMap.empty(), (all, d) -> all.put(d, Access.of(m, d))),
+        setup.led() ? held.isIdle() : QuietInvariants.isQuiet(m) && m.journal().isEmpty(),
+        storage.dirtyFiles(),
+        setup.led() ? Wire.digest(m) : 0);
+  }
+}

@@ -1,0 +1,93 @@
+package tern.runtime.daemon;
+
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import tern.kernel.KillPoint;
+import tern.kernel.Repair;
+import tern.kernel.cache.Tree;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Shape;
+import tern.kernel.session.Client;
+import tern.runtime.Names;
+import tern.runtime.StopException;
+import tern.runtime.local.Disk;
+import tern.runtime.local.FileStorage;
+import tern.runtime.local.Site;
+import tern.runtime.wire.Bytes;
+import tern.runtime.wire.Wire;
+import tern.runtime.wire.WireException;
+
+/// What all processes of a run are told, in a file of its directory.
+///
+/// @param led whether they take only the steps that they are ordered to
+/// @param slowDisk milliseconds that each sync takes longer
+/// @param port the monitor's, which those of ranks and clients follow; 0 for any
+/// @param fault what the hosts of ranks do wrong
+public record Setup(
+    Shape shape,
+    TreeSet<KillPoint> kills,
+    TreeSet<Repair> repairs,
+    boolean led,
+    int slowDisk,
+    int port,
+    Option<Fault> fault) {
+  /// Up to so many dirfrags, a rank's value is compared and checked after every step.
+  public static final int SMALL = 100;
+
+  /// The model, without bounds.
+  public Model model() {
+    return Model.of(
+        shape,
+        kills,
+        Vector.of(Budget.Kind.values())
+            .foldLeft(Budget.NONE, (all, kind) -> all.with(kind, Integer.MAX_VALUE)),
+        repairs);
+  }
+
+  /// Whether the tree begins with at most [#SMALL] dirfrags.
+  public boolean isSmall() {
+    return shape.parent().size() <= SMALL;
+  }
+
+  /// The monitor, the ranks and the clients.
+  public Vector<String> names() {
+    return Vector.of(Names.MONITOR)
+        .appendAll(shape.allRanks().toVector().map(Names::of))
+        .appendAll(shape.clients().keysIterator().map(Client::name));
+  }
+
+  /// Where the ranks keep the users' files.
+  public static Path files(Path home) {
+    return home.resolve("files");
+  }
+
+  /// Prepares the directory of a run.
+  public void write(Path home) throws IOException {
+    FileStorage.create(files(home), Tree.of(shape.parent()));
+    Files.createDirectories(NoteLog.directory(home));
+    Files.write(home.resolve("setup"), Wire.write(Setup.class, this).toArray());
+  }
+
+  static Setup read(Path home) {
+    try {
+      return Wire.read(Setup.class, Bytes.of(Files.readAllBytes(home.resolve("setup"))));
+    } catch (IOException | WireException e) {
+      throw new StopException("cannot read " + home.resolve("setup"), e);
+    }
+  }
+
+  Site site(Path home, String name) {
+    var at =
+        new InetSocketAddress(
+            InetAddress.getLoopbackAddress(), port == 0 ? 0 : port + names().indexOf(name));
+    return new Site(model(), home, at, Disk.slow(Duration.ofMillis(slowDisk)), System.err::println);
+  }
+}

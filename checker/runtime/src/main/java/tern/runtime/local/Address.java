@@ -1,0 +1,53 @@
+package tern.runtime.local;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+import tern.runtime.StopException;
+import tern.runtime.wire.Frames;
+import tern.runtime.wire.WireException;
+
+/// Where a process listens, in a file that only its user can read. The random key tells it from any
+/// other process that has had the port.
+record Address(String host, int port, long key) {
+  static boolean isName(String name) {
+    return name.matches("[\\w-]{1,64}");
+  }
+
+  static Path file(Path home, String name) {
+    if (!isName(name)) {
+      throw new StopException("a name has up to 64 letters, digits, _ and -, unlike " + name);
+    }
+    return home.resolve(name + ".address");
+  }
+
+  static @Nullable Address read(Path home, String name) {
+    try {
+      return Frames.next(
+          Address.class, ByteBuffer.wrap(Files.readAllBytes(file(home, name))), Frames.LIMIT);
+    } catch (NoSuchFileException | WireException _) {
+      return null;
+    } catch (IOException e) {
+      throw new StopException("cannot read " + file(home, name), e);
+    }
+  }
+
+  void announce(Path home, String name) {
+    var file = file(home, name);
+    try {
+      var fresh = Files.createTempFile(Files.createDirectories(home), name, ".new");
+      try (var out = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+        out.write(Frames.of(Address.class, this));
+      }
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new StopException("cannot write " + file, e);
+    }
+  }
+}

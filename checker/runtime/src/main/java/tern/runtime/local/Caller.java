@@ -1,0 +1,109 @@
+package tern.runtime.local;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import tern.runtime.Answer;
+import tern.runtime.Names;
+import tern.runtime.Operation;
+import tern.runtime.StopException;
+
+/// A user of a cluster, on one thread.
+public final class Caller implements AutoCloseable {
+  /// The answer when no process has the name: nothing was sent.
+  public static final Answer NOBODY = new Answer.Refused("nobody listens");
+
+  private record Open(String to, Consumer<Answer> then) {}
+
+  private final Sockets sockets;
+  private final Path address;
+  private final Map<Long, Open> open = new HashMap<>();
+  private final List<Runnable> ended = new ArrayList<>();
+  private long lastId;
+
+  Caller(Site site) {
+    var name = "user-" + UUID.randomUUID();
+    address = Address.file(site.home(), name);
+    sockets = new Sockets(site, name);
+    sockets.listen();
+  }
+
+  /// Asks a process, by [Names]. A later [#poll] delivers the answer.
+  public void ask(String to, Operation operation, Consumer<Answer> then) {
+    if (sockets.send(to, 0, new Packet.Asked(++lastId, operation))) {
+      open.put(lastId, new Open(to, then));
+    } else {
+      ended.add(() -> then.accept(NOBODY));
+    }
+  }
+
+  /// Waits at most so long, and delivers the answers that have come.
+  public void poll(long millis) {
+    var lost =
+        sockets.poll(
+            millis,
+            (_, packet) -> {
+              if (packet instanceof Packet.Answered(var id, var answer)) {
+                end(id, answer);
+              }
+            });
+    if (!lost.isEmpty()) {
+      Map.copyOf(open)
+          .forEach((id, request) -> {
+            if (lost.contains(request.to())) {
+              end(id, new Answer.Unknown());
+            }
+          });
+    }
+    var all = List.copyOf(ended);
+    ended.clear();
+    all.forEach(Runnable::run);
+  }
+
+  private void end(long id, Answer answer) {
+    var request = open.remove(id);
+    if (request != null) {
+      ended.add(() -> request.then().accept(answer));
+    }
+  }
+
+  /// Asks and waits: for a process to listen, and through hints to the owner. When the time is over
+  /// the answer is [Answer.Unknown].
+  public Answer call(String first, Operation operation, Duration patience) {
+    long start = System.nanoTime();
+    var answers = new ArrayDeque<Answer>();
+    var to = first;
+    ask(to, operation, answers::add);
+    while (System.nanoTime() - start < patience.toNanos()) {
+      poll(10);
+      var answer = answers.poll();
+      if (answer instanceof Answer.Elsewhere(var hint)) {
+        to = Names.of(hint);
+        ask(to, operation, answers::add);
+      } else if (NOBODY.equals(answer)) {
+        ask(to, operation, answers::add);
+      } else if (answer != null) {
+        return answer;
+      }
+    }
+    return new Answer.Unknown();
+  }
+
+  @Override
+  public void close() {
+    sockets.close();
+    try {
+      Files.deleteIfExists(address);
+    } catch (IOException e) {
+      throw new StopException("cannot delete " + address, e);
+    }
+  }
+}

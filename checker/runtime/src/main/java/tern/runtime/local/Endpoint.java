@@ -1,0 +1,114 @@
+package tern.runtime.local;
+
+import io.vavr.collection.TreeSet;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+import tern.runtime.Answer;
+import tern.runtime.Bulletin;
+import tern.runtime.Clock;
+import tern.runtime.MonitorLink;
+import tern.runtime.Names;
+import tern.runtime.Parcel;
+import tern.runtime.Report;
+import tern.runtime.Request;
+import tern.runtime.Requests;
+import tern.runtime.Transport;
+import tern.runtime.wire.WireException;
+
+/// The transport, the link to the monitor, the requests and the clock of one process, over TCP.
+public final class Endpoint implements Clock, AutoCloseable {
+  final Sockets sockets;
+  final Queue<Report> reports = new ArrayDeque<>();
+
+  private final String name;
+  private final TreeSet<String> members;
+  private final Queue<Parcel> parcels = new ArrayDeque<>();
+  private final Queue<Bulletin> bulletins = new ArrayDeque<>();
+  private final Queue<Request> requests = new ArrayDeque<>();
+
+  Endpoint(Site site, String name) {
+    this.name = name;
+    members = Names.members(site.model().rules());
+    sockets = new Sockets(site, name);
+  }
+
+  @Override
+  public long millis() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  @Override
+  public void await(long millis) {
+    sockets.poll(millis, this::sort);
+  }
+
+  private void sort(String from, Packet packet) {
+    switch (packet) {
+      case Packet.Asked(var id, var operation) -> requests.add(new Request(from, id, operation));
+      case Packet.Published(var bulletin) when from.equals(Names.MONITOR) ->
+          bulletins.add(bulletin);
+      case Packet.Posted(var parcel)
+          when members.contains(from)
+              && parcel.sender().equals(from)
+              && parcel.receiver().equals(name) ->
+          parcels.add(parcel);
+      case Packet.Reported(var report)
+          when members.contains(from)
+              && report.member().equals(from)
+              && name.equals(Names.MONITOR) ->
+          reports.add(report);
+      default -> throw new WireException("nobody of that name may send it");
+    }
+  }
+
+  /// To ranks and clients.
+  public Transport transport() {
+    return new Transport() {
+      @Override
+      public void send(Parcel parcel) {
+        sockets.send(parcel.receiver(), parcel.instance(), new Packet.Posted(parcel));
+      }
+
+      @Override
+      public @Nullable Parcel receive() {
+        return parcels.poll();
+      }
+    };
+  }
+
+  /// To the monitor.
+  public MonitorLink monitor() {
+    return new MonitorLink() {
+      @Override
+      public void report(Report report) {
+        sockets.send(Names.MONITOR, 0, new Packet.Reported(report));
+      }
+
+      @Override
+      public @Nullable Bulletin receive() {
+        return bulletins.poll();
+      }
+    };
+  }
+
+  /// From [Caller]s.
+  public Requests requests() {
+    return new Requests() {
+      @Override
+      public @Nullable Request receive() {
+        return requests.poll();
+      }
+
+      @Override
+      public void answer(Request request, Answer answer) {
+        sockets.send(request.from(), 0, new Packet.Answered(request.id(), answer));
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    sockets.close();
+  }
+}

@@ -1,0 +1,234 @@
+package tern.runtime.local;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import tern.kernel.Dir;
+import tern.kernel.cache.Tree;
+import tern.runtime.Answer;
+import tern.runtime.StopException;
+import tern.runtime.Storage;
+import tern.runtime.TreeChange;
+import tern.runtime.wire.Bytes;
+import tern.runtime.wire.Wire;
+import tern.runtime.wire.WireException;
+
+/// Small files, in a directory that all ranks share. A write stays in memory and in the journal
+/// until it is written back and synced; only such files travel with an export. An update is made by
+/// [#write]; a query is the name of a file.
+public final class FileStorage implements Storage {
+  /// So many files are written back at a tick, on the server's thread.
+  private static final int PER_TICK = 4;
+
+  private static final int LONGEST_NAME = 255;
+
+  private record Put(String name, Bytes content) {}
+
+  private record Folder(Vector<String> names, Vector<Bytes> contents) {}
+
+  private final Path root;
+  private final Map<Dir, Map<String, Bytes>> dirty = new LinkedHashMap<>();
+
+  /// The files below a directory that [#create] has prepared.
+  public FileStorage(Path root) {
+    this.root = root;
+  }
+
+  /// Makes the directories of a new cluster.
+  public static void create(Path root, Tree tree) throws IOException {
+    for (var d : tree.parent().keysIterator()) {
+      Files.createDirectories(path(root, d));
+    }
+    for (var d : tree.children().keysIterator().filter(tree.parent()::containsKey)) {
+      Disk.syncNames(path(root, d));
+    }
+  }
+
+  /// Where a directory's files are.
+  public static Path path(Path root, Dir d) {
+    var path = Path.of(root.toString(), d.path()).toAbsolutePath().normalize();
+    if (!path.startsWith(root.toAbsolutePath().normalize())) {
+      throw new StopException("the directory " + d + " is not below " + root);
+    }
+    return path;
+  }
+
+  /// The update that gives a file this content.
+  public static Bytes write(String name, Bytes content) {
+    return Wire.write(Put.class, new Put(name, content));
+  }
+
+  private static boolean isName(String name) {
+    return !List.of("", ".", "..").contains(name)
+        && name.indexOf('/') < 0
+        && name.indexOf(0) < 0
+        && Bytes.of(name).size() <= LONGEST_NAME;
+  }
+
+  private boolean canBeFile(Dir dir, String name) {
+    try {
+      return isName(name) && !Files.isDirectory(path(root, dir).resolve(name));
+    } catch (InvalidPathException _) {
+      return false;
+    }
+  }
+
+  @Override
+  public Option<String> objection(Dir dir, Bytes update) {
+    try {
+      return Option.when(
+          !canBeFile(dir, Wire.read(Put.class, update).name()), "no file can have that name");
+    } catch (WireException e) {
+      return Option.some("that is no write: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public Option<String> objection(TreeChange change) {
+    if (change.removes()) {
+      try (var files = Files.list(path(root, change.from()))) {
+        return Option.when(
+            dirty.containsKey(change.from()) || files.findAny().isPresent(),
+            change.from() + " is not empty");
+      } catch (IOException e) {
+        throw new StopException("cannot list " + path(root, change.from()), e);
+      }
+    }
+    var name = change.to().path().substring(change.to().path().lastIndexOf('/') + 1);
+    return Option.when(
+        !canBeFile(change.target(), name)
+            || read(change.target(), Bytes.of(name)) instanceof Answer.Done,
+        "the name " + change.to() + " is taken or too long");
+  }
+
+  @Override
+  public void apply(Dir dir, Bytes update) {
+    var put = Wire.read(Put.class, update);
+    dirty.computeIfAbsent(dir, _ -> new LinkedHashMap<>()).put(put.name(), put.content());
+  }
+
+  @Override
+  public Answer read(Dir dir, Bytes query) {
+    var name = query.toString();
+    var content = dirty.getOrDefault(dir, Map.of()).get(name);
+    if (content != null) {
+      return new Answer.Done(content);
+    }
+    if (!canBeFile(dir, name)) {
+      return new Answer.Refused("no file can have that name");
+    }
+    var file = path(root, dir).resolve(name);
+    try {
+      return new Answer.Done(Bytes.of(Files.readAllBytes(file)));
+    } catch (NoSuchFileException _) {
+      return new Answer.Refused("there is no such file");
+    } catch (IOException e) {
+      throw new StopException("cannot read " + file, e);
+    }
+  }
+
+  @Override
+  public TreeMap<Dir, Bytes> pack(Predicate<Dir> dirs) {
+    return TreeMap.ofAll(dirty)
+        .filterKeys(dirs)
+        .mapValues(files ->
+            Wire.write(
+                Folder.class,
+                new Folder(Vector.ofAll(files.keySet()), Vector.ofAll(files.values()))));
+  }
+
+  @Override
+  public void unpack(Dir dir, Bytes contents) {
+    var folder = Wire.read(Folder.class, contents);
+    var files = LinkedHashMap.<String, Bytes>newLinkedHashMap(folder.names().size());
+    var rest = folder.contents().iterator();
+    folder.names().forEach(name -> files.put(name, rest.next()));
+    dirty.put(dir, files);
+  }
+
+  @Override
+  public void retain(Predicate<Dir> dirs) {
+    dirty.keySet().removeIf(dirs.negate());
+  }
+
+  @Override
+  public void reshape(TreeChange change) {
+    var from = path(root, change.from());
+    var to = path(root, change.to());
+    try {
+      if (change.makes()) {
+        Files.createDirectories(to);
+      } else if (change.removes()) {
+        Files.deleteIfExists(from);
+      } else if (Files.exists(from)) {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+      }
+      Disk.syncNames(from.resolveSibling("."));
+      Disk.syncNames(to.resolveSibling("."));
+    } catch (IOException e) {
+      throw new StopException("cannot " + change + " in " + root, e);
+    }
+    var moved = TreeMap.ofAll(dirty).filterKeys(change::moves);
+    dirty.keySet().removeIf(change::moves);
+    moved.forEach((d, files) -> dirty.put(change.renamed(d), files));
+  }
+
+  @Override
+  public void writeBack(Predicate<Dir> writable) {
+    writeBack(writable, PER_TICK);
+  }
+
+  /// Writes back up to so many files of the directory whose turn it is. A file that a crash tears
+  /// is still in the journal.
+  public void writeBack(Predicate<Dir> writable, int most) {
+    dirty.keySet().stream()
+        .filter(writable)
+        .findFirst()
+        .ifPresent(d -> {
+          var files = Objects.requireNonNull(dirty.remove(d));
+          var rest = files.entrySet().iterator();
+          try {
+            for (int i = 0; i < most && rest.hasNext(); i++) {
+              var file = rest.next();
+              save(path(root, d).resolve(file.getKey()), file.getValue());
+              rest.remove();
+            }
+            Disk.syncNames(path(root, d));
+          } catch (IOException e) {
+            throw new StopException("cannot write to " + path(root, d), e);
+          }
+          if (!files.isEmpty()) {
+            dirty.put(d, files);
+          }
+        });
+  }
+
+  private static void save(Path file, Bytes content) throws IOException {
+    try (var out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      var bytes = ByteBuffer.wrap(content.toArray());
+      while (bytes.hasRemaining()) {
+        out.write(bytes);
+      }
+      Disk.PLAIN.sync(out.truncate(content.size()));
+    }
+  }
+
+  /// How many files are not written back.
+  public int dirtyFiles() {
+    return dirty.values().stream().mapToInt(Map::size).sum();
+  }
+}

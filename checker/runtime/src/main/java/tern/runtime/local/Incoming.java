@@ -1,0 +1,85 @@
+package tern.runtime.local;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import tern.runtime.wire.Frames;
+import tern.runtime.wire.Wire;
+import tern.runtime.wire.WireException;
+
+/// A connection from another process: `TERN`, the version, a hello, and packets.
+final class Incoming {
+  private static final int LONGEST_HELLO = 256;
+
+  private final SocketChannel channel;
+  private final long key;
+  private ByteBuffer buffer = ByteBuffer.allocate(4096);
+  private boolean versioned;
+  private @Nullable String peer;
+
+  Incoming(SocketChannel channel, long key) {
+    this.channel = channel;
+    this.key = key;
+  }
+
+  String peer() {
+    return peer == null ? "port " + channel.socket().getPort() : peer;
+  }
+
+  /// Delivers the packets that are whole; false at the end.
+  ///
+  /// @throws WireException if the connection is to be refused
+  boolean read(BiConsumer<String, Packet> receiver) {
+    int count;
+    try {
+      count = channel.read(buffer);
+    } catch (IOException _) {
+      count = -1;
+    }
+    buffer.flip();
+    if (!versioned && buffer.remaining() >= 2 * Integer.BYTES) {
+      version();
+    }
+    for (var packet = next(); packet != null; packet = next()) {
+      if (peer != null) {
+        receiver.accept(peer, packet);
+      } else if (packet instanceof Packet.Hello hello
+          && hello.key() == key
+          && Address.isName(hello.name())) {
+        peer = hello.name();
+      } else {
+        throw new WireException("it does not have this process's key");
+      }
+    }
+    if (count < 0 && buffer.hasRemaining()) {
+      throw new WireException("it is cut off");
+    }
+    if (buffer.position() > 0) {
+      buffer.compact();
+    } else if (buffer.limit() < buffer.capacity()) {
+      buffer.position(buffer.limit()).limit(buffer.capacity());
+    } else {
+      buffer = ByteBuffer.allocate(2 * buffer.capacity()).put(buffer);
+    }
+    return count >= 0;
+  }
+
+  private @Nullable Packet next() {
+    return versioned
+        ? Frames.next(Packet.class, buffer, peer == null ? LONGEST_HELLO : Frames.LIMIT)
+        : null;
+  }
+
+  private void version() {
+    if (buffer.getInt() != RecordFile.MAGIC) {
+      throw new WireException("it is not in Tern's format");
+    }
+    int version = buffer.getInt();
+    if (version != Wire.VERSION) {
+      throw new WireException("it has format version %d, not %d".formatted(version, Wire.VERSION));
+    }
+    versioned = true;
+  }
+}

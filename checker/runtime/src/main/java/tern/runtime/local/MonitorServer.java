@@ -1,0 +1,110 @@
+package tern.runtime.local;
+
+import io.vavr.collection.Vector;
+import java.util.List;
+import java.util.function.Consumer;
+import tern.runtime.Answer;
+import tern.runtime.Bulletin;
+import tern.runtime.Clock;
+import tern.runtime.MonitorNode;
+import tern.runtime.Names;
+import tern.runtime.Report;
+import tern.runtime.Request;
+import tern.runtime.Requests;
+import tern.runtime.StopException;
+
+/// The loop of a [MonitorNode], with its bulletins in a locked file.
+public final class MonitorServer implements AutoCloseable {
+  private final RecordFile<Bulletin> file;
+  private final Endpoint endpoint;
+  private final Consumer<Bulletin> observer;
+  private final MonitorNode node;
+  private Vector<Bulletin> saved = Vector.empty();
+  private long nextTick;
+
+  MonitorServer(Site site, Consumer<Bulletin> observer) {
+    this.observer = observer;
+    file = new RecordFile<>(site.journal(Names.MONITOR), Bulletin.class, site.disk());
+    endpoint = new Endpoint(site, Names.MONITOR);
+    try {
+      saved = file.read();
+      if (!saved.isEmpty()) {
+        trim();
+        observer.accept(saved.last());
+      }
+      endpoint.sockets.listen();
+    } catch (StopException e) {
+      close();
+      throw e;
+    }
+    node = new MonitorNode(site.model().rules(), saved, new Local());
+    nextTick = endpoint.millis();
+  }
+
+  private void trim() {
+    saved = saved.takeRight(MonitorNode.KEPT);
+    file.replace(saved.asJava());
+  }
+
+  /// The node, for use between two turns.
+  public MonitorNode node() {
+    return node;
+  }
+
+  /// What administrators ask; after each turn it is for [MonitorNode#request].
+  public Requests requests() {
+    return endpoint.requests();
+  }
+
+  /// Serves until the thread is interrupted.
+  public void run() {
+    var requests = requests();
+    while (!Thread.currentThread().isInterrupted()) {
+      turn();
+      for (var it = requests.receive(); it != null; it = requests.receive()) {
+        node.request(it);
+      }
+    }
+  }
+
+  /// Waits for reports or the next tick, and handles them.
+  public void turn() {
+    endpoint.await(nextTick - endpoint.millis());
+    while (!endpoint.reports.isEmpty()) {
+      node.report(endpoint.reports.remove());
+    }
+    if (endpoint.millis() >= nextTick) {
+      nextTick = endpoint.millis() + Clock.TICK;
+      node.tick();
+    }
+  }
+
+  @Override
+  public void close() {
+    endpoint.close();
+    file.close();
+  }
+
+  private final class Local implements MonitorNode.World {
+    @Override
+    public void save(Bulletin bulletin) {
+      saved = saved.append(bulletin);
+      if (saved.size() == 1 || saved.size() > 2 * MonitorNode.KEPT) {
+        trim();
+      } else {
+        file.append(List.of(bulletin));
+      }
+      observer.accept(bulletin);
+    }
+
+    @Override
+    public void send(Report.Beacon to, Bulletin bulletin) {
+      endpoint.sockets.send(to.member(), to.life(), new Packet.Published(bulletin));
+    }
+
+    @Override
+    public void answer(Request request, Answer answer) {
+      requests().answer(request, answer);
+    }
+  }
+}

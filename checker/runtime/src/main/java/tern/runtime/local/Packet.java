@@ -1,0 +1,23 @@
+package tern.runtime.local;
+
+import tern.runtime.Answer;
+import tern.runtime.Bulletin;
+import tern.runtime.Operation;
+import tern.runtime.Parcel;
+import tern.runtime.Report;
+
+/// What travels on a connection.
+sealed interface Packet {
+  /// The first on each: who calls, and the key of the process that it means.
+  record Hello(String name, long key) implements Packet {}
+
+  record Posted(Parcel parcel) implements Packet {}
+
+  record Reported(Report report) implements Packet {}
+
+  record Published(Bulletin bulletin) implements Packet {}
+
+  record Asked(long id, Operation operation) implements Packet {}
+
+  record Answered(long id, Answer answer) implements Packet {}
+}

@@ -1,0 +1,164 @@
+package tern.runtime.local;
+
+import io.vavr.collection.Vector;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tern.runtime.StopException;
+import tern.runtime.wire.Frames;
+import tern.runtime.wire.Wire;
+import tern.runtime.wire.WireException;
+
+/// A file of [Frames] behind a header: `TERN`, the version, and the synced length with its
+/// complement. Up to that length everything must be whole. After it, a record that is not whole was
+/// never acknowledged, and is dropped. The length is updated after each sync and becomes durable
+/// with the next.
+final class RecordFile<T> implements AutoCloseable {
+  static final int MAGIC = 0x5445524E;
+  private static final int HEADER = 24;
+
+  private final Path path;
+  private final Class<T> type;
+  private final Disk disk;
+  private final Claim claim;
+  private @Nullable FileChannel file;
+
+  RecordFile(Path path, Class<T> type, Disk disk) {
+    this.path = path;
+    this.type = type;
+    this.disk = disk;
+    try {
+      claim = new Claim(path);
+    } catch (IOException e) {
+      throw new StopException("cannot open " + path, e);
+    }
+  }
+
+  Vector<T> read() {
+    try {
+      if (Files.exists(path)) {
+        return records(ByteBuffer.wrap(Files.readAllBytes(path)));
+      }
+      if (claim.wasUsed()) {
+        throw new StopException(path + " is missing");
+      }
+      return Vector.empty();
+    } catch (IOException e) {
+      throw new StopException("cannot read " + path, e);
+    }
+  }
+
+  private Vector<T> records(ByteBuffer in) {
+    long synced = header(in);
+    var all = new ArrayList<T>();
+    var why = "its length is wrong";
+    try {
+      for (var it = Frames.next(type, in, Frames.LIMIT);
+          it != null;
+          it = Frames.next(type, in, Frames.LIMIT)) {
+        all.add(it);
+      }
+    } catch (WireException e) {
+      why = e.getMessage();
+    }
+    if (in.position() < synced) {
+      throw new StopException(
+          "%s is damaged in the record at byte %d: %s".formatted(path, in.position(), why));
+    }
+    return Vector.ofAll(all);
+  }
+
+  private long header(ByteBuffer in) {
+    if (in.remaining() < HEADER || in.getInt() != MAGIC) {
+      throw new StopException(path + " does not begin like a journal");
+    }
+    int version = in.getInt();
+    if (version != Wire.VERSION) {
+      throw new StopException(
+          "%s has format version %d, not %d".formatted(path, version, Wire.VERSION));
+    }
+    long synced = in.getLong();
+    if (synced != ~in.getLong()) {
+      throw new StopException(path + " is damaged in its header");
+    }
+    if (synced > in.limit()) {
+      throw new StopException(
+          "%s is cut off: it has %d of %d bytes".formatted(path, in.limit(), synced));
+    }
+    return synced;
+  }
+
+  /// Puts a new file in its place, in one step. A process does so before it appends.
+  void replace(List<T> records) {
+    var fresh = path.resolveSibling(path.getFileName() + ".new");
+    try {
+      if (file != null) {
+        file.close();
+      }
+      var next =
+          FileChannel.open(
+              fresh,
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.TRUNCATE_EXISTING);
+      file = next;
+      write(next.position(HEADER), records);
+      mark(next);
+      disk.sync(next);
+      Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
+      Disk.syncNames(path.resolveSibling("."));
+      claim.markUsed();
+    } catch (IOException | WireException e) {
+      throw new StopException("cannot write " + path, e);
+    }
+  }
+
+  void append(List<T> records) {
+    var out = Objects.requireNonNull(file, "a journal begins with a checkpoint");
+    try {
+      write(out, records);
+      disk.sync(out);
+      mark(out);
+    } catch (IOException | WireException e) {
+      throw new StopException("cannot write " + path, e);
+    }
+  }
+
+  private void write(FileChannel out, List<T> records) throws IOException {
+    var frames = records.stream().map(record -> Frames.of(type, record)).toArray(ByteBuffer[]::new);
+    while (frames[frames.length - 1].hasRemaining()) {
+      out.write(frames);
+    }
+  }
+
+  private static void mark(FileChannel out) throws IOException {
+    long length = out.position();
+    out.write(
+        ByteBuffer.allocate(HEADER)
+            .putInt(MAGIC)
+            .putInt(Wire.VERSION)
+            .putLong(length)
+            .putLong(~length)
+            .flip(),
+        0);
+  }
+
+  @Override
+  public void close() {
+    try (claim) {
+      if (file != null) {
+        file.close();
+      }
+    } catch (IOException e) {
+      throw new StopException("cannot close " + path, e);
+    }
+  }
+}

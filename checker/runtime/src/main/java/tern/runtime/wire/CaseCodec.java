@@ -1,0 +1,63 @@
+package tern.runtime.wire;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/// A sealed type or an enum. The number of a case comes from its name, since new cases are not
+/// always declared last.
+final class CaseCodec implements Codec {
+  private static final int FOUR_BYTES = (1 << 28) - 1;
+
+  private final Class<?> type;
+  private final Map<Long, Object> cases = new HashMap<>();
+
+  CaseCodec(Class<?> type) {
+    this.type = type;
+    collect(type);
+  }
+
+  private void collect(Class<?> from) {
+    if (from.isEnum()) {
+      for (Object constant : from.getEnumConstants()) {
+        add(((Enum<?>) constant).name(), constant);
+      }
+    } else if (from.isSealed()) {
+      for (var permitted : from.getPermittedSubclasses()) {
+        collect(permitted);
+      }
+    } else {
+      add(from.getSimpleName(), from);
+    }
+  }
+
+  private void add(String name, Object one) {
+    var other = cases.put(number(name), one);
+    if (other != null && !other.equals(one)) {
+      throw new IllegalArgumentException(
+          one + " and " + other + " have the same number: rename one");
+    }
+  }
+
+  private static long number(String name) {
+    return name.hashCode() & FOUR_BYTES;
+  }
+
+  @Override
+  public void write(Object value, Sink out) {
+    if (value instanceof Enum<?> constant) {
+      out.number(number(constant.name()));
+    } else {
+      out.number(number(value.getClass().getSimpleName()));
+      Codecs.of(value.getClass()).write(value, out);
+    }
+  }
+
+  @Override
+  public Object read(Source in) {
+    var found = cases.get(in.number());
+    if (found == null) {
+      throw new WireException("it has an unknown kind of " + type.getSimpleName());
+    }
+    return found instanceof Class<?> kind ? Codecs.of(kind).read(in) : found;
+  }
+}

@@ -1,0 +1,7 @@
+/// Records as bytes, for sockets and journals.
+///
+/// Stable: programs written against this package work with every later release.
+@NullMarked
+package tern.runtime.wire;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,215 @@
+package tern.checker.cli;
+
+import io.vavr.Tuple;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tern.checker.model.Manifest.Protocol;
+import tern.checker.page.Browser;
+import tern.checker.page.PageServer;
+import tern.checker.run.Jvm;
+import tern.checker.run.LiveView;
+import tern.checker.run.Plan;
+import tern.checker.run.Trial;
+import tern.checker.run.WarmStart;
+import tern.kernel.Repair;
+import tern.runtime.StopException;
+import tern.tla.Cleanup;
+import tern.tla.OutputFile;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+import tern.tla.trace.TraceHead;
+
+/// `tern run`: the kernel in real servers.
+@Command(
+    name = "run",
+    description = {
+      "Runs a cluster of real processes under load, and kills some.",
+      "Then it reads the files back, and replays every step on the kernel.",
+      "Exit code: 0 all is well, or a finding ends as expected; 1 not so; 2 bad input.",
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  tern run",
+      "  tern run --kill 20 --pause 2 --slow-disk 5 --page",
+      "  tern run --fault thawed",
+      "  tern run --lead unknown-cancel",
+    })
+final class RunCommand implements Callable<Integer> {
+  private static final List<String> WITH_LEAD =
+      List.of("--lead", "--protocol", "--repair", "--directory", "--json", "--debug");
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "MODEL",
+      completionCandidates = KnownModels.class,
+      description = "Take the ranks, tree, clients and exports of this model, without its bounds.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--lead",
+      paramLabel = "NAME",
+      description = "Lead the processes along the trace of a finding, or of all.")
+  private @Nullable String lead;
+
+  @Option(
+      names = "--protocol",
+      paramLabel = "PROTOCOL",
+      description = "sound: repaired (the default); seed: Nautilus (the default with --lead).")
+  private @Nullable Protocol protocol;
+
+  @Option(
+      names = "--repair",
+      paramLabel = "NAME",
+      description = "One more repair in force; tern repairs lists them.")
+  private List<Repair> repairs = new ArrayList<>();
+
+  @Option(
+      names = "--directory",
+      paramLabel = "DIR",
+      description = "Keep journals, files and merged.log in this new or empty directory.")
+  private @Nullable Path directory;
+
+  @Option(
+      names = "--trace",
+      paramLabel = "FILE",
+      description = "With a model: write the steps as a trace, for tern replay and tern explain.")
+  private @Nullable Path trace;
+
+  @Option(names = "--page", description = "Show the run in a browser, too.")
+  private boolean page;
+
+  @Option(names = "--json", description = "Print only the verdict, as JSON.")
+  private boolean json;
+
+  @Mixin private RunOptions options = new RunOptions();
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    try {
+      return (lead == null ? free() : led(lead)) ? Main.HOLDS : Main.VIOLATED;
+    } catch (IOException e) {
+      throw new UserError(
+          "cannot write to %s: %s"
+              .formatted(
+                  directory == null ? System.getProperty("java.io.tmpdir") : directory,
+                  TextFiles.reason(e)),
+          e);
+    } catch (StopException e) {
+      throw new UserError(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private boolean led(String finding) throws IOException {
+    refuse("--lead", option -> !WITH_LEAD.contains(option));
+    if (name != null) {
+      throw new UserError("a finding has its own model: leave " + name + " out");
+    }
+    return new RunLeads(repairs(Protocol.SEED), json, spec.commandLine().getOut())
+        .run(RunLeads.chosen(finding), home());
+  }
+
+  private TreeSet<Repair> repairs(Protocol usual) {
+    return (protocol == null ? usual : protocol) == Protocol.SOUND
+        ? TreeSet.of(Repair.values())
+        : TreeSet.ofAll(repairs);
+  }
+
+  private void refuse(String with, Predicate<String> unfit) {
+    for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+      if (unfit.test(option.longestName())) {
+        throw new UserError(option.longestName() + " does not go with " + with);
+      }
+    }
+  }
+
+  private Plan plan() {
+    if (name == null) {
+      if (trace != null) {
+        throw new UserError("--trace needs a model: tern run back-recovers --trace FILE");
+      }
+      return options.plan(options.shape(), repairs(Protocol.SOUND));
+    }
+    refuse("a model", List.of("--ranks", "--clients", "--dirfrags", "--mkdir")::contains);
+    var model = new ModelOptions().choose(name).model();
+    if (!model.kills().isEmpty() || model.shape().settings().injectSessionRace()) {
+      throw new UserError(
+          name + " has kill points or holds imports back, which tern run does not do");
+    }
+    return options.plan(model.shape(), repairs(Protocol.SOUND).addAll(model.repairs()));
+  }
+
+  private boolean free() throws IOException {
+    var plan = plan();
+    OutputFile.checkAny(trace);
+    var home = home();
+    var out = spec.commandLine().getOut();
+    var view = new LiveView(json ? new PrintWriter(Writer.nullWriter()) : out);
+    try (var server = page ? PageServer.live(view::json) : null;
+        view) {
+      if (server != null) {
+        Browser.open(
+            server.address().resolve("live.html"), json ? spec.commandLine().getErr() : out);
+        view.awaitViewer();
+      }
+      var jvm = WarmStart.of(Jvm.of(plan.setup().isSmall()), plan.kills() + plan.pauses());
+      var outcome = Trial.run(plan, home, jvm, view::tell, view::show);
+      view.end(outcome.lines());
+      if (json) {
+        out.println(outcome.json());
+      }
+      if (trace != null) {
+        OutputFile.write(trace, outcome.trace(head(plan)));
+      }
+      return outcome.isWell();
+    }
+  }
+
+  private TraceHead head(Plan plan) {
+    var bounds =
+        TreeMap.ofEntries(
+            Vector.of("Exports", "Pins", "Failures", "Standbys", "Stops", "Restarts", "Drains")
+                .map(it -> Tuple.of("Max" + it, "1000000")));
+    boolean sound = protocol != Protocol.SEED;
+    return new TraceHead(
+        name,
+        sound ? "sound" : "seed",
+        sound ? List.of() : plan.setup().repairs().map(Repair::toString).toJavaList(),
+        bounds.toJavaMap(),
+        null);
+  }
+
+  private Path home() throws IOException {
+    if (directory == null) {
+      return Cleanup.temporaryDirectory();
+    }
+    if (Files.isRegularFile(directory)) {
+      throw new UserError(directory + " is a file: --directory takes a new or empty directory");
+    }
+    try (var inside = Files.list(Files.createDirectories(directory))) {
+      if (inside.findAny().isPresent()) {
+        throw new UserError(
+            directory + " is not empty: --directory takes a new or empty directory");
+      }
+    }
+    return directory.toAbsolutePath();
+  }
+}

@@ -1,0 +1,82 @@
+package tern.checker.cli;
+
+import io.vavr.collection.TreeSet;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Witness;
+import tern.checker.run.Jvm;
+import tern.checker.run.Lead;
+import tern.checker.run.WarmStart;
+import tern.kernel.Repair;
+import tern.tla.UserError;
+import tern.tla.config.Nearest;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/// `tern run --lead`: findings on real processes.
+///
+/// @param repairs those in force beyond what the trace of a finding has
+/// @param json whether each ending is a JSON object
+record RunLeads(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
+  /// The finding of a name, or all.
+  static List<Finding> chosen(String name) {
+    var all = Findings.of(ModelOptions.spec()).all();
+    var chosen = all.stream().filter(it -> name.equals("all") || it.name().equals(name)).toList();
+    if (chosen.isEmpty()) {
+      throw new UserError(
+          "no finding "
+              + name
+              + Nearest.hint(
+                  name, all.stream().map(Finding::name).toList(), "tern findings lists"));
+    }
+    return chosen;
+  }
+
+  /// Whether each comes true exactly if its repair is not in force.
+  boolean run(List<Finding> findings, Path home) throws IOException {
+    var jvm = WarmStart.of(Jvm.of(true), 4 * findings.size());
+    var spec = ModelOptions.spec();
+    boolean expected = true;
+    int happened = 0;
+    for (var finding : findings) {
+      var model = Witness.model(spec, finding);
+      var events =
+          Witness.read(spec.resolve("findings"), finding, model).steps().stream()
+              .map(it -> it.event())
+              .toList();
+      var ending =
+          Lead.along(
+              model.repairedBy(model.repairs().addAll(repairs)),
+              events,
+              home.resolve(finding.name()),
+              jvm,
+              findings.size() == 1 && !json ? this::print : _ -> {});
+      boolean cameTrue = ending.violated().contains(finding.property());
+      happened += cameTrue ? 1 : 0;
+      expected &= ending.faithful() && cameTrue != repairs.contains(finding.repair());
+      print(
+          json
+              ? JsonNodeFactory.instance
+                  .objectNode()
+                  .put("finding", finding.name())
+                  .put("cameTrue", cameTrue)
+                  .put("ending", ending.words())
+                  .toString()
+              : finding.name() + ": " + ending.words());
+    }
+    if (!json) {
+      print(
+          "Came true on real processes: %d of %d, %s."
+              .formatted(happened, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
+    }
+    return expected;
+  }
+
+  private void print(String line) {
+    out.println(line);
+    out.flush();
+  }
+}

@@ -1,0 +1,229 @@
+package tern.checker.run;
+
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Random;
+import java.util.function.Consumer;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Rules;
+import tern.runtime.Answer;
+import tern.runtime.Names;
+import tern.runtime.Operation;
+import tern.runtime.TreeChange;
+import tern.runtime.daemon.Order;
+
+/// What is done to a cluster under load. Each round ends when the cluster is at rest again.
+final class Chaos {
+  private final Plan plan;
+  private final Fleet fleet;
+  private final Watch watch;
+  private final Consumer<String> out;
+  private final Random random;
+  private int kills;
+
+  Chaos(Plan plan, Fleet fleet, Watch watch, Consumer<String> out) {
+    this.plan = plan;
+    this.fleet = fleet;
+    this.watch = watch;
+    this.out = out;
+    random = new Random(plan.seed());
+  }
+
+  /// What the plan says.
+  void run() {
+    handovers();
+    failures();
+  }
+
+  /// Lets one process of r0 recover, migrate, and see others recover.
+  void rehearse() {
+    for (var r : watch.ranks()) {
+      stir();
+      restart(Names.of(r));
+      for (int i = 0; i < 3; i++) {
+        watch.awaitCalm();
+        stir();
+      }
+    }
+    watch.awaitCalm();
+  }
+
+  /// Hands the first directory from rank to rank.
+  private void handovers() {
+    int done = 0;
+    for (int i = 0; i < plan.handovers(); i++) {
+      for (var wish : pick(wishes(plan.first()))) {
+        fleet.sleep(50);
+        fleet.ask(Names.of(wish.from()), export(wish));
+        watch.awaitCalm();
+        done += watch.owner(wish.dir()).equals(wish.to()) ? 1 : 0;
+        if (i < 3) {
+          out.accept("handover %d: %s; %s".formatted(i + 1, words(wish), owner(wish.dir())));
+        }
+      }
+    }
+    out.accept("handovers of %s under load: %,d".formatted(plan.first(), done));
+  }
+
+  /// All else, shuffled.
+  private void failures() {
+    var rounds = new ArrayList<Runnable>();
+    rounds.addAll(Collections.<Runnable>nCopies(plan.kills(), this::kill));
+    rounds.addAll(Collections.<Runnable>nCopies(plan.pauses(), this::pause));
+    rounds.addAll(Collections.<Runnable>nCopies(plan.stops(), this::stop));
+    rounds.addAll(Collections.<Runnable>nCopies(plan.monitorKills(), this::killMonitor));
+    rounds.addAll(Collections.<Runnable>nCopies(plan.mkdirs(), this::mkdir));
+    Collections.shuffle(rounds, random);
+    rounds.forEach(Runnable::run);
+  }
+
+  private <T> Option<T> pick(Vector<T> some) {
+    return some.isEmpty() ? Option.none() : Option.some(some.get(random.nextInt(some.size())));
+  }
+
+  private Vector<Rules.Wish> wishes(Dir d) {
+    var owner = watch.owner(d);
+    return plan.setup()
+        .shape()
+        .exports()
+        .toVector()
+        .filter(it -> it.dir().equals(d) && it.from().equals(owner));
+  }
+
+  private static Operation export(Rules.Wish wish) {
+    return new Operation.Wish(new Event.ExportDir(wish.from(), wish.dir(), wish.to()));
+  }
+
+  private static String words(Rules.Wish wish) {
+    return "%s from r%s to r%s".formatted(wish.dir(), wish.from(), wish.to());
+  }
+
+  private String owner(Dir d) {
+    return "r%s owns %s".formatted(watch.owner(d), d);
+  }
+
+  /// Begins several exports at once. A process that has just started is ten times slower than a
+  /// warm one, so the wait that follows is spread from 1 to 300 ms.
+  private String stir() {
+    var wishes =
+        plan.watched()
+            .toVector()
+            .filter(d -> d.equals(plan.first()) || random.nextBoolean())
+            .flatMap(d -> pick(wishes(d)));
+    wishes.forEach(wish -> fleet.caller().ask(Names.of(wish.from()), export(wish), _ -> {}));
+    double millis = Math.pow(300 + 4.0 * plan.setup().slowDisk(), Math.sqrt(random.nextDouble()));
+    fleet.sleep(millis);
+    return wishes.isEmpty()
+        ? "with nothing to export"
+        : "%.0f ms into the export of %s"
+            .formatted(millis, wishes.map(Rules.Wish::dir).mkString(", "));
+  }
+
+  private String anyRank() {
+    return Names.of(pick(watch.ranks()).get());
+  }
+
+  private void restart(String name) {
+    fleet.kill(name);
+    fleet.start(name);
+  }
+
+  /// Every fourth kill hits an owner that serves: during a freeze no write is in progress, and none
+  /// can be lost. Of the others, some fall into the recovery from the one before.
+  private void kill() {
+    if (kills == plan.kills()) {
+      return;
+    }
+    boolean serving = kills % 4 == 0;
+    var victim = serving ? Names.of(watch.owner(plan.first())) : anyRank();
+    fleet.sleep(serving ? 100 : 20);
+    var told =
+        "kill %d: %s, %s"
+            .formatted(++kills, victim, serving ? "while it serves " + plan.first() : stir());
+    restart(victim);
+    while (kills > 4 && kills % 4 != 0 && kills < plan.kills() && random.nextInt(4) == 0) {
+      out.accept(told);
+      int millis = random.nextInt(700);
+      fleet.sleep(millis);
+      victim = anyRank();
+      told = "kill %d: %s, %d ms after that".formatted(++kills, victim, millis);
+      restart(victim);
+    }
+    recover(told);
+  }
+
+  private void recover(String told) {
+    long start = System.nanoTime();
+    try {
+      watch.awaitCalm();
+    } catch (RunFailure e) {
+      out.accept(told);
+      throw e;
+    }
+    out.accept(
+        "%s; at rest after %.1f s, %s"
+            .formatted(told, (System.nanoTime() - start) / 1e9, owner(plan.first())));
+  }
+
+  private void pause() {
+    var victim = pick(watch.ranks()).get();
+    var when = stir();
+    fleet.signal(Names.of(victim), "STOP");
+    fleet.await(
+        "the monitor to miss " + Names.of(victim), () -> watch.isPublished(victim, State.FAILED));
+    fleet.signal(Names.of(victim), "CONT");
+    recover("pause: %s, %s".formatted(Names.of(victim), when));
+  }
+
+  private void killMonitor() {
+    var when = stir();
+    restart(Names.MONITOR);
+    recover("kill of the monitor, " + when);
+  }
+
+  private void stop() {
+    var last = watch.ranks().last();
+    var when = stir();
+    publish(new Event.PublishStopping(last));
+    fleet.await(Names.of(last) + " to stop", () -> watch.isPublished(last, State.STOPPED));
+    watch.awaitCalm();
+    publish(new Event.PublishStarting(last));
+    recover("stop and start: %s, %s".formatted(Names.of(last), when));
+  }
+
+  private void publish(Event event) {
+    fleet.insist(
+        Names.MONITOR, new Order.Take(event, 0), "the monitor's " + Steps.title(event), _ -> true);
+  }
+
+  /// In a directory that may be migrating, so that some changes are refused.
+  private void mkdir() {
+    var name =
+        pick(plan.watched().toVector()).get().path().replaceFirst("/$", "")
+            + "/new"
+            + random.nextInt(10);
+    var renamed = new Dir(name + "x");
+    stir();
+    recover(
+        Vector.of(
+                TreeChange.make(new Dir(name)),
+                new TreeChange(new Dir(name), renamed),
+                TreeChange.remove(renamed))
+            .foldLeft(
+                "",
+                (told, change) -> told.contains("refused") ? told : told + ", " + reshape(change))
+            .substring(2));
+  }
+
+  private String reshape(TreeChange change) {
+    return change
+        + (fleet.ask(Names.MONITOR, new Operation.Reshape(change))
+                instanceof Answer.Refused(var why)
+            ? " is refused: " + why
+            : "");
+  }
+}

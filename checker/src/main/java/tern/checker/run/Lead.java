@@ -1,0 +1,196 @@
+package tern.checker.run;
+
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import tern.kernel.Assertion;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.cluster.Model;
+import tern.kernel.journal.Entry;
+import tern.runtime.Names;
+import tern.runtime.daemon.Order;
+import tern.runtime.daemon.Setup;
+import tern.runtime.daemon.Status;
+import tern.tla.UserError;
+import tern.words.causality.Breach;
+
+/// Leads real processes along a trace. Messages cross sockets, entries are synced when the trace
+/// completes them, and `Halt` or a kill point is `kill -9`. After each step the process must have
+/// the model's value.
+public final class Lead {
+  private static final Order LOOK = new Order.Look(TreeSet.empty());
+
+  /// How it has ended.
+  ///
+  /// @param faithful whether the processes did what the model does
+  /// @param violated the assertions and properties that fail at the end
+  /// @param words the same for a reader
+  public record Ending(boolean faithful, List<String> violated, String words) {}
+
+  private final Model model;
+  private final List<Event> events;
+  private final Fleet fleet;
+  private final Consumer<String> out;
+  private Cluster cluster;
+  private int bulletin = 1;
+
+  private Lead(Model model, List<Event> events, Fleet fleet, Consumer<String> out) {
+    this.model = model;
+    this.events = events;
+    this.fleet = fleet;
+    this.out = out;
+    cluster = Cluster.initial(model);
+  }
+
+  /// Runs the events, as far as the model allows them, in an empty directory.
+  ///
+  /// @param out takes a line for each step
+  public static Ending along(
+      Model model, List<Event> events, Path home, Jvm jvm, Consumer<String> out)
+      throws IOException {
+    var setup = new Setup(model.shape(), model.kills(), model.repairs(), true, 0, 0, Option.none());
+    try (var fleet = new Fleet(setup, home, _ -> jvm)) {
+      setup.names().forEach(fleet::start);
+      fleet.meanwhile(() ->
+          fleet
+              .ended()
+              .forEach(name -> {
+                var words = fleet.lastWords(name);
+                throw words.contains("aborts on assertion")
+                    ? new RunFailure(words)
+                    : new UserError(words);
+              }));
+      var lead = new Lead(model, events, fleet, out);
+      setup.names().forEach(lead::awaitReady);
+      return lead.run();
+    } catch (RunFailure e) {
+      return new Ending(false, List.of(), "DIVERGES: " + e.getMessage());
+    }
+  }
+
+  private Ending run() {
+    var before = cluster;
+    for (int i = 0; i < events.size(); i++) {
+      var event = events.get(i);
+      if (!(cluster.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
+        return ending(before, "step %d, %s, is not enabled".formatted(i + 1, Steps.title(event)));
+      }
+      out.accept(
+          "%3d  pid %-7d  %s%s"
+              .formatted(
+                  i + 1,
+                  fleet.pid(place(event)),
+                  Steps.title(event),
+                  event instanceof Event.Halt ? ": kill -9" : ""));
+      if (!next.isAlive()) {
+        return abort(event, Breach.deaths(next).getFirst(), i + 1);
+      }
+      take(i, next);
+      before = cluster;
+      cluster = next;
+    }
+    return ending(before, events.size() + " steps, each with the model's value");
+  }
+
+  /// What is said to a client that is gone has no process: the monitor stands for it.
+  private static String place(Event event) {
+    return event instanceof Event.DropCall ? Names.MONITOR : Steps.place(event);
+  }
+
+  private Ending ending(Cluster before, String how) {
+    var violated = Breach.in(model, before, cluster).stream().map(Breach::name).toList();
+    return new Ending(
+        true,
+        violated,
+        how + "; violated: " + (violated.isEmpty() ? "nothing" : String.join(", ", violated)));
+  }
+
+  private Ending abort(Event event, Assertion assertion, int step) {
+    var words = place(event) + " aborts on assertion " + assertion;
+    try {
+      order(place(event), event);
+    } catch (RunFailure e) {
+      if (words.equals(e.getMessage())) {
+        return new Ending(
+            true,
+            List.of(assertion.toString()),
+            "the process dies in step %d: %s".formatted(step, words));
+      }
+      throw e;
+    }
+    throw new RunFailure(place(event) + " has survived " + Steps.title(event));
+  }
+
+  private void take(int index, Cluster next) {
+    var event = events.get(index);
+    switch (event) {
+      case Event.Halt(var r) -> halt(r, index);
+      case Event.SurviveJournal _, Event.DropCall _ -> {}
+      case Event.ClientGone(var c) -> {
+        fleet.kill(c.name());
+        order(Names.MONITOR, event);
+      }
+      default -> {
+        if (order(place(event), event).digest() != Steps.digest(event, next)) {
+          throw new RunFailure(
+              "after " + Steps.title(event) + " the process has another value than the model");
+        }
+        if (event instanceof Event.AtRank at && next.mds().get(at.r()).get().halted()) {
+          halt(at.r(), index);
+        }
+      }
+    }
+  }
+
+  private Status order(String to, Event event) {
+    int epoch = 0;
+    if (event instanceof Event.AtRank at) {
+      epoch = cluster.input(at) instanceof Input.Published(var map) ? map.epoch() : 0;
+      if (cluster
+          .mds()
+          .get(at.r())
+          .get()
+          .journal()
+          .headOption()
+          .exists(entry ->
+              !(entry instanceof Entry.ExportGo) && Enabled.complete(at.r(), entry).equals(at))) {
+        save(to, 1);
+      }
+    }
+    awaitReady(to);
+    var status = fleet.insist(to, new Order.Take(event, epoch), Steps.title(event), _ -> true);
+    bulletin = Math.max(bulletin, status.seen());
+    return status;
+  }
+
+  private void awaitReady(String name) {
+    fleet.insist(name, LOOK, name + " to be ready", it -> it.idle() && it.seen() >= bulletin);
+  }
+
+  private void save(String rank, int entries) {
+    fleet.ask(rank, new Order.Save(entries).operation());
+  }
+
+  /// As many entries reach the disk as survive in the trace.
+  private void halt(Rank r, int index) {
+    var name = Names.of(r);
+    save(
+        name,
+        Vector.ofAll(events)
+            .drop(index + 1)
+            .takeUntil(it -> it instanceof Event.BootStart boot && boot.r().equals(r))
+            .count(new Event.SurviveJournal(r)::equals));
+    awaitReady(name);
+    fleet.kill(name);
+    fleet.start(name);
+    awaitReady(name);
+  }
+}

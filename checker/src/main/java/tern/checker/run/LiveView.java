@@ -1,0 +1,88 @@
+package tern.checker.run;
+
+import java.io.PrintWriter;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import tern.harness.Plain;
+import tern.tla.Progress;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Shows a run while it goes on: in a line of the terminal, and as JSON for the page.
+public final class LiveView implements AutoCloseable {
+  private static final int KEPT = 200;
+
+  private final PrintWriter out;
+  private final Progress progress = new Progress();
+  private final ArrayDeque<String> lines = new ArrayDeque<>();
+  private final CompletableFuture<Boolean> watched = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> fetched = new CompletableFuture<>();
+  private Picture picture = new Picture(List.of(), 0);
+  private List<String> verdict = List.of();
+
+  public LiveView(PrintWriter out) {
+    this.out = out;
+  }
+
+  /// Prints what has happened.
+  public synchronized void tell(String line) {
+    print(line);
+    lines.add(line);
+    if (lines.size() > KEPT) {
+      lines.remove();
+    }
+  }
+
+  private void print(String line) {
+    progress.clear();
+    out.println(Plain.of(line));
+    out.flush();
+  }
+
+  /// Shows how it stands.
+  public synchronized void show(Picture now) {
+    picture = now;
+    progress.show(now::toString);
+  }
+
+  /// Prints the verdict.
+  public synchronized void end(List<String> words) {
+    verdict = words;
+    print("");
+    words.forEach(this::print);
+  }
+
+  /// What the page asks for.
+  public synchronized String json() {
+    var json =
+        JsonMapper.shared()
+            .writeValueAsString(
+                Map.of(
+                    "ranks",
+                    picture.ranks(),
+                    "rate",
+                    picture.rate(),
+                    "lines",
+                    lines,
+                    "verdict",
+                    verdict));
+    (verdict.isEmpty() ? watched : fetched).complete(true);
+    return json;
+  }
+
+  /// Gives a browser half a minute to open the page.
+  public void awaitViewer() {
+    watched.completeOnTimeout(false, 30, TimeUnit.SECONDS).join();
+  }
+
+  /// A page that is open gets the time to fetch the verdict.
+  @Override
+  public void close() {
+    progress.close();
+    if (watched.getNow(false)) {
+      fetched.completeOnTimeout(false, 3, TimeUnit.SECONDS).join();
+    }
+  }
+}

@@ -1,0 +1,279 @@
+package tern.checker.run;
+
+import io.vavr.Tuple;
+import io.vavr.Tuple2;
+import io.vavr.collection.TreeMap;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Calls;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.cluster.Instance;
+import tern.kernel.cluster.Model;
+import tern.kernel.session.Call;
+import tern.kernel.session.Client;
+import tern.runtime.Bulletin;
+import tern.runtime.Names;
+import tern.runtime.daemon.Note;
+import tern.runtime.daemon.NoteLog;
+import tern.runtime.daemon.Setup;
+import tern.runtime.wire.Wire;
+import tern.words.causality.Breach;
+
+/// Replays the notes of all processes on the kernel's [Cluster], and checks its properties.
+///
+/// What no process can note is put in as the model's events: `Halt` when a successor has the
+/// journal, `SurviveJournal` until the model's journal is the one that it has found, `BootStart`
+/// for an instance that died before it began, and `DropStale` and `DropCall` as soon as they are
+/// enabled.
+final class Merge {
+  private final boolean everyState;
+  private final Freezes freezes;
+  private final PrintWriter log;
+  private final List<Event> events = new ArrayList<>();
+  private final Map<String, String> violations = new LinkedHashMap<>();
+  private final Map<Tuple2<Client, Rank>, Integer> orphans = new HashMap<>();
+  private Model model;
+  private Cluster cluster;
+  private long nanos;
+  private int bulletin;
+  private int treeVersion;
+  private int compared;
+  private int checked;
+  private int unsent;
+
+  Merge(Setup setup, Freezes freezes, PrintWriter log) {
+    this.freezes = freezes;
+    this.log = log;
+    everyState = setup.isSmall();
+    model = setup.model();
+    cluster = Cluster.initial(model);
+  }
+
+  /// What the replay has come to.
+  ///
+  /// @param compared values of processes that were equal to the model's
+  /// @param checked states in which the properties were evaluated
+  /// @param unsent messages to clients that a kill cut off in the middle of a step
+  /// @param divergence where the processes did what the kernel does not
+  record Result(
+      List<Event> events,
+      int compared,
+      int checked,
+      int treeChanges,
+      int unsent,
+      List<String> violations,
+      Optional<String> divergence) {}
+
+  /// An abort ends the model's behaviour.
+  Result replay(List<NoteLog.Line> lines) {
+    Optional<String> divergence = Optional.empty();
+    try {
+      for (var line : lines) {
+        if (cluster.isAlive()) {
+          nanos = line.nanos() - lines.getFirst().nanos();
+          follow(line.note());
+          dropStale();
+        }
+      }
+    } catch (RunFailure e) {
+      divergence = Optional.of("after step %,d, %s".formatted(events.size(), e.getMessage()));
+    }
+    return new Result(
+        events,
+        compared,
+        checked,
+        treeVersion,
+        unsent,
+        List.copyOf(violations.values()),
+        divergence);
+  }
+
+  private Mds mds(Rank r) {
+    return cluster.mds().get(r).get();
+  }
+
+  private void follow(Note note) {
+    switch (note) {
+      case Note.OfRank(Event.DropStale _, _, _) -> {}
+      case Note.OfRank(var event, var epoch, var digest) -> {
+        if (!(event instanceof Event.BootStart) || Instance.of(mds(event.r())) != Instance.RUNS) {
+          take(
+              event instanceof Event.Seeing
+                  ? seeing(event.r(), map -> map.epoch() == epoch || !hasSeen(event, epoch))
+                  : event);
+        }
+        digest.forEach(it -> compare(Steps.place(event), it == Steps.digest(event, cluster)));
+      }
+      case Note.OfClient(var event, var heard, var digest) -> {
+        heard.forEach(call -> hear((Event.Listening) event, call));
+        take(event);
+        compare(Steps.place(event), digest == Steps.digest(event, cluster));
+      }
+      case Note.OfMonitor(var published) when published.number() > bulletin -> publish(published);
+      case Note.Opened opened -> open(opened);
+      case Note.Audited(var r, var version, var digest)
+          when version == treeVersion && !mds(r).halted() -> {
+        compare(Names.of(r), digest == Wire.digest(mds(r)));
+        if (!everyState && r.equals(Rank.ROOT)) {
+          check(cluster);
+        }
+      }
+      case Note.OfMonitor _, Note.Audited _ -> {}
+    }
+  }
+
+  /// A rank that aborts keeps its old map.
+  private boolean hasSeen(Event.AtRank event, int epoch) {
+    return mds(event.r()).map().epoch() != epoch;
+  }
+
+  private Event seeing(Rank r, Predicate<MdsMap> wanted) {
+    int index = cluster.maps().get(r).get().indexWhere(wanted);
+    if (index < 0) {
+      throw new RunFailure(Names.of(r) + " sees a map that was not sent to it");
+    }
+    return Enabled.map(mds(r), index + 1);
+  }
+
+  private void publish(Bulletin next) {
+    bulletin = next.number();
+    for (var event : next.cause()) {
+      if (event instanceof Event.PublishFailed(var r)
+          && cluster.instances().get(r).contains(Instance.UNBOOTED)) {
+        take(seeing(r, map -> map.incarnationOf(r) > mds(r).incarnation()));
+      } else if (event instanceof Event.PublishReplay(var r)) {
+        halt(r);
+      }
+      take(event);
+    }
+    compare(Names.MONITOR, cluster.monitor().map().equals(next.map()));
+    if (next.treeVersion() > treeVersion) {
+      var change = next.change().get();
+      treeVersion++;
+      model = new Model(model.shape(), model.bounds(), change.apply(model.rules()));
+      cluster = with(cluster.mds().mapValues(change::apply), cluster.calls());
+      tell("", change.toString());
+      check(cluster);
+    }
+  }
+
+  private Cluster with(TreeMap<Rank, Mds> mds, TreeMap<Client, TreeMap<Rank, Calls.Line>> calls) {
+    return new Cluster(
+        mds,
+        cluster.net(),
+        cluster.maps(),
+        cluster.monitor(),
+        cluster.clients(),
+        calls,
+        cluster.budget());
+  }
+
+  private void halt(Rank r) {
+    if (tries(new Event.Halt(r)).isEmpty()) {
+      cluster
+          .calls()
+          .forEach((c, lines) -> orphans.put(Tuple.of(c, r), lines.get(r).get().down().size()));
+    }
+  }
+
+  private void open(Note.Opened opened) {
+    var r = opened.rank();
+    halt(r);
+    if (opened.treeVersion() == treeVersion) {
+      while (Note.kept(mds(r)) != opened.digest() && !mds(r).journal().isEmpty()) {
+        take(new Event.SurviveJournal(r));
+      }
+      compare("the journal of " + Names.of(r), Note.kept(mds(r)) == opened.digest());
+    }
+  }
+
+  /// In the model a step is atomic, and all that a rank says to a client arrives. A kill between
+  /// the note and the socket is the one thing that the model has no event for.
+  private void hear(Event.Listening event, Call call) {
+    var key = Tuple.of(event.c(), event.r());
+    var lines = cluster.calls().get(event.c()).get();
+    var line = lines.get(event.r()).get();
+    int skipped = line.down().indexOf(call);
+    int left = orphans.getOrDefault(key, 0);
+    if (skipped < 0 || skipped > left) {
+      throw new RunFailure(event.c() + " hears what " + Names.of(event.r()) + " has not said next");
+    }
+    orphans.put(key, Math.max(0, left - skipped - 1));
+    unsent += skipped;
+    line.down().take(skipped).forEach(lost -> tell("", "not sent to " + event.c() + ": " + lost));
+    cluster =
+        with(
+            cluster.mds(),
+            cluster
+                .calls()
+                .put(
+                    event.c(),
+                    lines.put(event.r(), new Calls.Line(line.up(), line.down().drop(skipped)))));
+  }
+
+  private void dropStale() {
+    cluster
+        .net()
+        .forEach((p, row) ->
+            row.forEach((r, channel) -> channel.forEach(_ -> tries(new Event.DropStale(r, p)))));
+    cluster
+        .calls()
+        .forEach((c, lines) ->
+            lines.forEach((r, line) -> line.down().forEach(_ -> tries(new Event.DropCall(c, r)))));
+  }
+
+  private void take(Event event) {
+    tries(event)
+        .ifPresent(guard -> {
+          throw new RunFailure(Steps.title(event) + " is not enabled: " + guard);
+        });
+  }
+
+  private Optional<String> tries(Event event) {
+    var before = cluster;
+    switch (before.apply(model, event)) {
+      case Cluster.Outcome.Disabled(var guard) -> {
+        return Optional.of(guard);
+      }
+      case Cluster.Outcome.Happened(var next) -> cluster = next;
+    }
+    events.add(event);
+    tell(Integer.toString(events.size()), Steps.title(event));
+    freezes.step(nanos, event, before, cluster);
+    if (everyState || !cluster.isAlive()) {
+      check(before);
+    }
+    return Optional.empty();
+  }
+
+  private void check(Cluster before) {
+    checked++;
+    Breach.in(model, before, cluster)
+        .forEach(it ->
+            violations.computeIfAbsent(
+                it.name(), name -> "%s in step %,d".formatted(name, events.size())));
+  }
+
+  private void compare(String what, boolean equal) {
+    if (!equal) {
+      throw new RunFailure(what + " has another value than in the model");
+    }
+    compared++;
+  }
+
+  private void tell(String number, String what) {
+    log.printf(Locale.ROOT, "%10.4f %8s  %s%n", nanos / 1e9, number, what);
+  }
+}

@@ -1,0 +1,119 @@
+package tern.checker.run;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tern.tla.trace.TraceHead;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/// The verdict of a run.
+public final class Outcome {
+  private final Load load;
+  private final Optional<String> failure;
+  private final String owners;
+  private final Merge.Result replay;
+  private final Freezes freezes;
+
+  Outcome(
+      Load load, Optional<String> failure, String owners, Merge.Result replay, Freezes freezes) {
+    this.load = load;
+    this.failure = failure;
+    this.owners = owners;
+    this.replay = replay;
+    this.freezes = freezes;
+  }
+
+  /// Whether every check has passed.
+  public boolean isWell() {
+    return failure.isEmpty()
+        && load.wrong().isEmpty()
+        && replay.violations().isEmpty()
+        && replay.divergence().isEmpty();
+  }
+
+  /// The replayed steps as NDJSON.
+  public String trace(TraceHead head) {
+    return Steps.trace(head, replay.events());
+  }
+
+  /// For a reader.
+  public List<String> lines() {
+    var rows = new LinkedHashMap<String, String>();
+    var wrong = load.wrong();
+    rows.put(
+        "files",
+        "%,d writes acknowledged; %s; %s"
+            .formatted(
+                load.writes(),
+                failure.isEmpty() ? "%,d files read back".formatted(load.size()) : "not read back",
+                wrong.isEmpty()
+                    ? "none wrong"
+                    : "%,d WRONG: %s".formatted(wrong.size(), wrong.getFirst())));
+    rows.put("owners", failure.map(why -> "unknown: " + why).orElse(owners));
+    rows.put(
+        "replay",
+        replay
+            .divergence()
+            .map(where -> "DIVERGES " + where)
+            .orElse(
+                "%,d steps, all the kernel's; %,d values equal to the model's"
+                    .formatted(replay.events().size(), replay.compared())));
+    if (replay.treeChanges() + replay.unsent() > 0) {
+      rows.put(
+          "not in spec",
+          "changes of the tree: %,d; messages to clients cut off by a kill: %,d"
+              .formatted(replay.treeChanges(), replay.unsent()));
+    }
+    rows.put(
+        "invariants",
+        replay.violations().isEmpty()
+            ? "all hold in %,d states".formatted(replay.checked())
+            : "VIOLATED: " + String.join(", ", replay.violations()));
+    var millis = freezes.millis();
+    if (!millis.isEmpty()) {
+      rows.put(
+          "frozen",
+          "median %.1f ms, 90 %% within %.1f ms, longest %.1f ms"
+              .formatted(
+                  millis.get(millis.size() / 2),
+                  millis.get((millis.size() * 9 - 1) / 10),
+                  millis.getLast()));
+    }
+    if (!freezes.phases().isEmpty()) {
+      rows.put(
+          "died in",
+          freezes.phases().entrySet().stream()
+              .map(it -> it.getKey() + " " + it.getValue())
+              .collect(joining(", ")));
+    }
+    return Stream.concat(
+            rows.entrySet().stream().map(row -> "%-12s%s".formatted(row.getKey(), row.getValue())),
+            Stream.of(isWell() ? "All is well." : "NOT WELL."))
+        .toList();
+  }
+
+  /// For a program: one JSON object.
+  public String json() {
+    var all =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("well", isWell())
+            .put("writes", load.writes())
+            .put("files", load.size())
+            .put("wrongFiles", load.wrong().size())
+            .put("steps", replay.events().size())
+            .put("compared", replay.compared())
+            .put("checked", replay.checked())
+            .put("treeChanges", replay.treeChanges())
+            .put("unsent", replay.unsent());
+    failure.ifPresent(why -> all.put("failure", why));
+    replay.divergence().ifPresent(where -> all.put("divergence", where));
+    replay.violations().forEach(all.putArray("violations")::add);
+    freezes.millis().forEach(all.putArray("frozenMillis")::add);
+    freezes.phases().forEach(all.putObject("diedIn")::put);
+    return all.toString();
+  }
+}

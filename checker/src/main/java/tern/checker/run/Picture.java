@@ -1,0 +1,30 @@
+package tern.checker.run;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A moment of a run, for the live view.
+///
+/// @param rate the writes of the last second
+public record Picture(List<Box> ranks, long rate) {
+  /// A rank with the directories that it serves, and those that it has frozen.
+  public record Box(String name, String state, List<String> serves, List<String> frozen) {
+    @Override
+    public String toString() {
+      return Stream.of(
+              Stream.of(name + (state.equals("active") ? ":" : ": " + state)),
+              serves.stream(),
+              frozen.stream().map(d -> d + " (frozen)"))
+          .flatMap(it -> it)
+          .collect(joining(" "));
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "%,6d writes/s | %s"
+        .formatted(rate, ranks.stream().map(Box::toString).collect(joining(" | ")));
+  }
+}

@@ -1,0 +1,56 @@
+package tern.checker.run;
+
+import java.util.List;
+import tern.checker.value.Str;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.runtime.Names;
+import tern.runtime.wire.Wire;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.TraceHead;
+import tern.words.KernelMachine;
+import tern.words.codec.EventCodec;
+
+/// Events as traces name them.
+final class Steps {
+  private static final EventCodec EVENTS = new EventCodec();
+
+  private Steps() {}
+
+  static String title(Event event) {
+    return KernelMachine.call(EVENTS, event).toString();
+  }
+
+  /// The process that takes an event.
+  static String place(Event event) {
+    return switch (event) {
+      case Event.AtRank at -> Names.of(at.r());
+      case Event.AtClient at -> at.c().name();
+      case Event.AtMonitor _ -> Names.MONITOR;
+    };
+  }
+
+  /// The digest that this process must have in a cluster.
+  static int digest(Event event, Cluster cluster) {
+    return Wire.digest(
+        switch (event) {
+          case Event.AtRank at -> cluster.mds().get(at.r()).get();
+          case Event.AtClient at -> cluster.clients().get(at.c()).get();
+          case Event.AtMonitor _ -> cluster.monitor().map();
+        });
+  }
+
+  /// An NDJSON trace without states.
+  static String trace(TraceHead head, List<Event> events) {
+    var unused = new Str("");
+    return NdjsonTrace.write(
+        head,
+        new Behaviour(
+            unused,
+            events.stream()
+                .map(it -> new Behaviour.Move(KernelMachine.call(EVENTS, it), unused))
+                .toList()),
+        false);
+  }
+}

@@ -1,0 +1,146 @@
+package tern.checker.run;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tern.runtime.Names;
+import tern.runtime.daemon.NoteLog;
+import tern.runtime.daemon.Order;
+import tern.tla.UserError;
+
+/// One run, from an empty directory to its verdict.
+public final class Trial {
+  private static final long FRAME_NANOS = 50_000_000;
+  private static final int FRAMES = 20;
+
+  private record Count(long nanos, long writes) {}
+
+  private final Plan plan;
+  private final Fleet fleet;
+  private final Watch watch;
+  private final Load load;
+  private final Consumer<String> out;
+  private final Consumer<Picture> view;
+  private final ArrayDeque<Count> counts =
+      new ArrayDeque<>(List.of(new Count(System.nanoTime(), 0)));
+
+  Trial(Plan plan, Path home, Fleet fleet, Consumer<String> out, Consumer<Picture> view)
+      throws IOException {
+    this.plan = plan;
+    this.fleet = fleet;
+    this.out = out;
+    this.view = view;
+    watch = new Watch(plan, fleet);
+    load = new Load(plan, home, fleet.caller());
+  }
+
+  /// Runs a plan. The directory keeps journals, files, notes and `merged.log`.
+  ///
+  /// @param out takes a line for each round
+  /// @param view takes twenty pictures a second
+  public static Outcome run(
+      Plan plan, Path home, Jvm jvm, Consumer<String> out, Consumer<Picture> view)
+      throws IOException {
+    Trial trial;
+    Optional<String> failure;
+    try (var fleet = new Fleet(plan.setup(), home, _ -> jvm)) {
+      trial = new Trial(plan, home, fleet, out, view);
+      failure = trial.run(Chaos::run);
+    }
+    var freezes = new Freezes(plan.first(), plan.handovers());
+    var file = home.resolve("merged.log");
+    try (var log = new PrintWriter(Files.newBufferedWriter(file))) {
+      var replay = new Merge(plan.setup(), freezes, log).replay(NoteLog.merged(home));
+      if (log.checkError()) {
+        throw new UserError("cannot write " + file);
+      }
+      return new Outcome(
+          trial.load,
+          failure,
+          plan.watched()
+              .toVector()
+              .map(d -> d + " at " + Names.of(trial.watch.owner(d)))
+              .mkString("one each: ", ", ", ""),
+          replay,
+          freezes);
+    }
+  }
+
+  /// Tells what has ended it early.
+  Optional<String> run(Consumer<Chaos> script) throws IOException {
+    var shape = plan.setup().shape();
+    out.accept(
+        "ranks: %d, clients: %d, writers: %d, files in %s: %,d, random seed: %d"
+            .formatted(
+                shape.ranks(),
+                shape.clients().size(),
+                Load.WRITERS,
+                plan.first(),
+                plan.files(),
+                plan.seed()));
+    plan.setup().names().forEach(fleet::start);
+    fleet.meanwhile(this::proceed);
+    try {
+      watch.awaitCalm();
+      load.setRunning(true);
+      script.accept(new Chaos(plan, fleet, watch, out));
+      load.setRunning(false);
+      fleet.await("the last writes", load::isIdle);
+      watch.ranks().map(Names::of).forEach(this::writeBack);
+      watch.awaitCalm();
+      watch.audit();
+      view.accept(new Picture(watch.boxes(), 0));
+      load.readBack();
+      return Optional.empty();
+    } catch (RunFailure e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void writeBack(String rank) {
+    for (int left = Integer.MAX_VALUE; left > 0; ) {
+      int before = left;
+      left =
+          fleet
+              .insist(
+                  rank,
+                  new Order.WriteBack(),
+                  rank + " to write its files back",
+                  it -> it.dirtyFiles() < before)
+              .dirtyFiles();
+    }
+  }
+
+  private void proceed() {
+    load.proceed();
+    watch.proceed();
+    long now = System.nanoTime();
+    if (now - counts.getLast().nanos() > FRAME_NANOS) {
+      var old = counts.size() < FRAMES ? counts.getFirst() : counts.removeFirst();
+      counts.add(new Count(now, load.writes()));
+      view.accept(
+          new Picture(
+              watch.boxes(),
+              Math.round((load.writes() - old.writes()) * 1e9 / (now - old.nanos()))));
+      fleet.ended().forEach(this::replace);
+    }
+  }
+
+  /// A rank that was given up gets a successor. An abort ends the run, as it ends the model.
+  private void replace(String name) {
+    var words = fleet.lastWords(name);
+    if (words.contains("aborts on assertion")) {
+      throw new RunFailure(words);
+    }
+    if (!words.contains("has given it up")) {
+      throw new UserError(words);
+    }
+    out.accept(words);
+    fleet.start(name);
+  }
+}

@@ -1,0 +1,154 @@
+package tern.checker.run;
+
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tern.kernel.Dir;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Rank;
+import tern.runtime.Access;
+import tern.runtime.Names;
+import tern.runtime.daemon.Order;
+import tern.runtime.daemon.Status;
+
+/// What the processes say of themselves, asked again and again.
+final class Watch {
+  private static final long INTERVAL_NANOS = 20_000_000;
+
+  /// A large tree is compared with the model at one rest in so many.
+  private static final int AUDITED = 10;
+
+  private record Seen(long asked, Status status) {}
+
+  private final Plan plan;
+  private final Fleet fleet;
+  private final Vector<String> names;
+  private final TreeSet<Dir> dirs;
+  private final Map<String, Seen> seen = new HashMap<>();
+  private final Set<String> asking = new HashSet<>();
+  private int rests;
+  private long last = System.nanoTime();
+
+  Watch(Plan plan, Fleet fleet) {
+    this.plan = plan;
+    this.fleet = fleet;
+    names = plan.setup().names();
+    dirs = plan.watched();
+  }
+
+  void proceed() {
+    long now = System.nanoTime();
+    if (now - last > INTERVAL_NANOS) {
+      last = now;
+      names.forEach(name -> look(name, now));
+    }
+  }
+
+  private void look(String name, long now) {
+    if (asking.add(name)) {
+      fleet
+          .caller()
+          .ask(
+              name,
+              new Order.Look(dirs).operation(),
+              answer -> {
+                asking.remove(name);
+                Fleet.status(answer)
+                    .ifPresentOrElse(
+                        status -> seen.put(name, new Seen(now, status)), () -> seen.remove(name));
+              });
+    }
+  }
+
+  Optional<Status> status(String name) {
+    return Optional.ofNullable(seen.get(name)).map(Seen::status);
+  }
+
+  Vector<Rank> ranks() {
+    return plan.setup().shape().allRanks().toVector();
+  }
+
+  /// Whether the monitor's map has a rank in this state.
+  boolean isPublished(Rank r, State state) {
+    return status(Names.MONITOR).filter(it -> it.states().get(r).contains(state)).isPresent();
+  }
+
+  private Vector<Rank> serving(Dir d) {
+    return ranks()
+        .filter(r ->
+            status(Names.of(r)).filter(it -> it.access().get(d).contains(Access.HERE)).isPresent());
+  }
+
+  /// Who serves a directory, or [Rank#NONE].
+  Rank owner(Dir d) {
+    return serving(d).singleOption().getOrElse(Rank.NONE);
+  }
+
+  /// Waits until all are idle under the same map, and one rank serves each directory.
+  void awaitCalm() {
+    long start = System.nanoTime();
+    try {
+      fleet.await(
+          "rest",
+          () ->
+              names.forAll(name -> seen.containsKey(name) && seen.get(name).asked() - start > 0)
+                  && unrest().isEmpty());
+    } catch (RunFailure e) {
+      throw fleet.ended().isEmpty()
+          ? new RunFailure(e.getMessage() + unrest().map(why -> ": " + why).getOrElse(""))
+          : e;
+    }
+    if (!plan.setup().isSmall() && rests++ % AUDITED == 0) {
+      audit();
+    }
+  }
+
+  /// Has each rank note a digest of its value.
+  void audit() {
+    ranks().forEach(r -> fleet.ask(Names.of(r), new Order.Audit().operation()));
+  }
+
+  private Option<String> unrest() {
+    int bulletin = Math.max(1, status(Names.MONITOR).map(Status::seen).orElse(0));
+    return names
+        .find(name -> status(name).filter(it -> it.idle() && it.seen() == bulletin).isEmpty())
+        .map(name -> name + " is not done")
+        .orElse(() ->
+            ranks()
+                .find(r -> !List.of("active", "stopped").contains(state(r)))
+                .map(r -> Names.of(r) + " is in " + state(r)))
+        .orElse(() ->
+            dirs.find(d -> serving(d).size() != 1)
+                .map(d -> serving(d).size() + " ranks serve " + d));
+  }
+
+  private String state(Rank r) {
+    return isPublished(r, State.FAILED)
+        ? "failed"
+        : status(Names.of(r))
+            .map(it -> it.states().get(r).map(State::toString).getOrElse("standby"))
+            .orElse("down");
+  }
+
+  /// Each rank, for the live view.
+  List<Picture.Box> boxes() {
+    return ranks()
+        .map(
+            r -> new Picture.Box(Names.of(r), state(r), dirs(r, Access.HERE), dirs(r, Access.WAIT)))
+        .toJavaList();
+  }
+
+  private List<String> dirs(Rank r, Access access) {
+    return status(Names.of(r))
+        .filter(_ -> List.of("active", "stopping").contains(state(r)))
+        .map(it ->
+            it.access().filterValues(access::equals).keysIterator().map(Dir::path).toJavaList())
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,103 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tern.tla.TextFiles;
+
+class RunCommandTest {
+  /// The output of a command that ends with this exit code.
+  static String tern(int status, String words) {
+    var out = new StringWriter();
+    var writer = new PrintWriter(out);
+    assertEquals(
+        status,
+        Main.execute(Main.commandLine().setOut(writer).setErr(writer), words.split(" ", -1)),
+        out::toString);
+    return out.toString();
+  }
+
+  private static void says(String text, String... parts) {
+    for (var part : parts) {
+      assertTrue(text.contains(part), part + " is not in " + text);
+    }
+  }
+
+  @Test
+  void aClusterSurvivesEachKindOfFailure() {
+    says(
+        tern(
+            0,
+            "run --files 50 --clients 0 --handovers 2 --kill 4 --pause 1 --stop 1 --kill-monitor 1 --mkdir 2"),
+        "kill 4:",
+        "has given it up",
+        "stop and start",
+        "kill of the monitor",
+        "mkdir /",
+        "130 files read back; none wrong",
+        "All is well.");
+  }
+
+  @Test
+  void aRunIsATraceOfItsModel(@TempDir Path home) {
+    var trace = home.resolve("run.ndjson");
+    says(
+        tern(0, "run client-back --files 20 --handovers 2 --kill 1 --json --trace " + trace),
+        "{\"well\":true,");
+    says(TextFiles.read(trace), "ClientHandleCaps", "Halt", "ClientReconnect");
+    says(tern(0, "replay " + trace), "all of them the kernel's");
+  }
+
+  @Test
+  void onlyTheFilesShowWritesInAFrozenDirectory() {
+    says(
+        tern(
+            1,
+            "run --ranks 2 --clients 0 --files 50 --handovers 10 --kill 0 --slow-disk 5 --fault thawed"),
+        "WRONG",
+        "all the kernel's",
+        "invariants  all hold");
+  }
+
+  @Test
+  void theLessonShowsWhatLeadingPrints() {
+    var lesson = TextFiles.read(Path.of("page/src/main/lessons/11-real.md"));
+    says(
+        lesson.replaceAll("pid \\d+ +", ""),
+        tern(0, "run --lead stopped-with-import").replaceAll("pid \\d+ +", ""));
+    says(
+        tern(0, "run --lead stopped-with-import --protocol sound"),
+        "step 6, ShutdownPass(r1), is not enabled",
+        "0 of 1");
+  }
+
+  @Test
+  void aFindingWithAKillAndAClientComesTrue() {
+    says(tern(0, "run --lead refused-cap"), "BootStart", "1 of 1");
+  }
+
+  @Test
+  void badInputIsOneLine(@TempDir Path home) throws IOException {
+    Files.writeString(home.resolve("mine"), "x");
+    for (var words :
+        List.of(
+            "--ranks 1",
+            "--kill -1",
+            "--lead nothing",
+            "--lead all --kill 1",
+            "cancel --ranks 3",
+            "--trace x",
+            "--fault x",
+            "--directory " + home)) {
+      assertEquals(1, tern(2, "run " + words).lines().count(), words);
+    }
+  }
+}

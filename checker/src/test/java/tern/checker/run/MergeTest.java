@@ -1,0 +1,65 @@
+package tern.checker.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vavr.collection.TreeSet;
+import io.vavr.control.Option;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Rank;
+import tern.kernel.session.Call;
+import tern.kernel.session.Client;
+import tern.runtime.daemon.Note;
+import tern.runtime.daemon.NoteLog;
+import tern.runtime.daemon.Setup;
+
+/// The replay refuses notes that the kernel does not explain.
+class MergeTest {
+  private static final Dir A = new Dir("/a");
+  private static final Setup SETUP =
+      new Setup(Plan.shape(2, 1, 1), TreeSet.empty(), TreeSet.empty(), false, 0, 0, Option.none());
+  private static final Event.AtRank EXPORT = new Event.ExportDir(Rank.ROOT, A, new Rank(1));
+
+  private static String divergence(Note note) {
+    return new Merge(SETUP, new Freezes(A, 0), new PrintWriter(Writer.nullWriter()))
+        .replay(List.of(new NoteLog.Line(0, note)))
+        .divergence()
+        .orElse("");
+  }
+
+  @Test
+  void anotherValue() {
+    assertEquals("", divergence(new Note.OfRank(EXPORT, 1, Option.none())));
+    assertEquals(
+        "after step 1, r0 has another value than in the model",
+        divergence(new Note.OfRank(EXPORT, 1, Option.some(7))));
+  }
+
+  @Test
+  void aMessageThatWasNotSent() {
+    assertTrue(
+        divergence(
+                new Note.OfRank(
+                    new Event.HandleExportDir(new Rank(1), Rank.ROOT), 1, Option.none()))
+            .contains("is not enabled"));
+    assertTrue(
+        divergence(
+                new Note.OfClient(
+                    new Event.ClientHandleSession(new Client("c1"), Rank.ROOT),
+                    Option.some(new Call.SessionOpen()),
+                    0))
+            .contains("has not said"));
+  }
+
+  @Test
+  void anotherJournal() {
+    assertEquals(
+        "after step 1, the journal of r0 has another value than in the model",
+        divergence(new Note.Opened(Rank.ROOT, 0, 7)));
+  }
+}
