@@ -1,6 +1,7 @@
 package tern.runtime;
 
 import io.vavr.Tuple;
+import io.vavr.Tuple2;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -48,6 +49,10 @@ public final class MonitorNode {
   private final World world;
   private final TreeSet<String> members;
   private final Map<String, Report.Beacon> beacons = new LinkedHashMap<>();
+
+  /// The last beacon of each rank's instance, which may have died since.
+  private final Map<Rank, Report.Beacon> appointed = new HashMap<>();
+
   private final Map<String, Integer> silence = new HashMap<>();
   private final Set<String> agreed = new HashSet<>();
   private Vector<Bulletin> history;
@@ -94,6 +99,7 @@ public final class MonitorNode {
       beacons.put(beacon.member(), beacon);
       silence.remove(beacon.member());
     }
+    last().lives().find(it -> isFrom(beacon, it)).forEach(it -> appointed.put(it._1, beacon));
     inform(beacon);
     if (last().number() == 0 && members.forAll(beacons::containsKey)) {
       publish(last().proposing(Option.none()));
@@ -101,13 +107,14 @@ public final class MonitorNode {
     settle();
   }
 
+  private static boolean isFrom(Report.Beacon beacon, Tuple2<Rank, Integer> life) {
+    return life._2 == beacon.life() && Names.of(life._1).equals(beacon.member());
+  }
+
   /// A process needs the bulletins since it was appointed, and at least the last.
   private void inform(Report.Beacon to) {
     for (var bulletin : history.takeRight(last().number() - to.seen())) {
-      if (bulletin.number() == last().number()
-          || bulletin
-              .lives()
-              .exists(it -> it._2 == to.life() && Names.of(it._1).equals(to.member()))) {
+      if (bulletin.number() == last().number() || bulletin.lives().exists(it -> isFrom(to, it))) {
         world.send(to, bulletin);
       }
     }
@@ -162,12 +169,11 @@ public final class MonitorNode {
   }
 
   private Monitor monitor() {
-    return last()
-        .lives()
-        .filter((r, life) -> beacon(r).life() == life && beacon(r).wanted().isDefined())
-        .foldLeft(
-            new Monitor(last().map(), TreeMap.empty()),
-            (all, it) -> all.ask(it._1, beacon(it._1).wanted().get()));
+    return new Monitor(
+        last().map(),
+        TreeMap.ofAll(appointed)
+            .filter((r, it) -> last().lives().get(r).contains(it.life()) && it.wanted().isDefined())
+            .mapValues(it -> it.wanted().get()));
   }
 
   private TreeMap<Rank, Instance> instances() {

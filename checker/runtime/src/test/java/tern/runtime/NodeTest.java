@@ -98,6 +98,19 @@ class NodeTest {
   }
 
   @Test
+  void whatAnInstanceHasAskedForOutlivesIt() {
+    cluster.monitor.lead();
+    cluster.crash(R1);
+    cluster.pass(100);
+    cluster.monitor.take(new Event.PublishFailed(R1));
+    cluster.monitor.take(new Event.PublishReplay(R1));
+    cluster.pass(100);
+    cluster.crash(R1);
+    cluster.pass(100);
+    assertEquals(Option.none(), cluster.monitor.take(new Event.PublishWanted(R1)));
+  }
+
+  @Test
   void aSilentClientHoldsAnExportUpUntilItIsShutOut() {
     cluster.member("c").paused = true;
     export(B);
