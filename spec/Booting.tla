@@ -66,10 +66,10 @@ LOCAL Replaying(m, map) ==
     IN IF alone THEN AskFor(settled, AfterResolve(booted)) ELSE AskFor(sound, "resolve")
 
 LOCAL Starting(m, map) ==
-    AskFor(Begin([Blank(m.rank) EXCEPT
-                     !.map = map, !.incarnation = map.incarnation[m.rank], !.inodes = [d \in {Root} |-> {}],
-                     !.exportQueue.maxSize = m.exportQueue.maxSize]),
-           "active")
+    LET begun == Begin([Blank(m.rank) EXCEPT
+                           !.map = map, !.incarnation = map.incarnation[m.rank], !.inodes = [d \in {Root} |-> {}],
+                           !.exportQueue.maxSize = m.exportQueue.maxSize])
+    IN AskFor(IF AwaitInstance THEN ReconnectClients(begun) ELSE begun, "active")
 
 BootStart(r, k) ==
     LET m == mds[r]

@@ -118,7 +118,7 @@ IgnoreLateCapsAck == "IgnoreLateCapsAck" \in Repairs
 OpenRejoinSessions == "OpenRejoinSessions" \in Repairs
 
 (* A client that is told of a cap at an instance which has not called on   *)
-(* it yet waits until it has.                                              *)
+(* it yet waits until it has. So a rank that starts anew calls, too.       *)
 AwaitInstance == "AwaitInstance" \in Repairs
 
 (* A rank that answers rejoins once more opens the sessions of those, too, *)

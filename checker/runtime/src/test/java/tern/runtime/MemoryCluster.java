@@ -32,11 +32,11 @@ final class MemoryCluster implements MonitorNode.World {
   final Map<Long, Answer> answers = new HashMap<>();
   final List<Ready> readies = new ArrayList<>();
   final Random random;
+  final ClientNode client;
   Vector<Bulletin> bulletins = Vector.empty();
   MonitorNode monitor;
 
   private final Option<Fault> fault;
-  private final ClientNode client;
   private long now;
   private long lastId;
 

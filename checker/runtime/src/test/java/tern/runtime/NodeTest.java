@@ -135,6 +135,9 @@ class NodeTest {
         cluster.call(Names.MONITOR, new Operation.Wish(new Event.PublishStarting(last))));
     cluster.pass(300);
     assertEquals(State.ACTIVE, cluster.mds(last).state());
+    cluster.call("r0", new Operation.Wish(new Event.ExportDir(R0, B, last)));
+    cluster.pass(300);
+    assertEquals(TreeSet.of(last), cluster.client.state().caps().get(B).get().keySet());
   }
 
   @Test

@@ -91,6 +91,8 @@ public final class Boot {
                 .withDurably(NOTHING)
                 .withSessionMap(SessionMap.NONE)
                 .withAskedToStop(false))
+        // Else a client would wait for this instance for ever.
+        .then(x -> x.rules().repairs(Repair.AwaitInstance) ? Reconnecting.reconnectClients(x) : x)
         .owe(new Effect.Ask(State.ACTIVE));
   }
 }
