@@ -18,7 +18,7 @@ public sealed interface JournalRecord {
   /// @param incarnation the instance that has run last
   /// @param treeVersion how often the tree has changed
   /// @param parent the tree
-  /// @param entries for [Mds#recovered]
+  /// @param entries for `Mds.recovered`
   /// @param error the assertion that the replay of the trimmed entries reaches
   /// @param askedToStop whether the rank has asked to be let go
   /// @param maxSize its limit on the size of an export

@@ -16,7 +16,7 @@ import tern.kernel.cluster.Model;
 import tern.runtime.JournalRecord.Logged;
 
 /// One rank. Tell it what has happened, call [#ready], and do what that says; [Server] is such a
-/// loop. Its value changes only by [Kernel#step] and by a [TreeChange].
+/// loop. Its value changes only by `Kernel.step` and by a [TreeChange].
 public final class Node {
   private final Core core;
   private final Inbox inbox = new Inbox();

@@ -34,7 +34,7 @@ public record Site(
 
   /// The journal and the sockets of a rank.
   public record Seat(FileJournal journal, Endpoint endpoint) implements AutoCloseable {
-    /// With a storage, all that a [Server] needs.
+    /// With a storage, all that a `Server` needs.
     public Host host(Storage storage) {
       return new Host(
           endpoint.transport(),
@@ -69,7 +69,7 @@ public record Site(
     }
   }
 
-  /// The sockets of a [ClientNode].
+  /// The sockets of a `ClientNode`.
   public Endpoint client(Client client) {
     var endpoint = new Endpoint(this, client.name());
     endpoint.sockets.listen();
