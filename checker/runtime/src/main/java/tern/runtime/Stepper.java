@@ -98,8 +98,9 @@ final class Stepper {
       var contents = entry instanceof Entry.EImportStart start ? arrived.remove(start.dir()) : null;
       ledger.submit(new Logged(entry, contents == null ? TreeMap.empty() : contents), () -> {});
     }
-    if (next.incarnation() != before.incarnation()
-        || next.askedToStop() != before.askedToStop()
+    // No entry records these. A rank that starts anew changes the first, and so empties its
+    // journal.
+    if (next.askedToStop() != before.askedToStop()
         || next.exportQueue().maxSize() != before.exportQueue().maxSize()) {
       ledger.demandCheckpoint();
     }
