@@ -26,7 +26,7 @@ import tern.runtime.Transport;
 public enum Fault {
   /// A write is acknowledged when it arrives.
   EARLY_ACK,
-  /// Writes go on in a frozen directory, without a pin.
+  /// Requests go on in a frozen directory, without a pin.
   THAWED,
   /// A tree travels without its contents.
   EMPTY_EXPORT,
@@ -58,15 +58,22 @@ public enum Fault {
     @Override
     public @Nullable Request receive() {
       var request = host.requests().receive();
-      if (request != null && request.operation() instanceof Operation.Write(var d, var update)) {
-        var access = Access.of(rank.get(), d);
-        if (fault == EARLY_ACK && access == Access.HERE) {
+      if (request != null && request.operation() instanceof Operation.InDir in) {
+        var access = Access.of(rank.get(), in.dir());
+        if (fault == EARLY_ACK && access == Access.HERE && in instanceof Operation.Write) {
           answer(request, Answer.DONE);
         } else if (fault == THAWED
             && access == Access.WAIT
-            && rank.get().exports().containsKey(d)) {
-          host.storage().apply(d, update);
-          answer(request, Answer.DONE);
+            && rank.get().exports().containsKey(in.dir())) {
+          answer(
+              request,
+              switch (in) {
+                case Operation.Read(var d, var query) -> host.storage().read(d, query);
+                case Operation.Write(var d, var update) -> {
+                  host.storage().apply(d, update);
+                  yield Answer.DONE;
+                }
+              });
           return receive();
         }
       }
