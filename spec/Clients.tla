@@ -81,7 +81,8 @@ LOCAL CapExport(k, r, message) ==
         counts == d \in DOMAIN k.authCap /\ k.authCap[d] = r
         theirs(cap) == LET x == AddCap(k, d, p.rank, cap)
                        IN IF counts THEN [x EXCEPT !.authCap[d] = p.rank] ELSE x
-        moved == IF HasCap(k, d, p.rank)
+        stale == ReplaceStaleCap /\ counts /\ k.caps[d][p.rank].capId # p.capId
+        moved == IF HasCap(k, d, p.rank) /\ ~stale
                  THEN LET cap == k.caps[d][p.rank]
                       IN IF cap.capId = p.capId /\ cap.seq < p.seq
                          THEN theirs([cap EXCEPT !.seq = p.seq - 1]) ELSE k

@@ -189,17 +189,19 @@ LOCAL HandleDiscoverReplyMessage(t, from, message) ==
 HandleDiscoverReply(r, p) == /\ Receive(r, p, "MDiscoverReply", HandleDiscoverReplyMessage)
 
 (***************************************************************************)
-(* MDCache::kick_discovers: a rank has recovered, and requests to its      *)
-(* predecessor may be lost. Ceph repeats each request to the rank that it  *)
-(* had asked. Here the rank asks once more for everything that is missing, *)
-(* from the current authority.                                             *)
+(* MDCache::kick_discovers: the ranks in `back` have recovered, and        *)
+(* requests to their predecessors may be lost. Ceph repeats those that it  *)
+(* had sent to them. A request about the root went to its rank, since the  *)
+(* root never migrates. Of any other the model does not record the         *)
+(* receiver, so the rank repeats it to the current authority.              *)
 (***************************************************************************)
-KickDiscovers(t) ==
+KickDiscovers(t, back) ==
     LET m == t.mds
         dirs == {d \in Dirs : Waits(m, "Dir", d) /\ d \in DOMAIN m.inodes \ Held(m)}
         dentries == {d \in Dirs \ {Root} :
                         Waits(m, "Dentry", d) /\ d \notin DOMAIN m.inodes /\ Parent[d] \in Held(m)}
-        ask(x, to, d, isDir, want) == IF to \in Ranks \ {m.rank} THEN Ask(x, to, d, isDir, want) ELSE x
+        ask(x, to, d, isDir, want) ==
+            IF to \in Ranks \ {m.rank} /\ (d = Root => RootRank \in back) THEN Ask(x, to, d, isDir, want) ELSE x
         dir(x, d) == ask(x, InodeAuthority(m, d)[1], d, TRUE, NoDir)
         dentry(x, d) == ask(x, AuthorityOf(m, Parent[d])[1], Parent[d], FALSE, d)
     IN FoldDown(dentry, FoldDown(dir, t, dirs), dentries)

@@ -134,6 +134,13 @@ LOCAL Forget(t, gone) ==
               !.mds.recovery.rejoinGather = @ \ gone,
               !.mds.recovery.rejoinAckGather = @ \ gone]
 
+(* A rank that was stopped or starting is in no recovery set. Once it has  *)
+(* failed, a rank that recovers has to wait for it again.                  *)
+LOCAL Recall(t) ==
+    LET back == {q \in Ranks \ {t.mds.rank} : t.mds.map.state[q] \in {"failed"} \cup Recovering}
+    IN IF ForgetStopped /\ State(t.mds) \in Recovering
+       THEN [t EXCEPT !.mds.recovery.recoverySet = @ \cup back] ELSE t
+
 (* A rank without sessions skips the wait for clients but has still asked  *)
 (* them to reconnect, since its map passes through reconnect.              *)
 LOCAL EnterRejoin(t, unmet) ==
@@ -149,6 +156,8 @@ LOCAL ForgetRejoin(t) ==
         left == IF OpenRejoinSessions /\ OpensRejoined(t.mds) THEN rejoin.capImports ELSE Empty
     IN [t EXCEPT !.mds.sessionMap.rejoin = [NoRejoin EXCEPT !.capImports = left]]
 
+LOCAL ActiveStart(t) == WakeAll(ForgetRejoin(t), "Active")
+
 LOCAL EnterState(t, old) ==
     LET state == State(t.mds)
         set == t.mds.recovery.recoverySet
@@ -156,7 +165,8 @@ LOCAL EnterState(t, old) ==
          [] state = "resolve" -> [t EXCEPT !.mds.recovery.resolveGather = set]
          [] state = "reconnect" -> ReconnectClients(t)
          [] state = "rejoin" -> OpenMissingInos(EnterRejoin(t, old.state[t.mds.rank] # "reconnect"))
-         [] state = "active" -> WakeAll(ForgetRejoin(t), "Active")
+         [] state = "active" -> ActiveStart(t)
+         [] state = "stopping" /\ old.state[t.mds.rank] # "active" -> ActiveStart(t)
          [] OTHER -> t
 
 (* forgotten: whether a rank that this one waited for has just been        *)
@@ -184,8 +194,8 @@ LOCAL SeeRecovered(t, old) ==
             /\ new.state[q] \in AtLeastRejoin
             /\ \/ old.state[q] \in {"failed", "replay", "resolve", "reconnect"}
                \/ old.state[q] = "rejoin" /\ new.incarnation[q] # old.incarnation[q]
-        recovered == \E q \in Ranks \ {t.mds.rank} : back(q)
-    IN IF State(t.mds) \in AtLeastRejoin /\ recovered THEN KickDiscovers(t) ELSE t
+        recovered == {q \in Ranks \ {t.mds.rank} : back(q)}
+    IN IF State(t.mds) \in AtLeastRejoin /\ recovered # {} THEN KickDiscovers(t, recovered) ELSE t
 
 (* Look-ups by inode number go on when a rank can answer that could not,   *)
 (* or is forgotten.                                                        *)
@@ -209,6 +219,11 @@ LOCAL SeeStopped(t, old) ==
     LET stopped == {q \in Ranks : t.mds.map.state[q] = "stopped" /\ old.state[q] # "stopped"}
     IN IF State(t.mds) \in Serving THEN FoldRanks(HandleMdsFailureOrStop, t, stopped) ELSE t
 
+(* A rank that was starting then fails an assertion. One that was in       *)
+(* rejoin calls the transition invalid and respawns, which counts as the   *)
+(* same.                                                                   *)
+LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin Serving
+
 (***************************************************************************)
 (* HandleMdsMap(r, k)      WHO: any rank                                   *)
 (* CEPH: MDSRank::handle_mds_map                                           *)
@@ -224,12 +239,13 @@ LOCAL SeeMap(t, map) ==
         failures == SeeFailures(seen, old)
         r == failures.mds.recovery
         gone == Gone(seen)
-        entered == EnterState(Forget(failures, gone), old)
+        entered == EnterState(Recall(Forget(failures, gone)), old)
         resolving == JoinResolve(entered, old, gone \cap r.resolveGather # {})
         rejoins == gone \cap (r.rejoinGather \cup r.rejoinAckGather)
         rejoining == JoinRejoin(resolving, old, rejoins # {})
         handled == SeeStopped(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old)
-    IN WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN handled ELSE seen, "Map")
+    IN IF SkipsActive(t.mds, map) /\ ~PassThroughActive THEN Check(seen, FALSE, "HandleMdsMapStopping")
+       ELSE WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN handled ELSE seen, "Map")
 
 HandleMdsMap(r, k) ==
     /\ k <= Len(maps[r])

@@ -22,6 +22,9 @@ LOCAL ImportsOf(m, states) == {d \in DOMAIN m.imports : m.imports[d].state \in s
 (* replica.                                                                *)
 LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 
+LOCAL LogsImportFor(m, c) ==
+    \E i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" /\ c \in DOMAIN m.journal[i].sessions
+
 (* No rank is missing, starting or recovering. *)
 LOCAL Whole ==
     \A r \in Ranks :
@@ -32,6 +35,7 @@ LOCAL Whole ==
 (* rank will handle them.                                                  *)
 Quiet ==
     /\ Whole
+    /\ \A r \in Ranks \ Up_ : mds[r].assertion = ""
     /\ \A p \in Ranks, q \in Ranks : net[p][q] = <<>>
     /\ \A r \in Ranks : maps[r] = <<>>
     /\ \A r \in Up_ : mds[r].exports = Empty /\ mds[r].imports = Empty /\ mds[r].contexts = <<>>
@@ -102,13 +106,15 @@ CapsInv ==
                /\ \A r \in issuers : agrees(r)
 
 (* In a quiescent state a session that is open at a rank is open at its    *)
-(* client, too, and no message waits for the client to connect.            *)
+(* client, too, and no message waits for the client to connect. This       *)
+(* excludes a session for which an import is still being logged: it cannot *)
+(* time out until then.                                                    *)
 (* Without it: the client does not renew the session, and is evicted after *)
 (* minutes.                                                                *)
 SessionsAgreeInv ==
     Quiet =>
         \A c \in {c \in Clients : ~clients[c].gone} : \A r \in Up_ :
-            HasSession(mds[r], c) /\ Sessions(mds[r])[c].state = "open" =>
+            HasSession(mds[r], c) /\ Sessions(mds[r])[c].state = "open" /\ ~LogsImportFor(mds[r], c) =>
                 /\ Sessions(mds[r])[c].outbox = <<>>
                 /\ r \in DOMAIN clients[c].sessions /\ clients[c].sessions[r] = "open"
 
@@ -246,6 +252,24 @@ ReplicaMapInv ==
             /\ holders(r, d) \subseteq listed(r, d)
             /\ \A q \in listed(r, d) \ holders(r, d) : undeclared(q)
 
+(* In a quiescent state a replica has the nonce that its owner has         *)
+(* recorded for it.                                                        *)
+(* Without it: the owner ignores the replica's expire, and can never trim  *)
+(* the dirfrag.                                                            *)
+NoncesInv ==
+    Quiet =>
+        \A r \in Up_, q \in Up_ : \A d \in Held(mds[r]) \cap Held(mds[q]) :
+            LET replicas == mds[r].cache[d].replicas
+            IN q \in DOMAIN replicas => replicas[q] = mds[q].cache[d].nonce
+
+(* In a quiescent state no subtree root but an auxiliary one has the       *)
+(* authority of its parent.                                                *)
+(* Without it: the subtree map grows with every migration.                 *)
+QuietSubtreesInv ==
+    Quiet =>
+        \A r \in Up_ : \A d \in Held(mds[r]) \ {Root} :
+            mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) => "AUXSUBTREE" \in mds[r].cache[d].state
+
 (* In a quiescent state every holder of a dirfrag knows its owner.         *)
 (* Without it: requests are sent to the wrong server for good.             *)
 QuietViewInv ==
@@ -269,7 +293,7 @@ QuietRecoveryInv ==
             IN /\ recovery.resolveGather = {} /\ recovery.rejoinGather = {}
                /\ ~recovery.resolvesPending /\ ~recovery.rejoinsPending /\ OpenInos(mds[r]) = Empty
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
-               /\ sessions.rejoin.clients = {} /\ sessions.rejoin.capImports = Empty
+               /\ sessions.rejoin = NoRejoin
 
 (* Of two caps that a client has for one file, one has migrated more       *)
 (* often. Caps issued by holders of a replica do not count.                *)
@@ -371,6 +395,21 @@ ReferencesInv ==
                   m.exports[d].remote.asked \subseteq DOMAIN m.inodes
            /\ \A d \in DOMAIN q.parents :
                   q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
+
+(* A deferred expire belongs to a migration in progress, a session in      *)
+(* opening to a journal entry that is not durable yet, and the dirfrag of  *)
+(* such an EImportStart is in the cache.                                   *)
+(* Without it: deferred work is never done, or uses a trimmed object.      *)
+DeferredInv ==
+    \A r \in Up_ :
+        LET m == mds[r]
+            opens(entry, c) ==
+                IF entry.kind = "ESession" THEN entry.open /\ entry.client = c
+                ELSE "sessions" \in DOMAIN entry /\ c \in DOMAIN entry.sessions
+        IN /\ DOMAIN m.delayedExpires \subseteq DOMAIN m.exports \cup DOMAIN m.imports
+           /\ \A c \in DOMAIN Sessions(m) :
+                  Sessions(m)[c].state = "opening" => \E i \in DOMAIN m.journal : opens(m.journal[i], c)
+           /\ \A i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" => m.journal[i].dir \in Held(m)
 
 (* A session has one importing mark for each import in ACKING that brought *)
 (* caps of its client, and one for each journal entry that opens it for    *)

@@ -163,6 +163,14 @@ AwaitCancel == "AwaitCancel" \in Repairs
 (* time: mds_cap_revoke_eviction_timeout is set.                           *)
 EvictUnresponsive == "EvictUnresponsive" \in Repairs
 
+(* A rank that finds itself stopping, and has skipped the map in which it  *)
+(* was active, becomes active first.                                       *)
+PassThroughActive == "PassThroughActive" \in Repairs
+
+(* A client whose auth cap moves to a rank from which it still has an      *)
+(* older cap replaces that one.                                            *)
+ReplaceStaleCap == "ReplaceStaleCap" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -175,5 +183,5 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "OpenRejoinSessions", "AwaitInstance", "OpenSessionsAgain",
                "ForgetRejoinedCaps", "HoldRejoins", "EndRequestsOfStopped", "HoldStarting",
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
-               "AwaitCancel", "EvictUnresponsive"}
+               "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap"}
 =============================================================================

@@ -283,7 +283,10 @@ public enum Assertion {
       "MDCache::rejoin_send_rejoins"),
   HandleCacheRejoinAckGather(
       "An answer to a rejoin arrives from a rank that is not waited for.",
-      "MDCache::handle_cache_rejoin_ack");
+      "MDCache::handle_cache_rejoin_ack"),
+  HandleMdsMapStopping(
+      "A rank finds itself stopping, and was not active in its last map.",
+      "MDSRankDispatcher::handle_mds_map");
 
   private final String sentence;
   private final String ceph;

@@ -124,7 +124,13 @@ public enum Repair {
       "handle_export_discover"),
   EvictUnresponsive(
       "A client that does not answer the revocation of a cap is evicted in time: mds_cap_revoke_eviction_timeout is set.",
-      "Server::evict_cap_revoke_non_responders");
+      "Server::evict_cap_revoke_non_responders"),
+  PassThroughActive(
+      "A rank that finds itself stopping, and has skipped the map in which it was active, becomes active first.",
+      "MDSRankDispatcher::handle_mds_map"),
+  ReplaceStaleCap(
+      "A client whose auth cap moves to a rank from which it still has an older cap replaces that one.",
+      "Client::handle_cap_export");
 
   private final String sentence;
   private final String ceph;

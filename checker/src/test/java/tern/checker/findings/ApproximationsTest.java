@@ -1,7 +1,7 @@
 package tern.checker.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -88,7 +88,8 @@ final class ApproximationsTest {
   void theRepairedProtocolAnswersNoRejoinTwice() {
     var trace = TraceFile.read(Path.of("src/test/resources/traces/answered-twice.ndjson"));
     var machine = new KernelMachine(model("client-recovers-again", Protocol.SOUND));
-    assertFalse(Replay.run(trace, machine) instanceof Replay.Agreement);
+    var divergence = assertInstanceOf(Replay.Divergence.class, Replay.run(trace, machine));
+    assertEquals(trace.steps().size(), divergence.step(), "the second answer is the last step");
   }
 
   @Test

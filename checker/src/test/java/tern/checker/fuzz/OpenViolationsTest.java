@@ -1,6 +1,7 @@
 package tern.checker.fuzz;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -23,22 +24,32 @@ final class OpenViolationsTest {
   @Test
   void eachTraceShowsItsViolationAndIsInTheManual() throws IOException {
     var manual = Files.readString(HOME.resolve("docs/fuzzing.md"));
-    var repairs = Stream.of(Repair.values()).map(Repair::toString).toList();
     try (var files = Files.list(HOME.resolve("spec/open"))) {
       for (var path : files.toList()) {
-        var trace = TraceFile.read(path);
-        var head = trace.head();
-        var file = ModelFile.find(HOME.resolve("spec/models"), String.valueOf(head.model()));
-        var model =
-            file.model(
-                file.changed(
-                    head.set().entrySet().stream().map(Object::toString).toList(), repairs));
-        var validator = new Validator(model, trace);
-        assertEquals(Optional.empty(), validator.run(), path.toString());
-        var breach = Breach.named(String.valueOf(head.violates())).orElseThrow();
-        assertTrue(breach.isIn(model, validator.last(), validator.last()), path.toString());
+        assertTrue(violates(path), path.toString());
         assertTrue(manual.contains("spec/open/" + path.getFileName()), path.toString());
       }
     }
+  }
+
+  /// Two reversed imports share a session: the first has opened it, the second will close it.
+  @Test
+  void aSessionThatAnImportIsStillLoggingIsNoViolation() {
+    assertFalse(violates(Path.of("src/test/resources/traces/twice-reversed.ndjson")));
+  }
+
+  /// Whether a trace of the repaired protocol ends in the violation that its head names.
+  private static boolean violates(Path path) {
+    var repairs = Stream.of(Repair.values()).map(Repair::toString).toList();
+    var trace = TraceFile.read(path);
+    var head = trace.head();
+    var file = ModelFile.find(HOME.resolve("spec/models"), String.valueOf(head.model()));
+    var model =
+        file.model(
+            file.changed(head.set().entrySet().stream().map(Object::toString).toList(), repairs));
+    var validator = new Validator(model, trace);
+    assertEquals(Optional.empty(), validator.run(), path.toString());
+    var breach = Breach.named(String.valueOf(head.violates())).orElseThrow();
+    return breach.isIn(model, validator.last(), validator.last());
   }
 }

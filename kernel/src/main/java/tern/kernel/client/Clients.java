@@ -196,7 +196,7 @@ public final class Clients {
     if (message.peer().capId() == 0) {
       return taken(k.remove(d, r));
     }
-    var moved = moved(k, r, message);
+    var moved = moved(rules, k, r, message);
     if (k.sessions().containsKey(to)) {
       return taken(moved.remove(d, r));
     }
@@ -212,17 +212,25 @@ public final class Clients {
   }
 
   /// The cap from the other rank, which is provisional until that has told of it.
-  private static ClientState moved(ClientState k, Rank r, Call.CapExport message) {
+  private static ClientState moved(Rules rules, ClientState k, Rank r, Call.CapExport message) {
     var d = message.dir();
     var peer = message.peer();
     int seq = peer.seq() - 1;
-    if (!k.has(d, peer.rank())) {
+    if (!k.has(d, peer.rank()) || isStale(rules, k, r, message)) {
       return theirs(k, r, message, new Held(peer.capId(), seq, peer.mseq()));
     }
     var known = k.cap(d, peer.rank());
     return known.capId() == peer.capId() && known.seq() < peer.seq()
         ? theirs(k, r, message, known.withSeq(seq))
         : k;
+  }
+
+  /// Whether the cap from the other rank is left over from an earlier migration.
+  private static boolean isStale(Rules rules, ClientState k, Rank r, Call.CapExport message) {
+    var peer = message.peer();
+    return rules.repairs(Repair.ReplaceStaleCap)
+        && k.counts(message.dir(), r)
+        && k.cap(message.dir(), peer.rank()).capId() != peer.capId();
   }
 
   private static ClientState theirs(ClientState k, Rank r, Call.CapExport message, Held cap) {

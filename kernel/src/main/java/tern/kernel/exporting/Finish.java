@@ -3,7 +3,6 @@ package tern.kernel.exporting;
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.bounds;
 import static tern.kernel.cache.Authority.dirfrags;
-import static tern.kernel.cache.Authority.region;
 import static tern.kernel.cache.Authority.trySubtreeMerge;
 import static tern.kernel.cache.Freezing.authUnpinAll;
 import static tern.kernel.cache.Freezing.unfreezeTree;

@@ -163,8 +163,10 @@ public final class Invariants {
               new Check.OfClients<>(Issuer::of, ClientInvariants::capsInv)),
           inv(
               "SessionsAgreeInv",
-              "In a quiescent state a session that is open at a rank is open at its client, too, and "
-                  + "no message waits for the client to connect.",
+              "In a quiescent state a session that is open at a rank is open at its "
+                  + "client, too, and no message waits for the client to connect. This excludes"
+                  + " a session for which an import is still being logged: it cannot time out "
+                  + "until then.",
               "the client does not renew the session, and is evicted after minutes.",
               new Check.OfClients<>(Opened::of, ClientInvariants::sessionsAgreeInv)),
           inv(
@@ -201,6 +203,25 @@ public final class Invariants {
                   + "rejoin is missing matters to a rank in rejoin only.",
               "the next recovery waits for what never comes.",
               quiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),
+          inv(
+              "NoncesInv",
+              "In a quiescent state a replica has the nonce that its owner has recorded "
+                  + "for it.",
+              "the owner ignores the replica's expire, and can never trim the dirfrag.",
+              quiet(Nonces::of, QuietInvariants::noncesInv)),
+          inv(
+              "QuietSubtreesInv",
+              "In a quiescent state no subtree root but an auxiliary one has the "
+                  + "authority of its parent.",
+              "the subtree map grows with every migration.",
+              quiet(QuietInvariants::hasMerged, QuietInvariants::quietSubtreesInv)),
+          inv(
+              "DeferredInv",
+              "A deferred expire belongs to a migration in progress, a session in opening"
+                  + " to a journal entry that is not durable yet, and the dirfrag of such an "
+                  + "EImportStart is in the cache.",
+              "deferred work is never done, or uses a trimmed object.",
+              eachUp(DeferredInvariants::deferredInv)),
           prop(
               "OwnershipProp",
               "Migration refines Ownership: at any time the durable journals name an owner of "

@@ -3,12 +3,13 @@ package tern.kernel.invariant;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Model;
+import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
 /// The clients whose sessions are open at a rank; none at one that has stopped.
 ///
-/// @param clients all of them
+/// @param clients all but those for which an import is being logged
 /// @param unsaid those to which it has something to say when they connect
 record Opened(TreeSet<Client> clients, TreeSet<Client> unsaid) {
   private static final Opened NONE = new Opened(TreeSet.empty(), TreeSet.empty());
@@ -17,9 +18,17 @@ record Opened(TreeSet<Client> clients, TreeSet<Client> unsaid) {
     if (!Up.isUp(m)) {
       return NONE;
     }
-    var open = m.sessionMap().sessions().filterValues(s -> s.state() == Session.State.OPEN);
+    var open =
+        m.sessionMap()
+            .sessions()
+            .filter((c, s) -> s.state() == Session.State.OPEN && !logsImportFor(m, c));
     return new Opened(
         TreeSet.ofAll(open.keySet()),
         TreeSet.ofAll(open.filterValues(s -> !s.outbox().isEmpty()).keySet()));
+  }
+
+  private static boolean logsImportFor(Mds m, Client c) {
+    return m.journal()
+        .exists(entry -> entry instanceof Entry.EImportStart it && it.sessions().containsKey(c));
   }
 }

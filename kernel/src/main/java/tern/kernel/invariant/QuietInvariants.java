@@ -8,11 +8,14 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
+import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Dirfrag;
 import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.pinning.RemoteRequests;
+import tern.kernel.session.Rejoin;
 
 /// What holds whenever no migration is under way.
 public final class QuietInvariants {
@@ -40,10 +43,12 @@ public final class QuietInvariants {
     return line.down().isEmpty() && (line.up().isEmpty() || stopped);
   }
 
-  /// Whether no migration is under way at a rank, as far as that can be seen there.
+  /// Whether no migration is under way at a rank, as far as that can be seen there. One that has
+  /// aborted before it served is missing.
   public static boolean isQuiet(Mds m) {
     return !Up.isUp(m)
-        || (m.exports().isEmpty()
+        ? m.assertion() == null
+        : (m.exports().isEmpty()
             && m.imports().isEmpty()
             && m.contexts().isEmpty()
             && m.remoteRequests().equals(RemoteRequests.NONE));
@@ -68,6 +73,34 @@ public final class QuietInvariants {
           boolean listed = known.contains(q._1);
           return holds ? listed : !listed || holding.undeclared();
         }));
+  }
+
+  /// In a quiescent state a replica has the nonce that its owner has recorded for it.
+  ///
+  /// Without it: the owner ignores the replica's expire, and can never trim the dirfrag.
+  static boolean noncesInv(Model model, TreeMap<Rank, Nonces> ranks) {
+    return ranks
+        .valuesIterator()
+        .forAll(owner -> ranks.forAll(holder -> owner.agreesWith(holder._1, holder._2)));
+  }
+
+  /// In a quiescent state no subtree root but an auxiliary one has the authority of its parent.
+  ///
+  /// Without it: the subtree map grows with every migration.
+  static boolean quietSubtreesInv(Model model, TreeMap<Rank, Boolean> merged) {
+    return !merged.containsValue(false);
+  }
+
+  /// Whether a rank that serves has no needless subtree root.
+  static boolean hasMerged(Model model, Mds m) {
+    var tree = model.rules().tree();
+    return !Up.isUp(m)
+        || m.cache()
+            .forAll(held ->
+                held._1.equals(Dir.ROOT)
+                    || !held._2.isSubtreeRoot()
+                    || held._2.state().contains(Dirfrag.Flag.AUXSUBTREE)
+                    || !held._2.dirAuth().equals(Authority.inodeAuthority(tree, m, held._1)));
   }
 
   /// In a quiescent state every holder of a dirfrag knows its owner.
@@ -110,8 +143,7 @@ public final class QuietInvariants {
             && recovery.openInos().isEmpty()
             && sessions.reconnectGather().isEmpty()
             && sessions.reconnected().isEmpty()
-            && sessions.rejoin().clients().isEmpty()
-            && sessions.rejoin().capImports().isEmpty());
+            && sessions.rejoin().equals(Rejoin.NONE));
   }
 
   /// In a quiescent state every dirfrag has an owner, and none is frozen.

@@ -4,6 +4,7 @@ import static tern.kernel.cache.Authority.authorityOf;
 import static tern.kernel.cache.Authority.inodeAuthority;
 
 import io.vavr.collection.TreeSet;
+import java.util.function.Predicate;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Message;
@@ -16,12 +17,16 @@ import tern.kernel.Waiter.On;
 final class Discovers {
   private Discovers() {}
 
-  /// Asks for all that is waited for and still missing, of whom this rank believes in now; Ceph
-  /// remembers whom it has asked. TLA+: `KickDiscovers`. Ceph: `MDCache::kick_discovers`.
-  static Step kickDiscovers(Step t) {
+  /// Ceph repeats the requests that it had sent to the ranks in `back`. One about the root went to
+  /// its rank, since the root never migrates. Of any other the model does not record the receiver,
+  /// so the rank repeats it to the current authority. TLA+: `KickDiscovers`. Ceph:
+  /// `MDCache::kick_discovers`.
+  static Step kickDiscovers(Step t, TreeSet<Rank> back) {
     var m = t.mds();
-    return t.foldDown(awaited(m, On.Dir), Discovers::askForDir)
-        .foldDown(awaited(m, On.Dentry), Discovers::askForDentry);
+    Predicate<Dir> mayBeLost = base -> !base.equals(Dir.ROOT) || back.contains(Rank.ROOT);
+    var dentries = awaited(m, On.Dentry).filter(d -> mayBeLost.test(t.tree().parentOf(d)));
+    return t.foldDown(awaited(m, On.Dir).filter(mayBeLost), Discovers::askForDir)
+        .foldDown(dentries, Discovers::askForDentry);
   }
 
   private static TreeSet<Dir> awaited(Mds m, On on) {

@@ -30,7 +30,7 @@ public final class Follow {
     boolean fewerResolve = !waited.resolveGather().intersect(gone).isEmpty();
     var rejoin = waited.rejoinGather().union(waited.rejoinAckGather());
     boolean fewerRejoin = !rejoin.intersect(gone).isEmpty();
-    var forgotten = t.with(m -> m.withRecovery(waited.without(gone)));
+    var forgotten = recall(t.with(m -> m.withRecovery(waited.without(gone))));
     return (changed ? enter(forgotten, before) : forgotten)
         .then(x -> resolve(x, before, restarted))
         .then(
@@ -47,6 +47,18 @@ public final class Follow {
     return forgets(t)
         ? TreeSet.ofAll(map.state().filterValues(s -> s == State.STOPPED).keySet())
         : TreeSet.empty();
+  }
+
+  /// A rank that was stopped or starting is in no recovery set. Once it has failed, a rank that
+  /// recovers has to wait for it again. TLA+: `Recall`.
+  private static Step recall(Step t) {
+    var m = t.mds();
+    if (!forgets(t) || !m.state().isRecovering()) {
+      return t;
+    }
+    var back = m.map().state().filterValues(s -> s == State.FAILED || s.isRecovering()).keySet();
+    var all = m.recovery().recoverySet().addAll(back.remove(m.rank()));
+    return t.with(x -> x.withRecovery(x.recovery().withRecoverySet(all)));
   }
 
   private static boolean forgets(Step t) {
@@ -68,9 +80,14 @@ public final class Follow {
                           .withRejoinAckGather(TreeSet.empty())))
               .then(Opening::openMissingInos);
       case RECONNECT -> Reconnecting.reconnectClients(t);
-      case ACTIVE -> RejoinedCaps.forgetRejoin(t).wakeAll(On.Active);
-      case STARTING, REPLAY, STOPPING, STOPPED, FAILED -> t;
+      case ACTIVE -> activeStart(t);
+      case STOPPING -> before.stateOf(t.mds().rank()) == State.ACTIVE ? t : activeStart(t);
+      case STARTING, REPLAY, STOPPED, FAILED -> t;
     };
+  }
+
+  private static Step activeStart(Step t) {
+    return RejoinedCaps.forgetRejoin(t).wakeAll(On.Active);
   }
 
   /// A rank that has not waited for its clients, as it had no sessions, has called on them, too:
@@ -101,8 +118,10 @@ public final class Follow {
 
   private static Step kick(Step t, MdsMap before) {
     var m = t.mds();
-    boolean recovered = m.map().up().remove(m.rank()).exists(q -> answersAgain(q, before, m.map()));
-    return m.state().isAtLeast(State.REJOIN) && recovered ? Discovers.kickDiscovers(t) : t;
+    var back = m.map().up().remove(m.rank()).filter(q -> answersAgain(q, before, m.map()));
+    return m.state().isAtLeast(State.REJOIN) && !back.isEmpty()
+        ? Discovers.kickDiscovers(t, back)
+        : t;
   }
 
   /// Look-ups by inode number go on when a rank can answer that could not, or is forgotten. TLA+:

@@ -3,6 +3,7 @@ package tern.kernel.stopping;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Input;
+import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
@@ -33,11 +34,20 @@ public final class Maps {
   private static Step seeMap(Step t, MdsMap map) {
     var before = t.mds().map();
     var seen = t.with(x -> x.withMap(map));
+    if (skipsActive(t.mds(), map) && !t.rules().repairs(Repair.PassThroughActive)) {
+      return seen.die(Assertion.HandleMdsMapStopping);
+    }
     return switch (map.stateOf(t.mds().rank())) {
       case STARTING, REPLAY -> seen;
       case RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING -> follow(seen, before).wakeAll(On.Map);
       case STOPPED, FAILED -> seen.wakeAll(On.Map);
     };
+  }
+
+  /// A rank that was starting then fails an assertion. One that was in rejoin calls the transition
+  /// invalid and respawns, which counts as the same. TLA+: `SkipsActive`.
+  private static boolean skipsActive(Mds m, MdsMap map) {
+    return map.stateOf(m.rank()) == State.STOPPING && !m.map().isActiveOrStopping(m.rank());
   }
 
   /// Ranks that have newly failed come first, then those that are another instance; then what this

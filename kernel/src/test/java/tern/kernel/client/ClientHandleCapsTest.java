@@ -53,6 +53,16 @@ final class ClientHandleCapsTest {
   }
 
   @Test
+  void anOlderCapAtTheImporterLeavesNoAuthCapUnlessItIsReplaced() {
+    var revived = BOTH.put(A, R1, new Held(4, 1, 0));
+    assertEquals(revived.remove(A, R0), after(revived, R0, EXPORT));
+    var repaired = Scene.of("client", Repair.ReplaceStaleCap).model().rules();
+    assertEquals(
+        hears(BOTH, R0, EXPORT),
+        Clients.step(repaired, revived, new Event.ClientHandleCaps(C1, R0), EXPORT));
+  }
+
+  @Test
   void aCapThatHasGoneIsProvisionalAtTheOtherRankAndCounts() {
     var provisional = MIGRATED.put(A, R1, new Held(5, 0, 1));
     assertEquals(taken(provisional), hears(BOTH, R0, EXPORT));

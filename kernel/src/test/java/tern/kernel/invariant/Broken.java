@@ -55,6 +55,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
         .appendAll(ofPins())
         .appendAll(ofTheQueue())
         .appendAll(BrokenClients.all())
+        .appendAll(BrokenLeftovers.all())
         .appendAll(amongRanks());
   }
 
@@ -430,7 +431,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             m -> m.withRecovery(m.recovery().withRejoinsPending(true))));
   }
 
-  private static Broken broken(String invariant, String how, int r, UnaryOperator<Mds> edit) {
+  static Broken broken(String invariant, String how, int r, UnaryOperator<Mds> edit) {
     return new Broken(invariant, how, edit(START, r, edit));
   }
 

@@ -145,6 +145,21 @@ final class FollowTest {
   }
 
   @Test
+  void aRankThatSkipsItsActiveMapAbortsUnlessItBecomesActiveFirst() {
+    var retry = new Context.RetryDiscoverPath(ROOT, A);
+    UnaryOperator<Mds> rejoins =
+        m ->
+            m.withMap(m.map().withState(R0, State.REJOIN))
+                .withWaiting(Vector.of(new Waiter(On.Active, TreeSet.of(ROOT), retry)));
+    UnaryOperator<MdsMap> stops = map -> map.withState(R0, State.STOPPING);
+    assertEquals(
+        died(Assertion.HandleMdsMapStopping),
+        changed(Scene.of("one").with(R0, rejoins), stops).step(SEE));
+    var repaired = changed(Scene.of("one", Repair.PassThroughActive).with(R0, rejoins), stops);
+    assertEquals(Vector.of(retry), repaired.then(SEE).at(R0).contexts());
+  }
+
+  @Test
   void aRankThatReplaysOnlyTakesNote() {
     var replaying = Comeback.booted(Scene.of("one"), R0);
     var scene =

@@ -1,0 +1,39 @@
+package tern.kernel.invariant;
+
+import tern.kernel.Mds;
+import tern.kernel.cluster.Model;
+import tern.kernel.journal.Entry;
+import tern.kernel.session.Client;
+import tern.kernel.session.Session;
+
+/// Work that one rank has put off until a migration ends or a journal entry is durable.
+final class DeferredInvariants {
+  private DeferredInvariants() {}
+
+  /// A deferred expire belongs to a migration in progress, a session in opening to a journal entry
+  /// that is not durable yet, and the dirfrag of such an EImportStart is in the cache.
+  ///
+  /// Without it: deferred work is never done, or uses a trimmed object.
+  static boolean deferredInv(Model model, Mds m) {
+    return m.delayedExpires()
+            .keysIterator()
+            .forAll(d -> m.exports().containsKey(d) || m.imports().containsKey(d))
+        && m.sessionMap()
+            .sessions()
+            .forAll(session ->
+                session._2.state() != Session.State.OPENING
+                    || m.journal().exists(entry -> opens(entry, session._1)))
+        && m.journal()
+            .forAll(entry -> !(entry instanceof Entry.EImportStart start) || m.holds(start.dir()));
+  }
+
+  private static boolean opens(Entry entry, Client c) {
+    return switch (entry) {
+      case Entry.ESession it -> it.open() && it.client().equals(c);
+      case Entry.EImportStart it -> it.sessions().containsKey(c);
+      case Entry.ESessions it -> it.sessions().containsKey(c);
+      case Entry.ERejoinSessions it -> it.sessions().containsKey(c);
+      case Entry.ExportGo _, Entry.EExport _, Entry.EImportFinish _, Entry.ESubtreeMap _ -> false;
+    };
+  }
+}
