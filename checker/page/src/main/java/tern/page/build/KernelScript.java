@@ -39,7 +39,8 @@ final class KernelScript {
           tool.getDependencyInfo().getCallGraph(), problems, new ConsoleTeaVMToolLog(false));
       throw new TeaVMToolException("the kernel or its words use what a browser does not have");
     }
-    return "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n"
-        .formatted(Files.readString(directory.resolve(FILE)));
+    // The compiler ends a line after each declaration, which only makes the page larger.
+    var script = Files.readString(directory.resolve(FILE)).replace(";\n", ";");
+    return "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n".formatted(script);
   }
 }
