@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import tern.checker.coverage.AllModels;
 import tern.checker.mutants.Outcome.Result;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,7 +16,7 @@ record Survivors(List<Reason> reasons) {
       AllModels.HOME.resolve("checker/src/test/resources/surviving-mutants.json");
 
   /// Why some mutants survive, and a property that would catch them, if one is known.
-  record Reason(Map<String, Result> mutants, String why, @Nullable String missingProperty) {}
+  record Reason(Map<String, Result> mutants, String why) {}
 
   static Survivors read() {
     return new JsonMapper().readValue(FILE, Survivors.class);
