@@ -15,7 +15,7 @@ record Survivors(List<Reason> reasons) {
   static final Path FILE =
       AllModels.HOME.resolve("checker/src/test/resources/surviving-mutants.json");
 
-  /// Why some mutants survive, and a property that would catch them, if one is known.
+  /// Why some mutants survive.
   record Reason(Map<String, Result> mutants, String why) {}
 
   static Survivors read() {

@@ -40,7 +40,7 @@ final class KernelScript {
       throw new TeaVMToolException("the kernel or its words use what a browser does not have");
     }
     // The compiler ends a line after each declaration, which only makes the page larger.
-    var script = Files.readString(directory.resolve(FILE)).replace(";\n", ";");
+    var script = Files.readString(directory.resolve(FILE)).replaceAll("([;,{])\n", "$1");
     return "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n".formatted(script);
   }
 }
