@@ -112,7 +112,7 @@ final class MutantsTest {
   @Test
   void newAndFormerSurvivorsAreReported() {
     var listed = Map.of("same", Result.SILENT, "former", Result.SILENT, "gone", Result.GOAL);
-    var survivors = new Survivors(List.of(new Survivors.Reason(listed, "why", null)));
+    var survivors = new Survivors(List.of(new Survivors.Reason(listed, "why")));
     var silent = new Outcome(Result.SILENT, "handover", "");
     var outcomes =
         Map.of(

@@ -32,6 +32,7 @@ final class InvariantsTest {
                 PhaseInvariants.class,
                 PinInvariants.class,
                 AttemptInvariants.class,
+                DeferredInvariants.class,
                 QueueInvariants.class,
                 CacheInvariants.class,
                 QuietInvariants.class,
