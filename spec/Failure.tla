@@ -17,9 +17,9 @@ EXTENDS Monitor, Journal
 (* that would equal a failure in replay.                                   *)
 (***************************************************************************)
 PublishFailed(r) ==
-    /\ Alive
     /\ Member(r) /\ ~Unbooted(r)
     /\ IF mds[r].halted THEN UNCHANGED budget ELSE Spend("failures")
+    /\ Alive
     /\ PublishTo({q \in Ranks \ {r} : Member(q)}, [monitor.map EXCEPT !.state[r] = "failed"])
     /\ UNCHANGED <<mds, net, clients, calls>>
 
@@ -47,10 +47,10 @@ PublishReplay(r) ==
 (***************************************************************************)
 Halt(r) ==
     LET m == mds[r]
-    IN /\ Alive
-       /\ ~m.halted /\ State(m) # "stopped"
+    IN /\ ~m.halted /\ State(m) # "stopped"
        /\ monitor.map.state[r] # "stopped"
        /\ IF Member(r) THEN Spend("failures") ELSE UNCHANGED budget
+       /\ Alive
        /\ mds' = [mds EXCEPT ![r] = Halted(m)]
        /\ net' = LoseMail(net, r)
        /\ maps' = [maps EXCEPT ![r] = <<>>]

@@ -7,15 +7,15 @@
 (***************************************************************************)
 EXTENDS Migration
 
-OwesContext(r) == Runs(r) /\ mds[r].contexts # <<>>
+OwesContext(r) == mds[r].contexts # <<>> /\ Runs(r)
 OwesMessage(r, p) ==
-    \/ Alive /\ Stale(r, p)
-    \/ /\ Idle(r) /\ net[p][r] # <<>>
+    \/ Stale(r, p) /\ Alive
+    \/ /\ net[p][r] # <<>> /\ Idle(r)
        /\ Head(net[p][r]).epoch <= mds[r].map.epoch
        /\ Head(net[p][r]).sender <= mds[r].map.incarnation[p]
-OwesJournal(r) == Idle(r) /\ mds[r].journal # <<>>
-OwesMap(r) == (Idle(r) /\ maps[r] # <<>>) \/ (Alive /\ Unbooted(r))
-OwesFlush(r) == Idle(r) /\ mds[r].flushes # {}
+OwesJournal(r) == mds[r].journal # <<>> /\ Idle(r)
+OwesMap(r) == (maps[r] # <<>> /\ Idle(r)) \/ (Unbooted(r) /\ Alive)
+OwesFlush(r) == mds[r].flushes # {} /\ Idle(r)
 OwesRequest(r) ==
     /\ Idle(r)
     /\ \/ mds[r].clientPins # {} \/ mds[r].uncommitted # {}
@@ -30,7 +30,7 @@ OwesTick(r) ==
 
 OwesShutdown(r) ==
     LET m == mds[r]
-    IN /\ Idle(r) /\ State(m) = "stopping"
+    IN /\ State(m) = "stopping" /\ Idle(r)
        /\ \/ MayTerminate(m)
           \/ \E d \in Dirs : MayTrimDirfrag(m, d) \/ MayTrimInode(m, d)
           \/ budget.drains > 0 /\ \E d \in Held(m) : MayDrain(m, d) \/ MayTrimEmptyImport(m, d)
@@ -63,14 +63,14 @@ OwesPublishing ==
               monitor.map.state[r] \in Serving /\ Cardinality(monitor.map.targets[r]) < Tree.ranks - 1
 
 (* A rank that is marked as failed halts. *)
-OwesHalt(r) == Alive /\ ~mds[r].halted /\ monitor.map.state[r] = "failed"
+OwesHalt(r) == monitor.map.state[r] = "failed" /\ ~mds[r].halted /\ Alive
 
 Owes ==
-    \/ OwesPublishing
+    \/ \E r \in Ranks, p \in Ranks : OwesMessage(r, p)
     \/ \E c \in Clients : OwesCall(c)
     \/ \E r \in Ranks :
           \/ OwesContext(r) \/ OwesJournal(r) \/ OwesMap(r) \/ OwesFlush(r)
           \/ OwesRequest(r) \/ OwesTick(r) \/ OwesShutdown(r) \/ OwesHalt(r)
           \/ OwesClient(r) \/ OwesReconnect(r)
-          \/ \E p \in Ranks : OwesMessage(r, p)
+    \/ OwesPublishing
 =============================================================================

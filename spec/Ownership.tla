@@ -17,5 +17,7 @@ Handover(p, q, S) ==
 
 Next == \E p \in Ranks, q \in Ranks : \E S \in SUBSET Dirs : Handover(p, q, S)
 
-Spec == Init /\ [][Next]_owner
+(* The first disjunct adds no behaviour. It spares TLC trying every set of *)
+(* dirfrags in the many steps of a refinement that change nothing here.    *)
+Spec == Init /\ [][UNCHANGED owner \/ Next]_owner
 =============================================================================

@@ -34,10 +34,10 @@ LOCAL Whole ==
 (* flight. Only messages of clients to a stopped rank may be left, as no   *)
 (* rank will handle them.                                                  *)
 Quiet ==
-    /\ Whole
-    /\ \A r \in Ranks \ Up_ : mds[r].assertion = ""
     /\ \A p \in Ranks, q \in Ranks : net[p][q] = <<>>
     /\ \A r \in Ranks : maps[r] = <<>>
+    /\ Whole
+    /\ \A r \in Ranks \ Up_ : mds[r].assertion = ""
     /\ \A r \in Up_ : mds[r].exports = Empty /\ mds[r].imports = Empty /\ mds[r].contexts = <<>>
     /\ \A r \in Up_ : mds[r].remoteRequests = NoRequests
     /\ \A c \in Clients, r \in Ranks :

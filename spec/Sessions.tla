@@ -198,10 +198,10 @@ FinishExportInodeCaps(t, d, to, imported) ==
 (* Takes the next message from a client. *)
 
 ReceiveCall(r, c, types, states, Handle(_, _, _)) ==
-    /\ Idle(r)
-    /\ State(mds[r]) \in states
     /\ calls[c][r].up # <<>>
     /\ Head(calls[c][r].up).type \in types
+    /\ Idle(r)
+    /\ State(mds[r]) \in states
     /\ LET t == Handle(Begin(mds[r]), c, Head(calls[c][r].up))
        IN ApplyCall(r, [t EXCEPT !.mds.draining = t.mds.contexts # <<>>],
                     [calls EXCEPT ![c][r].up = Tail(@)])
@@ -256,8 +256,8 @@ HandleAccept(r, c) == /\ ReceiveCall(r, c, {"Accept"}, Serving, HandleConnection
 MayFindIdle(m, c) == HasSession(m, c) /\ Sessions(m)[c].state = "open"
 
 FindIdleSessions(r, c) ==
-    /\ ServesClients(r)
     /\ clients[c].gone
+    /\ ServesClients(r)
     /\ MayFindIdle(mds[r], c)
     /\ Act(r, Leave(Begin(mds[r]), c, "stale"))
     /\ UNCHANGED budget

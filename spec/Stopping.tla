@@ -72,7 +72,7 @@ MayTerminate(m) ==
     /\ AwaitImportedSessions => \A c \in DOMAIN Sessions(m) : Sessions(m)[c].importing = 0
 
 ShutdownSessions(r) ==
-    /\ Idle(r) /\ Stopping(r)
+    /\ Stopping(r) /\ Idle(r)
     /\ MayTerminate(mds[r])
     /\ Act(r, TerminateSessions(Begin(mds[r])))
     /\ UNCHANGED budget

@@ -91,6 +91,9 @@ final class ChildProcess implements AutoCloseable {
     command.add("-Xss16m");
     // Most runs are short: only what is really hot is worth the time of the second compiler.
     command.add("-XX:CompileThresholdScaling=4");
+    command.add("-XX:InlineSmallCode=1000");
+    // What survives one collection is the parsed spec or a state: it is copied once only.
+    command.add("-XX:MaxTenuringThreshold=0");
     command.add("--sun-misc-unsafe-memory-access=allow");
     // Most of what is evaluated is garbage at once: with room, few collections find anything to
     // keep.
