@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* A client: its sessions, and which rank has issued which cap to it.      *)
 (*   sessions   rank -> "opening", "open", or the assertion that the       *)
-(*              client has failed when it was to open the session          *)
+(*              client has failed about that rank                          *)
 (*   caps       dirfrag -> rank -> the cap that this rank has issued       *)
 (*   authCap    dirfrag -> the rank that issued the cap that counts        *)
 (*   instances  rank -> the last instance that has asked its clients to    *)
@@ -85,7 +85,8 @@ LOCAL CapExport(k, r, message) ==
         moved == IF HasCap(k, d, p.rank) /\ ~stale
                  THEN LET cap == k.caps[d][p.rank]
                       IN IF cap.capId = p.capId /\ cap.seq < p.seq
-                         THEN theirs([cap EXCEPT !.seq = p.seq - 1]) ELSE k
+                         THEN theirs([cap EXCEPT !.seq = p.seq - 1])
+                         ELSE IF ReplaceStaleCap THEN theirs(cap) ELSE k
                  ELSE theirs([capId |-> p.capId, seq |-> p.seq - 1, mseq |-> p.mseq])
         opened == IF p.rank \in DOMAIN k.sessions THEN moved
                   ELSE [moved EXCEPT !.sessions = Put(@, p.rank, "opening")]
@@ -97,18 +98,34 @@ LOCAL CapExport(k, r, message) ==
        ELSE IF p.capId = 0 THEN RemoveCap(k, d, r)     \* the other rank has issued none
        ELSE RemoveCap(opened, d, r)
 
+(* The client's cap from the exporting rank is of a later instance than    *)
+(* the one that has left. One that the client has only reconnected is      *)
+(* still the old one.                                                      *)
+LOCAL OfAnother(k, message) ==
+    LET cap == k.caps[message.dir][message.peer.rank]
+    IN MatchCapImport /\ Replaced_(k, message.peer) /\ (cap.seq > 0 \/ cap.mseq > 0)
+
+(* The client still has the cap that has moved. *)
+LOCAL HasExported(k, message) ==
+    /\ HasCap(k, message.dir, message.peer.rank)
+    /\ k.caps[message.dir][message.peer.rank].capId = message.peer.capId
+    /\ ~OfAnother(k, message)
+
+LOCAL IsLate(k, r, message) == HasCap(k, message.dir, r) /\ message.seq <= k.caps[message.dir][r].seq
+
+(* Client::add_update_cap asserts that a late message is about its cap. *)
+LOCAL AboutOtherCap(k, r, message) ==
+    /\ message.type = "CapImport" /\ r \in DOMAIN k.sessions
+    /\ IsLate(k, r, message) /\ k.caps[message.dir][r].capId # message.capId
+
 LOCAL CapImport(k, r, message) ==
     LET d == message.dir
-        p == message.peer
-        news == [capId |-> message.capId, seq |-> message.seq, mseq |-> message.mseq]
-        old == k.caps[d][r]
-        late == HasCap(k, d, r) /\ message.seq <= old.seq
-        added == AddCap(k, d, r, IF late THEN [old EXCEPT !.capId = message.capId] ELSE news)
-        counts == d \notin DOMAIN k.authCap \/ k.caps[d][k.authCap[d]].mseq < message.mseq
+        cap == IF IsLate(k, r, message) THEN k.caps[d][r]
+               ELSE [capId |-> message.capId, seq |-> message.seq, mseq |-> message.mseq]
+        added == AddCap(k, d, r, cap)
+        counts == d \notin DOMAIN k.authCap \/ k.caps[d][k.authCap[d]].mseq < cap.mseq
         auth == IF counts THEN [added EXCEPT !.authCap = Put(@, d, r)] ELSE added
-    IN IF MatchCapImport /\ Replaced_(k, p) THEN auth
-       ELSE IF HasCap(auth, d, p.rank) /\ auth.caps[d][p.rank].capId = p.capId
-       THEN RemoveCap(auth, d, p.rank) ELSE auth
+    IN IF HasExported(k, message) THEN RemoveCap(auth, d, message.peer.rank) ELSE auth
 
 LOCAL Capped(k, r, message) ==
     IF r \notin DOMAIN k.sessions THEN k
@@ -116,9 +133,7 @@ LOCAL Capped(k, r, message) ==
 
 (* Of a returned cap the rank compares only how often it was sent. *)
 LOCAL GivesBack(k, r, message) ==
-    IF message.type = "CapImport" /\ r \in DOMAIN k.sessions /\ HasCap(k, message.dir, message.peer.rank)
-    THEN message.release /\ ~(MatchCapImport /\ Replaced_(k, message.peer)) /\ k.caps[message.dir][message.peer.rank].capId = message.peer.capId
-    ELSE FALSE
+    message.type = "CapImport" /\ r \in DOMAIN k.sessions /\ message.release /\ HasExported(k, message)
 
 LOCAL CapRelease(k, d, p) ==
     [type |-> "CapRelease", dir |-> d, capId |-> k.caps[d][p].capId, seq |-> k.caps[d][p].seq]
@@ -143,8 +158,9 @@ ClientHandleCaps(c, r) ==
         p == message.peer.rank
         next == Capped(k, r, message)
         opens == p \in DOMAIN next.sessions /\ p \notin DOMAIN k.sessions
-        dies == opens /\ HasNoAddress(p) /\ ~OpenWhenUp
-        aborted == [k EXCEPT !.sessions = Put(@, p, "OpenMdsSessionAddress")]
+        dies == AboutOtherCap(k, r, message) \/ (opens /\ HasNoAddress(p) /\ ~OpenWhenUp)
+        aborted == IF opens THEN [k EXCEPT !.sessions = Put(@, p, "OpenMdsSessionAddress")]
+                   ELSE [k EXCEPT !.sessions[r] = "AddUpdateCapId"]
         asked == IF opens THEN Speak(Take(c, r), c, p, [type |-> "RequestOpen"]) ELSE Take(c, r)
     IN /\ Takes(c, r, {"CapExport", "CapImport"})
        /\ ~Awaits(k, message)

@@ -140,7 +140,7 @@ LOCAL Warn(t, d) ==
         e == m.exports[d]
         holders == DOMAIN m.cache[d].replicas \ {e.peer}
         serving == {q \in holders : Serves(m, q)}
-        others == IF SkipDownBystander THEN {q \in serving : IsUp(m, q)} ELSE serving
+        others == IF SkipDownBystander THEN {q \in serving : m.map.state[q] \in Serving} ELSE serving
         clean == /\ e.warningAckWaiting \subseteq {NoRank}
                  /\ e.notifyAckWaiting = {}
         warned == SendAll(Check(t, clean, "HandleExportPrepAckWaiting"), others,

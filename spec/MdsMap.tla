@@ -156,7 +156,7 @@ LOCAL ForgetRejoin(t) ==
         left == IF OpenRejoinSessions /\ OpensRejoined(t.mds) THEN rejoin.capImports ELSE Empty
     IN [t EXCEPT !.mds.sessionMap.rejoin = [NoRejoin EXCEPT !.capImports = left]]
 
-LOCAL ActiveStart(t) == WakeAll(ForgetRejoin(t), "Active")
+LOCAL ActiveStart(t) == WakeAll(ForgetRejoin(AnswerOwed(t)), "Active")
 
 LOCAL EnterState(t, old) ==
     LET state == State(t.mds)
@@ -219,9 +219,9 @@ LOCAL SeeStopped(t, old) ==
     LET stopped == {q \in Ranks : t.mds.map.state[q] = "stopped" /\ old.state[q] # "stopped"}
     IN IF State(t.mds) \in Serving THEN FoldRanks(HandleMdsFailureOrStop, t, stopped) ELSE t
 
-(* A rank that was starting then fails an assertion. One that was in       *)
-(* rejoin calls the transition invalid and respawns, which counts as the   *)
-(* same.                                                                   *)
+(* The rank finds itself stopping, and has skipped the map in which it was *)
+(* active. If it was starting, it fails an assertion; if it was in rejoin, *)
+(* it respawns, which counts as the same.                                  *)
 LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin Serving
 
 (***************************************************************************)

@@ -25,6 +25,11 @@ LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 LOCAL LogsImportFor(m, c) ==
     \E i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" /\ c \in DOMAIN m.journal[i].sessions
 
+(* A later instance that has not sent a rejoin to every other rank: it, or *)
+(* that rank, was started after a stop.                                    *)
+LOCAL Undeclared(m) ==
+    m.incarnation > 1 /\ \E q \in Ranks \ {m.rank} : IsUp(m, q) /\ q \notin m.recovery.rejoinSent
+
 (* No rank is missing, starting or recovering. *)
 LOCAL Whole ==
     \A r \in Ranks :
@@ -108,7 +113,7 @@ CapsInv ==
 (* In a quiescent state a session that is open at a rank is open at its    *)
 (* client, too, and no message waits for the client to connect. This       *)
 (* excludes a session for which an import is still being logged: it cannot *)
-(* time out until then.                                                    *)
+(* be evicted until then.                                                  *)
 (* Without it: the client does not renew the session, and is evicted after *)
 (* minutes.                                                                *)
 SessionsAgreeInv ==
@@ -244,13 +249,12 @@ CacheTreeInv ==
 (* stopped and started again, which need not declare what they had held.   *)
 (* Without it: a holder is not told when the tree moves.                   *)
 ReplicaMapInv ==
-    LET undeclared(q) == mds[q].incarnation > 1 /\ mds[q].recovery.rejoinSent = {}
-        listed(r, d) == DOMAIN mds[r].cache[d].replicas \cap Up_
+    LET listed(r, d) == DOMAIN mds[r].cache[d].replicas \cap Up_
         holders(r, d) == {q \in Up_ \ {r} : d \in Held(mds[q])}
     IN Quiet =>
         \A d \in Dirs : \A r \in Up_ : d \in Held(mds[r]) /\ mds[r].cache[d].auth =>
             /\ holders(r, d) \subseteq listed(r, d)
-            /\ \A q \in listed(r, d) \ holders(r, d) : undeclared(q)
+            /\ \A q \in listed(r, d) \ holders(r, d) : Undeclared(mds[q])
 
 (* In a quiescent state a replica has the nonce that its owner has         *)
 (* recorded for it.                                                        *)

@@ -9,6 +9,9 @@ EXTENDS Discovery, Opening
 
 LOCAL Own(m) == {d \in Held(m) : m.cache[d].auth}
 
+(* The ranks whose rejoin has arrived and is not answered. *)
+LOCAL Owed(m) == m.recovery.recoverySet \ (m.recovery.rejoinAckSent \cup m.recovery.rejoinGather)
+
 (* Another rank's import has succeeded: updates the authority of d if it   *)
 (* is still ambiguous or unknown here.                                     *)
 LOCAL Concede(t, w, d, bounds) ==
@@ -227,8 +230,7 @@ LOCAL AnswerNoted(t) ==
     LET r == t.mds.recovery
         imports == t.mds.sessionMap.rejoin.capImports
         ranks(d) == UNION {DOMAIN imports[d][c] : c \in DOMAIN imports[d]}
-        owed == IF t.mds.rank \in r.rejoinAckGather
-                THEN r.recoverySet \ (r.rejoinAckSent \cup r.rejoinGather) ELSE {}
+        owed == IF t.mds.rank \in r.rejoinAckGather THEN Owed(t.mds) ELSE {}
         settled == [t EXCEPT !.mds.recovery.rejoinAckGather = @ \ {t.mds.rank},
                              !.mds.sessionMap.rejoin.capImports = Empty]
     IN IF OpensRejoined(t.mds) THEN t
@@ -247,4 +249,12 @@ LOCAL SessionsOpened(t, entry) ==
            ELSE Check(x, ~all(x.mds), "RejoinGatherFinishState"))
 
 RejoinOpenSessionsFinish(r) == /\ Complete(r, {"ERejoinSessions"}, SessionsOpened)
+
+(* A rank that becomes active may have put off answers until a rejoin that *)
+(* is still missing. In Nautilus it never sends them.                      *)
+AnswerOwed(t) ==
+    LET owing == [t EXCEPT !.mds.recovery.rejoinAckGather = @ \cup {t.mds.rank}]
+        opens == OpenRejoinSessions /\ t.mds.sessionMap.rejoin.clients # {}
+    IN IF ~AnswerWhenActive \/ Owed(t.mds) = {} THEN t
+       ELSE IF opens THEN OpenRejoinedSessions(owing) ELSE AnswerNoted(owing)
 =============================================================================

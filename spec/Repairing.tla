@@ -21,7 +21,8 @@ EraseDeclinedImport == "EraseDeclinedImport" \in Repairs
 (* finished: a rank does not stop before its export is durable.            *)
 FinishImportOfStopped == "FinishImportOfStopped" \in Repairs
 
-(* Who is not up is not warned: it would never answer. *)
+(* A bystander that is down or still starting is not warned: it would      *)
+(* never answer.                                                           *)
 SkipDownBystander == "SkipDownBystander" \in Repairs
 
 (* A stopping rank waits for its migrations to end before it asks to be    *)
@@ -48,8 +49,8 @@ IgnoreResumedDiscover == "IgnoreResumedDiscover" \in Repairs
 (* if a later one of the same directory has been submitted since.          *)
 MatchImportStart == "MatchImportStart" \in Repairs
 
-(* Who has stopped is not waited for in a recovery: it will neither        *)
-(* resolve nor rejoin.                                                     *)
+(* A recovery does not wait for stopped ranks: they will neither resolve   *)
+(* nor rejoin, unless they start again and fail.                           *)
 ForgetStopped == "ForgetStopped" \in Repairs
 
 (* A look-up of bounds counts for the instance of the exporter that has    *)
@@ -91,8 +92,8 @@ LimitFreezeTimeout == "LimitFreezeTimeout" \in Repairs
 (* asked for again.                                                        *)
 ResendFlush == "ResendFlush" \in Repairs
 
-(* A stopping rank closes no session that an import marks, as one whose    *)
-(* end is not logged yet may ask for it.                                   *)
+(* A stopping rank closes no session while it has an import, or while one  *)
+(* still marks a session.                                                  *)
 AwaitImportedSessions == "AwaitImportedSessions" \in Repairs
 
 (* Who does not come back to a session that nothing but an import has      *)
@@ -104,8 +105,9 @@ SpareForcedSessions == "SpareForcedSessions" \in Repairs
 (* next instance counts instead.                                           *)
 MatchCapExport == "MatchCapExport" \in Repairs
 
-(* A client keeps a cap of another instance of a rank than the one whose   *)
-(* cap is said to have gone: the two may have the same number.             *)
+(* A client drops a migrated cap only if the rank instance matches, too:   *)
+(* caps of two instances may have the same number. A cap that it has only  *)
+(* reconnected is still the old one.                                       *)
 MatchCapImport == "MatchCapImport" \in Repairs
 
 (* That an authority has taken caps over from a replica is ignored by a    *)
@@ -167,9 +169,16 @@ EvictUnresponsive == "EvictUnresponsive" \in Repairs
 (* was active, becomes active first.                                       *)
 PassThroughActive == "PassThroughActive" \in Repairs
 
-(* A client whose auth cap moves to a rank from which it still has an      *)
-(* older cap replaces that one.                                            *)
+(* A client whose auth cap moves to a rank from which it has a cap makes   *)
+(* that its auth cap, and replaces it if its number differs.               *)
 ReplaceStaleCap == "ReplaceStaleCap" \in Repairs
+
+(* A rank that becomes active answers the rejoins that it has put off.     *)
+AnswerWhenActive == "AnswerWhenActive" \in Repairs
+
+(* The flush before an export also waits for a client that has yet to      *)
+(* connect and learn of an import.                                         *)
+FlushUnconnected == "FlushUnconnected" \in Repairs
 
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
@@ -183,5 +192,6 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "OpenRejoinSessions", "AwaitInstance", "OpenSessionsAgain",
                "ForgetRejoinedCaps", "HoldRejoins", "EndRequestsOfStopped", "HoldStarting",
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
-               "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap"}
+               "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
+               "AnswerWhenActive", "FlushUnconnected"}
 =============================================================================

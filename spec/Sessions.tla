@@ -64,7 +64,14 @@ FlushSession(t, c, d, tid) ==
                        @ \cup {[seq |-> session.pushSeq, dir |-> d, tid |-> tid]}]
     IN TellClient(waiting, c, [type |-> "FlushMsg", seq |-> session.pushSeq])
 
-Flushable(m, c) == Sessions(m)[c].state = "open" /\ Sessions(m)[c].connected
+(* The exporter of a tree has sent the client here, so it will connect.    *)
+(* The sender of a cap from a replica may fail before it does that.        *)
+LOCAL QueuesImport(session) ==
+    \E i \in DOMAIN session.outbox : session.outbox[i].type = "CapImport" /\ ~session.outbox[i].release
+
+Flushable(m, c) ==
+    LET session == Sessions(m)[c]
+    IN session.state = "open" /\ (session.connected \/ (FlushUnconnected /\ QueuesImport(session)))
 
 LOCAL FinishFlush(t, c, seq) ==
     LET over == {f \in Sessions(t.mds)[c].flushes : f.seq <= seq}

@@ -268,5 +268,10 @@ Shapes ==
                            !.clients = [c \in {"c1"} |-> Holding({}, {0, 2}, From({1}))]],
       clientLate   |-> [Plain(3, OneDir, AwayAt(1), Replicas(3, {2}),
                               {<<1, "/a", 0>>, <<0, "/a", 2>>}) EXCEPT
-                           !.clients = [c \in {"c1"} |-> Holding({}, {}, From({2}))]] ]
+                           !.clients = [c \in {"c1"} |-> Holding({}, {}, From({2}))]],
+      clientRound  |-> [Plain(3, OneDir, RootAt0, Replicas(3, {1, 2}),
+                              {<<0, "/a", 1>>, <<1, "/a", 0>>, <<1, "/a", 2>>, <<2, "/a", 1>>}) EXCEPT
+                           !.clients = Holds1({"/a"})],
+      clientAside  |-> [Plain(3, OneDir, RootAt0, Replicas(3, {1, 2}), {<<0, "/a", 1>>, <<1, "/a", 0>>}) EXCEPT
+                           !.clients = [c \in {"c1"} |-> Holding({"/a"}, {}, From({2}))]] ]
 =============================================================================

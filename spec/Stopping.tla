@@ -69,7 +69,8 @@ ShutdownTrimEmptyImport(r, d) ==
 MayTerminate(m) ==
     /\ \A d \in Held(m) : ~m.cache[d].auth
     /\ \E c \in DOMAIN Sessions(m) : Sessions(m)[c].state \in {"opening", "open", "stale"}
-    /\ AwaitImportedSessions => \A c \in DOMAIN Sessions(m) : Sessions(m)[c].importing = 0
+    /\ AwaitImportedSessions =>
+           m.imports = Empty /\ \A c \in DOMAIN Sessions(m) : Sessions(m)[c].importing = 0
 
 ShutdownSessions(r) ==
     /\ Stopping(r) /\ Idle(r)

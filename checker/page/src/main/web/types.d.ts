@@ -90,7 +90,7 @@ export interface Setting { model: string; set: string; repairs: string; rules: s
 export interface Task extends Setting { rule: string; begin: string[]; goal: string; steps: number; text: string; done: string }
 export interface Lesson { id: string; title: string; idea: string; parts: Record<Part, Task> }
 export interface Model {
-  name: string; purpose: string; states: number; config: string;
+  name: string; purpose: string; config: string;
   /** Which repair removes which violation. */
   repairs: Record<string, string>;
 }

@@ -69,6 +69,11 @@ test('a dropped trace opens, and a damaged one leaves the run alone', () => visi
   await says(page, '.scene', 'Give up handing over /a');
 }));
 
+test('a trace that a later repair forbids opens whole', () => visit(browser, FILE, async page => {
+  await drop(page, text('checker/src/test/resources/released/client-back.ndjson'));
+  await page.waitForURL(/at=26$/);
+}));
+
 test('a browser without workers is told so', () => visit(browser, `${FILE}#lesson=free`, async page => {
   await page.evaluate(() => delete window.Worker);
   await click(page, key('find'));

@@ -286,7 +286,10 @@ public enum Assertion {
       "MDCache::handle_cache_rejoin_ack"),
   HandleMdsMapStopping(
       "A rank finds itself stopping, and was not active in its last map.",
-      "MDSRankDispatcher::handle_mds_map");
+      "MDSRankDispatcher::handle_mds_map"),
+  AddUpdateCapId(
+      "A late import message is about another cap than the client has from that rank.",
+      "Client::add_update_cap");
 
   private final String sentence;
   private final String ceph;

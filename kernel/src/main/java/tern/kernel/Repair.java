@@ -20,7 +20,8 @@ public enum Repair {
       "An import that waits for the finish of a stopped exporter ends as a success: a rank does not stop before its export is durable.",
       "handle_mds_failure_or_stop"),
   SkipDownBystander(
-      "A bystander that is not up is not warned: it would never answer.", "handle_export_prep_ack"),
+      "A bystander that is down or still starting is not warned: it would never answer.",
+      "handle_export_prep_ack"),
   AwaitMigrations(
       "A stopping rank waits for its migrations to end before it asks to be marked stopped.",
       "MDCache::shutdown_pass"),
@@ -40,7 +41,7 @@ public enum Repair {
       "A durable EImportStart applies only to the import that submitted it, not to a later one of the same directory.",
       "import_logged_start"),
   ForgetStopped(
-      "A recovery does not wait for stopped ranks: they will neither resolve nor rejoin.",
+      "A recovery does not wait for stopped ranks: they will neither resolve nor rejoin, unless they start again and fail.",
       "MDSRankDispatcher::handle_mds_map"),
   MatchResumedPrep(
       "A look-up of bounds applies only to the exporter instance whose prep started it: a restarted exporter numbers its attempts anew.",
@@ -73,7 +74,8 @@ public enum Repair {
       "When a client reconnects after a broken connection, a pending flush is requested again.",
       "ms_handle_accept"),
   AwaitImportedSessions(
-      "A stopping rank closes no session that an import has marked.", "Server::terminate_sessions"),
+      "A stopping rank closes no session while it has an import, or while one still marks a session.",
+      "Server::terminate_sessions"),
   SpareForcedSessions(
       "A client is not evicted for a session that only an import has opened: it may never have learned of it.",
       "Server::reconnect_tick"),
@@ -81,7 +83,7 @@ public enum Repair {
       "A client does not accept a cap of a rank instance that is gone: the message is late.",
       "Migrator::finish_export_inode_caps"),
   MatchCapImport(
-      "A client drops a migrated cap only if the rank instance matches, too: caps of two instances may have the same number.",
+      "A client drops a migrated cap only if the rank instance matches, too: caps of two instances may have the same number. A cap that it has only reconnected is still the old one.",
       "Migrator::finish_import_inode_caps"),
   IgnoreLateCapsAck(
       "A rank that has become the authority ignores a late acknowledgement of the caps that it sent as a replica.",
@@ -129,8 +131,14 @@ public enum Repair {
       "A rank that finds itself stopping, and has skipped the map in which it was active, becomes active first.",
       "MDSRankDispatcher::handle_mds_map"),
   ReplaceStaleCap(
-      "A client whose auth cap moves to a rank from which it still has an older cap replaces that one.",
-      "Client::handle_cap_export");
+      "A client whose auth cap moves to a rank from which it has a cap makes that its auth cap, and replaces it if its number differs.",
+      "Client::handle_cap_export"),
+  AnswerWhenActive(
+      "A rank that becomes active answers the rejoins that it has put off.",
+      "MDSRank::active_start"),
+  FlushUnconnected(
+      "The flush before an export also waits for a client that has yet to connect and learn of an import.",
+      "Server::flush_client_sessions");
 
   private final String sentence;
   private final String ceph;

@@ -102,7 +102,18 @@ final class Opener {
         best = best == null || attempt.reach() > best.reach() ? attempt : best;
       }
     }
-    return best;
+    return best != null && named.equals("all") ? asWritten(trace, best) : best;
+  }
+
+  /// An earlier Tern may have written the trace, when `sound` had fewer repairs.
+  private static Attempt asWritten(Trace trace, Attempt failed) {
+    for (var fewer : InForce.formerlySound()) {
+      var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
+      if (attempt.outcome() instanceof Replay.Agreement) {
+        return attempt;
+      }
+    }
+    return failed;
   }
 
   private static Attempt attempt(Trace trace, String name, String config, String repairs) {

@@ -120,8 +120,7 @@ final class ExplainCommand implements Callable<Integer> {
       formats.print(withoutModel(trace), out);
       return;
     }
-    var chosen = models.choose(name, trace);
-    chosen.requireNames(trace);
+    var chosen = models.chooseAsWritten(name, trace);
     switch (Replay.run(trace, new KernelMachine(chosen.model()))) {
       case Replay.Agreement(var behaviour) -> {
         chosen.requireViolation(trace, behaviour);

@@ -17,13 +17,17 @@ import tern.checker.large.Size;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
+import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
+import tern.words.InForce;
+import tern.words.KernelMachine;
 
 /// Under which protocol and within which bounds: the options of every command that takes a model.
 final class ModelOptions {
@@ -81,6 +85,35 @@ final class ModelOptions {
     }
   }
 
+  /// The same for a trace that an earlier Tern may have written, when `sound` had fewer repairs. If
+  /// only such a protocol has its steps, and the options ask for none, that is taken, with a note.
+  ChosenModel chooseAsWritten(String name, Trace trace) {
+    var chosen = choose(name, trace);
+    chosen.requireNames(trace);
+    var head = trace.head();
+    if (protocol != null || protocol(head) != Protocol.SOUND || agrees(chosen, trace)) {
+      return chosen;
+    }
+    for (var fewer : InForce.formerlySound()) {
+      var former =
+          choose(
+              name,
+              new TraceHead(name, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
+      if (agrees(former, trace)) {
+        note(
+            Plain.of(
+                "%s is a trace of an earlier sound: read as %s"
+                    .formatted(trace.file(), former.protocol())));
+        return former;
+      }
+    }
+    return chosen;
+  }
+
+  private static boolean agrees(ChosenModel chosen, Trace trace) {
+    return Replay.run(trace, new KernelMachine(chosen.model())) instanceof Replay.Agreement;
+  }
+
   /// The model with what the options say on top of what the head of a trace says, for a command in
   /// which only the kernel runs. What it cannot check is said once.
   ChosenModel choose(String name, TraceHead trace) {
@@ -88,17 +121,21 @@ final class ModelOptions {
     var left = chosen.file().properties().all();
     if (!left.isEmpty() && !told) {
       told = true;
-      var err =
-          command == null
-              ? new PrintWriter(System.err, true, System.err.charset())
-              : command.commandLine().getErr();
-      err.println(
-          "tern: %s: not checked here, only TLC can check %s: see tern check %s"
+      note(
+          "%s: not checked here, only TLC can check %s: see tern check %s"
               .formatted(
                   left.getFirst().place(), chosen.file().properties().names(), quoted(name)));
-      err.flush();
     }
     return chosen;
+  }
+
+  private void note(String text) {
+    var err =
+        command == null
+            ? new PrintWriter(System.err, true, System.err.charset())
+            : command.commandLine().getErr();
+    err.println("tern: " + text);
+    err.flush();
   }
 
   private static String quoted(String name) {

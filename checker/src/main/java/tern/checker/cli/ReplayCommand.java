@@ -109,8 +109,7 @@ final class ReplayCommand implements Callable<Integer> {
       if (name == null) {
         throw new UserError(file + " does not say of which model it is: add --model MODEL");
       }
-      var chosen = models.choose(name, trace);
-      chosen.requireNames(trace);
+      var chosen = models.chooseAsWritten(name, trace);
       var outcome = Replay.run(trace, new KernelMachine(chosen.model()));
       if (outcome instanceof Replay.Agreement(var behaviour)) {
         chosen.requireViolation(trace, behaviour);

@@ -22,7 +22,7 @@ public enum Effect {
   RECOVERY(
       "recovery",
       "a recovery never ends",
-      "A rank stays in resolve, and the file system degraded, until the rank is restarted."),
+      "A rank stays in resolve or rejoin, and the file system degraded, until the rank is restarted."),
   STOP(
       "stop",
       "a rank never stops",

@@ -36,6 +36,17 @@ final class ReleasedFilesTest {
   }
 
   @Test
+  void aTraceThatALaterRepairForbidsIsReadWithoutThat() {
+    var replayed = tern("replay", "@client-back.ndjson");
+    assertTrue(replayed.out().endsWith("all of them the kernel's\n"), replayed.out());
+    assertTrue(replayed.err().contains("read as sound-FlushUnconnected"), replayed.err());
+    var explained = tern("explain", "@client-back.ndjson").out();
+    assertTrue(explained.contains("all repairs but FlushUnconnected"), explained);
+    var strict = tern("replay", "--protocol", "sound", "@client-back.ndjson").out();
+    assertTrue(strict.contains("ExportGoSynced(r1) is not enabled"), strict);
+  }
+
+  @Test
   void aModelHasTheSameStates() {
     var explored = tern("explore", "@own.cfg").out();
     assertTrue(explored.contains("2,032 states"), explored);

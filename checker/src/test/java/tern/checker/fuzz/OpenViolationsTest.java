@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.model.ModelFile;
 import tern.checker.validate.Validator;
 import tern.kernel.Repair;
@@ -36,6 +38,14 @@ final class OpenViolationsTest {
   @Test
   void aSessionThatAnImportIsStillLoggingIsNoViolation() {
     assertFalse(violates(Path.of("src/test/resources/traces/twice-reversed.ndjson")));
+  }
+
+  /// A cap that was only reconnected goes with the import message; a rank that was started again
+  /// may stay in a replica map though it has sent a rejoin to a third one.
+  @ParameterizedTest
+  @ValueSource(strings = {"equal-caps", "restarted-holder"})
+  void beyondTheBoundsOfTheModelsTheseAreNoViolations(String name) {
+    assertFalse(violates(Path.of("src/test/resources/traces", name + ".ndjson")));
   }
 
   /// Whether a trace of the repaired protocol ends in the violation that its head names.

@@ -1,6 +1,7 @@
 package tern.words;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
@@ -14,6 +15,18 @@ public record InForce(EnumSet<Repair> repairs) {
     var set = EnumSet.noneOf(Repair.class);
     repairs.forEach(set::add);
     return new InForce(set);
+  }
+
+  /// What `sound` has meant since the first release, by the names of its repairs, the latest first.
+  /// New repairs are appended to [Repair], so each is a prefix of them.
+  public static List<List<String>> formerlySound() {
+    var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
+    var former = new ArrayList<List<String>>();
+    int released = names.indexOf(Repair.EndRequestsOfStopped.toString()) + 1;
+    for (int count = names.size() - 1; count >= released; count--) {
+      former.add(names.subList(0, count));
+    }
+    return former;
   }
 
   /// Whether all there are.

@@ -39,7 +39,9 @@ public record ClientState(
     /// It is open.
     OPEN,
     /// The client was to open it, found no address for the rank, and has died of that.
-    NO_ADDRESS;
+    NO_ADDRESS,
+    /// The client has aborted on a late import message about another cap than it has.
+    OTHER_CAP;
 
     @Override
     public String toString() {
@@ -47,6 +49,7 @@ public record ClientState(
         case OPENING -> "opening";
         case OPEN -> "open";
         case NO_ADDRESS -> Assertion.OpenMdsSessionAddress.toString();
+        case OTHER_CAP -> Assertion.AddUpdateCapId.toString();
       };
     }
   }
@@ -56,7 +59,7 @@ public record ClientState(
   /// @param capId its number at the rank
   /// @param seq how often the rank had sent it when it did last
   /// @param mseq how often it had migrated then
-  public record Held(@With(PACKAGE) int capId, @With(PACKAGE) int seq, int mseq) {}
+  public record Held(int capId, @With(PACKAGE) int seq, int mseq) {}
 
   private static ClientState gone(boolean gone) {
     return new ClientState(
@@ -71,12 +74,18 @@ public record ClientState(
 
   /// What it has died of, or null if it lives. TLA+: `Alive`.
   public @Nullable Assertion assertion() {
+    if (sessions.containsValue(Standing.OTHER_CAP)) {
+      return Assertion.AddUpdateCapId;
+    }
     return sessions.containsValue(Standing.NO_ADDRESS) ? Assertion.OpenMdsSessionAddress : null;
   }
 
   /// The same as if it had not died.
   public ClientState revived() {
-    return withSessions(sessions.rejectValues(Standing.NO_ADDRESS::equals));
+    return withSessions(
+        sessions
+            .rejectValues(Standing.NO_ADDRESS::equals)
+            .mapValues(s -> s == Standing.OTHER_CAP ? Standing.OPEN : s));
   }
 
   /// The same with sessions that it has at the start. TLA+: `FirstClient`.

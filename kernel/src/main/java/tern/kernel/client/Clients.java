@@ -163,7 +163,9 @@ public final class Clients {
     return switch (call) {
       case Call.CapExport message -> capExport(rules, k, r, message, down);
       case Call.CapImport message ->
-          new Reaction.Taken(capImport(rules, k, r, message), givenBack(rules, k, message));
+          isAboutOtherCap(k, r, message)
+              ? new Reaction.Died(k.with(r, Standing.OTHER_CAP))
+              : new Reaction.Taken(capImport(rules, k, r, message), givenBack(rules, k, message));
     };
   }
 
@@ -171,13 +173,11 @@ public final class Clients {
   private static Vector<Say> givenBack(Rules rules, ClientState k, Call.CapImport message) {
     var d = message.dir();
     var from = message.peer().rank();
-    if (!message.release() || isOfAnother(rules, k, message) || !k.has(d, from)) {
+    if (!message.release() || !hasExported(rules, k, message)) {
       return Vector.empty();
     }
     var cap = k.cap(d, from);
-    return cap.capId() == message.peer().capId()
-        ? Vector.of(new Say(from, new Call.CapRelease(d, cap.capId(), cap.seq())))
-        : Vector.empty();
+    return Vector.of(new Say(from, new Call.CapRelease(d, cap.capId(), cap.seq())));
   }
 
   /// A cap has gone to another rank, with which the client opens a session if it has none. TLA+:
@@ -220,9 +220,10 @@ public final class Clients {
       return theirs(k, r, message, new Held(peer.capId(), seq, peer.mseq()));
     }
     var known = k.cap(d, peer.rank());
-    return known.capId() == peer.capId() && known.seq() < peer.seq()
-        ? theirs(k, r, message, known.withSeq(seq))
-        : k;
+    if (known.capId() == peer.capId() && known.seq() < peer.seq()) {
+      return theirs(k, r, message, known.withSeq(seq));
+    }
+    return rules.repairs(Repair.ReplaceStaleCap) ? theirs(k, r, message, known) : k;
   }
 
   /// Whether the cap from the other rank is left over from an earlier migration.
@@ -240,24 +241,43 @@ public final class Clients {
     return k.counts(d, r) ? added.withAuthCap(d, to) : added;
   }
 
-  /// Whether what has gone was of another instance than the client knows.
+  /// Whether the client's cap from the exporting rank is of a later instance than the one that has
+  /// left. One that the client has only reconnected is still the old one. TLA+: `OfAnother`.
   private static boolean isOfAnother(Rules rules, ClientState k, Call.CapImport message) {
-    return rules.repairs(Repair.MatchCapImport) && k.isReplaced(message.peer());
+    var cap = k.cap(message.dir(), message.peer().rank());
+    return rules.repairs(Repair.MatchCapImport)
+        && k.isReplaced(message.peer())
+        && (cap.seq() > 0 || cap.mseq() > 0);
+  }
+
+  /// Whether the client still has the cap that has moved. TLA+: `HasExported`.
+  private static boolean hasExported(Rules rules, ClientState k, Call.CapImport message) {
+    var peer = message.peer();
+    return k.has(message.dir(), peer.rank())
+        && k.cap(message.dir(), peer.rank()).capId() == peer.capId()
+        && !isOfAnother(rules, k, message);
+  }
+
+  /// TLA+: `IsLate`.
+  private static boolean isLate(ClientState k, Rank r, Call.CapImport message) {
+    return k.has(message.dir(), r) && message.seq() <= k.cap(message.dir(), r).seq();
+  }
+
+  /// TLA+: `AboutOtherCap`. Ceph: `Client::add_update_cap`.
+  private static boolean isAboutOtherCap(ClientState k, Rank r, Call.CapImport message) {
+    return isLate(k, r, message) && k.cap(message.dir(), r).capId() != message.capId();
   }
 
   /// A cap has come from another rank. TLA+: `CapImport`. Ceph: `Client::handle_cap_import`.
   private static ClientState capImport(Rules rules, ClientState k, Rank r, Call.CapImport message) {
     var d = message.dir();
-    var peer = message.peer();
-    boolean late = k.has(d, r) && message.seq() <= k.cap(d, r).seq();
-    var news = new Held(message.capId(), message.seq(), message.mseq());
-    var added = k.put(d, r, late ? k.cap(d, r).withCapId(message.capId()) : news);
-    boolean counts = k.authCap().get(d).forAll(auth -> k.cap(d, auth).mseq() < message.mseq());
+    var cap =
+        isLate(k, r, message)
+            ? k.cap(d, r)
+            : new Held(message.capId(), message.seq(), message.mseq());
+    var added = k.put(d, r, cap);
+    boolean counts = k.authCap().get(d).forAll(auth -> k.cap(d, auth).mseq() < cap.mseq());
     var auth = counts ? added.withAuthCap(d, r) : added;
-    return !isOfAnother(rules, k, message)
-            && auth.has(d, peer.rank())
-            && auth.cap(d, peer.rank()).capId() == peer.capId()
-        ? auth.remove(d, peer.rank())
-        : auth;
+    return hasExported(rules, k, message) ? auth.remove(d, message.peer().rank()) : auth;
   }
 }

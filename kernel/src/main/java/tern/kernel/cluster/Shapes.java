@@ -234,6 +234,16 @@ public final class Shapes {
     var late =
         plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 0), wish(0, "/a", 2))
             .withHolds(replicas(3, 2));
+    var round =
+        plain(
+            3,
+            ONE_DIR,
+            ROOT_AT_0,
+            wish(0, "/a", 1),
+            wish(1, "/a", 0),
+            wish(1, "/a", 2),
+            wish(2, "/a", 1));
+    var aside = plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0));
     return TreeMap.<String, Shape>of(
             "client", one().withClients(holding(1, "/a")),
             "clients", one().withClients(holding(2, "/a")),
@@ -269,7 +279,14 @@ public final class Shapes {
             far.withClients(
                 TreeMap.of(
                     C1, new Holding(TreeSet.empty(), TreeSet.of(rank(0), rank(2)), from(1)))))
-        .put("clientLate", late.withClients(TreeMap.of(C1, elsewhere(2))));
+        .put("clientLate", late.withClients(TreeMap.of(C1, elsewhere(2))))
+        .put("clientRound", round.withHolds(replicas(3, 1, 2)).withClients(holding(1, "/a")))
+        .put(
+            "clientAside",
+            aside
+                .withHolds(replicas(3, 1, 2))
+                .withClients(
+                    TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(2)))));
   }
 
   /// No cap but one in /a from a rank that has a replica.

@@ -108,8 +108,7 @@ public final class Prep {
         x -> t.mds().holds(x) && Authority.subtreeRoot(t.tree(), t.mds(), x).equals(d);
     boolean others = t.rules().caps().exists(inTree);
     var sessions = t.mds().sessionMap();
-    var asked =
-        Flushing.asked(sessions, TreeSet.ofAll(sessions.caps().keysIterator().filter(inTree)));
+    var asked = Flushing.asked(t, TreeSet.ofAll(sessions.caps().keysIterator().filter(inTree)));
     if (!others && asked.isEmpty()) {
       return t;
     }

@@ -52,7 +52,7 @@ public final class Warn {
         TreeSet.ofAll(m.dirfrag(d).replicas().keySet())
             .remove(e.peer())
             .filter(m.map()::serves)
-            .filter(q -> !skipsDown || m.map().isUp(q));
+            .filter(q -> !skipsDown || m.map().isActiveOrStopping(q));
     var flushing = e.warningAckWaiting();
     boolean clean = flushing.remove(Rank.NONE).isEmpty() && e.notifyAckWaiting().isEmpty();
     var news =

@@ -61,7 +61,7 @@ public final class ClientInvariants {
 
   /// In a quiescent state a session that is open at a rank is open at its client, too, and no
   /// message waits for the client to connect. This excludes a session for which an import is still
-  /// being logged: it cannot time out until then.
+  /// being logged: it cannot be evicted until then.
   ///
   /// Without it: the client does not renew the session, and is evicted after minutes.
   static boolean sessionsAgreeInv(

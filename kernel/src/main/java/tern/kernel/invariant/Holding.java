@@ -24,6 +24,17 @@ record Holding(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean
                 m.cache()
                     .filterValues(dirfrag -> dirfrag.auth())
                     .map((d, dirfrag) -> Tuple.of(d, TreeSet.ofAll(dirfrag.replicas().keySet()))),
-                m.incarnation() > 1 && m.recovery().rejoinSent().isEmpty()));
+                isUndeclared(m)));
+  }
+
+  /// A later instance that has not sent a rejoin to every other rank: it, or that rank, was started
+  /// after a stop. TLA+: `Undeclared`.
+  private static boolean isUndeclared(Mds m) {
+    return m.incarnation() > 1
+        && m.map()
+            .state()
+            .keysIterator()
+            .exists(q ->
+                !q.equals(m.rank()) && m.map().isUp(q) && !m.recovery().rejoinSent().contains(q));
   }
 }

@@ -165,7 +165,7 @@ public final class Invariants {
               "SessionsAgreeInv",
               "In a quiescent state a session that is open at a rank is open at its "
                   + "client, too, and no message waits for the client to connect. This excludes"
-                  + " a session for which an import is still being logged: it cannot time out "
+                  + " a session for which an import is still being logged: it cannot be evicted "
                   + "until then.",
               "the client does not renew the session, and is evicted after minutes.",
               new Check.OfClients<>(Opened::of, ClientInvariants::sessionsAgreeInv)),

@@ -87,7 +87,7 @@ public final class Follow {
   }
 
   private static Step activeStart(Step t) {
-    return RejoinedCaps.forgetRejoin(t).wakeAll(On.Active);
+    return RejoinedCaps.forgetRejoin(Rejoins.answerOwed(t)).wakeAll(On.Active);
   }
 
   /// A rank that has not waited for its clients, as it had no sessions, has called on them, too:

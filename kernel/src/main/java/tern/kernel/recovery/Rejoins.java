@@ -290,14 +290,29 @@ public final class Rejoins {
     var rejoin = t.mds().sessionMap().rejoin();
     var self = t.mds().rank();
     var recovery = t.mds().recovery();
-    var owed =
-        recovery.rejoinAckGather().contains(self)
-            ? unanswered(t).diff(recovery.rejoinGather())
-            : TreeSet.<Rank>empty();
+    var owed = recovery.rejoinAckGather().contains(self) ? owed(t) : TreeSet.<Rank>empty();
     var settled = with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().remove(self)));
     return RejoinedCaps.opensSessions(t.mds())
         ? t
         : answer(RejoinedCaps.told(settled), owed.union(rejoin.ranks()), rejoin, met(t.mds()));
+  }
+
+  /// A rank that becomes active may have put off answers until a rejoin that is still missing. In
+  /// Nautilus it never sends them. TLA+: `AnswerOwed`.
+  static Step answerOwed(Step t) {
+    if (!t.rules().repairs(Repair.AnswerWhenActive) || owed(t).isEmpty()) {
+      return t;
+    }
+    var owing = with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().add(t.mds().rank())));
+    boolean opens =
+        t.rules().repairs(Repair.OpenRejoinSessions)
+            && !t.mds().sessionMap().rejoin().clients().isEmpty();
+    return opens ? RejoinedCaps.openSessions(owing) : answerNoted(owing);
+  }
+
+  /// The ranks whose rejoin has arrived and is not answered. TLA+: `Owed`.
+  private static TreeSet<Rank> owed(Step t) {
+    return unanswered(t).diff(t.mds().recovery().rejoinGather());
   }
 
   /// An authority has heard what this rank holds. TLA+: `HandleCacheRejoinAck`. Ceph:

@@ -19,6 +19,23 @@ public final class Flushing {
     return clients.clientsIn(dirs).filter(c -> clients.session(c).isFlushable());
   }
 
+  /// The same under the repairs in force. TLA+: `Flushable`.
+  public static TreeSet<Client> asked(Step t, TreeSet<Dir> dirs) {
+    var clients = t.mds().sessionMap();
+    boolean awaits = t.rules().repairs(Repair.FlushUnconnected);
+    return clients
+        .clientsIn(dirs)
+        .filter(
+            c -> clients.session(c).isFlushable() || (awaits && queuesImport(clients.session(c))));
+  }
+
+  /// The exporter of a tree has sent the client here, so it will connect. The sender of a cap from
+  /// a replica may fail before it does that. TLA+: `QueuesImport`.
+  private static boolean queuesImport(Session session) {
+    return session.state() == Session.State.OPEN
+        && session.outbox().exists(call -> call instanceof Call.CapImport it && !it.release());
+  }
+
   /// Asks a client. TLA+: `FlushSession`. Ceph: `Server::flush_session`.
   public static Step flushSession(Step t, Client c, Dir d, int tid) {
     int seq = t.mds().sessionMap().session(c).pushSeq();

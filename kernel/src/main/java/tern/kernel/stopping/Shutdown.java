@@ -81,7 +81,8 @@ public final class Shutdown {
   private static boolean mayTerminate(Rules rules, Mds m) {
     return !m.cache().exists(held -> held._2.auth())
         && !Sessions.opens(m).isEmpty()
-        && !(rules.repairs(Repair.AwaitImportedSessions) && Sessions.isMarked(m));
+        && !(rules.repairs(Repair.AwaitImportedSessions)
+            && (!m.imports().isEmpty() || Sessions.isMarked(m)));
   }
 
   /// Nothing is left but its own directory: there must be no migration left either. With the

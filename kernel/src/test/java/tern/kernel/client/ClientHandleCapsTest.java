@@ -122,9 +122,24 @@ final class ClientHandleCapsTest {
 
   @Test
   void anImportThatIsLateTakesNothingBack() {
-    var newer = BOTH.put(A, R1, new Held(4, 3, 2)).withAuthCap(A, R1);
+    var newer = BOTH.put(A, R1, new Held(5, 3, 2)).withAuthCap(A, R1);
     assertEquals(new Held(5, 3, 2), after(newer, R1, IMPORT).cap(A, R1));
     assertEquals(R1, after(newer, R1, IMPORT).authCap().get(A).get());
+  }
+
+  @Test
+  void aLateImportGoesByTheCountOfTheCapThatTheClientHas() {
+    var newer = BOTH.put(A, R0, new Held(2, 1, 1)).put(A, R1, new Held(5, 3, 2));
+    assertEquals(R1, after(newer, R1, IMPORT).authCap().get(A).get());
+  }
+
+  @Test
+  void aLateImportOfAnotherCapAborts() {
+    var other = BOTH.put(A, R1, new Held(6, 1, 3));
+    var died = other.with(R1, Standing.OTHER_CAP);
+    assertEquals(new Reaction.Died(died), hears(other, R1, IMPORT));
+    assertEquals(Assertion.AddUpdateCapId, died.assertion());
+    assertEquals(other, died.revived());
   }
 
   @Test

@@ -96,6 +96,15 @@ final class HandleExportPrepAckTest {
         scene.step(ACK));
   }
 
+  @Test
+  void aBystanderThatStartsAgainIsSkippedToo() {
+    var starting =
+        prepping("bystander", Repair.SkipDownBystander)
+            .with(R0, m -> m.withMap(m.map().withState(R2, State.STARTING)));
+    assertEquals(
+        Vector.of(new Entry.ExportGo(A, 1)), answered(starting, true).then(ACK).at(R0).journal());
+  }
+
   private static Scene gone(Scene scene) {
     return scene.with(R0, m -> m.withMap(m.map().withState(R2, State.STOPPED)));
   }

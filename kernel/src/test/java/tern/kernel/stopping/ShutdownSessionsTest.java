@@ -31,13 +31,15 @@ final class ShutdownSessionsTest {
     return stopping(Scene.of("clientThird", repairs));
   }
 
+  private static Scene sent(Repair... repairs) {
+    return Scene.of("clientThird", repairs)
+        .then(new Event.ExportDir(R1, A, R2))
+        .until(R1, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
+  }
+
   /// The cap comes while the rank stops.
   private static Scene importing(Repair... repairs) {
-    var sent =
-        Scene.of("clientThird", repairs)
-            .then(new Event.ExportDir(R1, A, R2))
-            .until(R1, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
-    return stopping(sent.then(new Event.HandleExportDir(R2, R1)));
+    return stopping(sent(repairs).then(new Event.HandleExportDir(R2, R1)));
   }
 
   private static Session.State state(Scene scene) {
@@ -83,6 +85,13 @@ final class ShutdownSessionsTest {
   @Test
   void theTreeThatComesIsItsOwnSoThatItsSessionsStay() {
     assertEquals(disabled("MayTerminate(mds[r])"), importing().step(CLOSE));
+  }
+
+  @Test
+  void aTreeThatIsStillToComeKeepsThemOnlyIfRepaired() {
+    assertEquals(Session.State.CLOSING, state(stopping(sent()).then(CLOSE)));
+    assertEquals(
+        disabled("MayTerminate(mds[r])"), stopping(sent(Repair.AwaitImportedSessions)).step(CLOSE));
   }
 
   /// The exporter is gone, and the tree goes back before its import is durable.

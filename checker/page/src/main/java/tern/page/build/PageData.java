@@ -52,19 +52,10 @@ final class PageData {
           .addObject()
           .put("name", entry.name())
           .put("purpose", entry.purpose())
-          .put("states", states(entry))
           .put("config", ConstantLines.write(file.config().constants(), ModelCodec.DEFAULTS))
           .set("repairs", repairs);
     }
     return models;
-  }
-
-  /// Under whichever protocol has more of them.
-  private static long states(Entry entry) {
-    return entry.protocols().values().stream()
-        .mapToLong(Manifest.Expected::distinct)
-        .max()
-        .orElse(0);
   }
 
   private static Stream<Manifest.Violation> violations(Entry entry) {

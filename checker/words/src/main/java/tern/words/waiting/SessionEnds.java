@@ -62,11 +62,11 @@ record SessionEnds(World world, Stops stops, Rank r) {
     return waits.isEmpty() ? Optional.empty() : Optional.of(new Way.Through(waits));
   }
 
-  /// What takes the marks off: the journal, or the end of the import.
+  /// What takes the marks off: the journal, or the end of the imports.
   private Optional<Way> marking() {
     return new Journals(world)
         .entry(r, SessionEnds::isMarking)
-        .or(() -> through(imports(Import.Acking.class, e -> !e.sessions().isEmpty())));
+        .or(() -> through(m().imports().keySet().toJavaStream()));
   }
 
   private static boolean isMarking(Entry entry) {
