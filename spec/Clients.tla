@@ -160,7 +160,7 @@ ClientHandleCaps(c, r) ==
         opens == p \in DOMAIN next.sessions /\ p \notin DOMAIN k.sessions
         dies == AboutOtherCap(k, r, message) \/ (opens /\ HasNoAddress(p) /\ ~OpenWhenUp)
         aborted == IF opens THEN [k EXCEPT !.sessions = Put(@, p, "OpenMdsSessionAddress")]
-                   ELSE [k EXCEPT !.sessions[r] = "AddUpdateCapId"]
+                   ELSE [k EXCEPT !.sessions = Put(@, r, "AddUpdateCapId")]
         asked == IF opens THEN Speak(Take(c, r), c, p, [type |-> "RequestOpen"]) ELSE Take(c, r)
     IN /\ Takes(c, r, {"CapExport", "CapImport"})
        /\ ~Awaits(k, message)

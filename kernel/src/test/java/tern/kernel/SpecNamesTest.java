@@ -77,7 +77,7 @@ final class SpecNamesTest {
     assertEquals(
         TreeSet.ofAll(lastNames("Check", allText()))
             .addAll(found("durableError = \"(\\w+)\"", allText()))
-            .addAll(found("sessions = Put\\(@, p, \"([A-Z]\\w+)\"", allText())),
+            .addAll(found("sessions = Put\\(@, [pr], \"([A-Z]\\w+)\"", allText())),
         TreeSet.of(Assertion.values()).filter(SpecNamesTest::isInForce).map(Assertion::name));
   }
 
