@@ -50,6 +50,13 @@
       <version>${teavm.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Takes a tenth off the compiled kernel, which keeps the page small enough to mail. -->
+    <dependency>
+      <groupId>com.google.javascript</groupId>
+      <artifactId>closure-compiler</artifactId>
+      <version>v20261118</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- What draws the page. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

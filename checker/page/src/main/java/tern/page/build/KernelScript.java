@@ -1,10 +1,17 @@
 package tern.page.build;
 
+import com.google.javascript.jscomp.CompilationLevel;
+import com.google.javascript.jscomp.Compiler;
+import com.google.javascript.jscomp.CompilerOptions;
+import com.google.javascript.jscomp.SourceFile;
+import com.google.javascript.jscomp.WarningLevel;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.teavm.backend.javascript.JSModuleType;
 import org.teavm.tooling.ConsoleTeaVMToolLog;
 import org.teavm.tooling.TeaVMProblemRenderer;
@@ -39,8 +46,24 @@ final class KernelScript {
           tool.getDependencyInfo().getCallGraph(), problems, new ConsoleTeaVMToolLog(false));
       throw new TeaVMToolException("the kernel or its words use what a browser does not have");
     }
-    // The compiler ends a line after each declaration, which only makes the page larger.
-    var script = Files.readString(directory.resolve(FILE)).replaceAll("([;,{])\n", "$1");
-    return "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n".formatted(script);
+    var script = Files.readString(directory.resolve(FILE));
+    return minify(
+        "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n".formatted(script));
+  }
+
+  /// Only by changes that need no knowledge of the script's callers: no property is renamed.
+  private static String minify(String script) throws TeaVMToolException {
+    var options = new CompilerOptions();
+    CompilationLevel.SIMPLE_OPTIMIZATIONS.setOptionsForCompilationLevel(options);
+    WarningLevel.QUIET.setOptionsForWarningLevel(options);
+    options.setLanguage(CompilerOptions.LanguageMode.ECMASCRIPT_2020);
+    options.setEmitUseStrict(false);
+    options.setOutputCharset(StandardCharsets.UTF_8);
+    var compiler = new Compiler();
+    var result = compiler.compile(List.of(), List.of(SourceFile.fromCode(FILE, script)), options);
+    if (!result.success) {
+      throw new TeaVMToolException("the compiled kernel cannot be minified: " + result.errors);
+    }
+    return compiler.toSource();
   }
 }
