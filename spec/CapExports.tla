@@ -101,15 +101,16 @@ LOCAL Taken(t, d, c, from, e) ==
 
 LOCAL LoggedCaps(t, entry) ==
     LET d == entry.dir
-        unmet == {c \in DOMAIN entry.caps : ~Sessions(t.mds)[c].connected}
+        unmet == {c \in DOMAIN entry.caps : c \in DOMAIN entry.sessions => ~Sessions(t.mds)[c].connected}
         auth == Check(Write(t, entry), t.mds.cache[d].auth, "LoggedImportCapsAuth")
         opened == OpenedByForce(auth, entry.sessions)
         take(x, c) == Taken(x, d, c, entry.from, entry.caps[c])
-        taken == UnpinImportingCaps(FoldClients(take, opened, DOMAIN entry.caps), {d})
+        taken == UnpinImportingCaps(FoldClients(take, opened, DOMAIN entry.sessions), {d})
         imported(cap) ==
             [capId |-> cap.capId, issueSeq |-> cap.seq, mseq |-> cap.mseq, instance |-> t.mds.incarnation]
         ack == [type |-> "MExportCapsAck", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
-                imported |-> [c \in unmet |-> imported(CapsOn(taken.mds, d)[c])],
+                imported |-> [c \in unmet |-> IF c \in DOMAIN entry.sessions
+                                              THEN imported(CapsOn(taken.mds, d)[c]) ELSE NoImportedCap(t.mds)],
                 capIds |-> [c \in unmet |-> entry.caps[c].capId]]
     IN AuthUnpinOn(IF unmet = {} THEN taken ELSE Send(taken, entry.from, ack), d)
 

@@ -11,8 +11,24 @@
 (*              another one too late: at an instance that is gone. It has  *)
 (*              got no new one since. Only CapsInv reads this              *)
 (*   gone       whether the client has disappeared for good                *)
+(* and, as optional fields:                                                *)
+(*   pushes     rank -> the number of messages about caps in this session; *)
+(*              counted only in models with unmounts                       *)
+(*   unmounting  whether it waits for the end of its sessions              *)
+(*   blacklisted  whether it is barred from the cluster                    *)
 (***************************************************************************)
 EXTENDS CapExports
+
+IsUnmounting(k) == OptionalField(k, "unmounting", FALSE)
+IsBlacklisted(k) == OptionalField(k, "blacklisted", FALSE)
+
+(* The client is alive and wants to stay, and may. *)
+IsMounted(k) == ~k.gone /\ ~IsUnmounting(k) /\ ~IsBlacklisted(k)
+
+LOCAL Pushes(k, r) == IF "pushes" \in DOMAIN k THEN k.pushes[r] ELSE 0
+LOCAL WithPushes(k, r, n) == IF "pushes" \in DOMAIN k THEN [k EXCEPT !.pushes[r] = n] ELSE k
+
+LOCAL RequestClose(k, r) == [type |-> "RequestClose", seq |-> Pushes(k, r)]
 
 LOCAL AddCap(k, d, r, cap) ==
     [k EXCEPT !.caps = Put(@, d, Put(IF d \in DOMAIN @ THEN @[d] ELSE Empty, r, cap)),
@@ -39,30 +55,42 @@ LOCAL Takes(c, r, types) ==
 
 LOCAL Take(c, r) == [calls EXCEPT ![c][r].down = Tail(@)]
 
+Silent == [r \in Ranks |-> [up |-> <<>>, down |-> <<>>]]
+
+(* The client ends. Messages in flight in either direction are lost. *)
+LOCAL Disappear(c) ==
+    LET gone == [sessions |-> Empty, caps |-> Empty, authCap |-> Empty, instances |-> Empty,
+                 unheard |-> {}, gone |-> TRUE]
+    IN /\ clients' = [clients EXCEPT ![c] = WithOptionalField(gone, "blacklisted", IsBlacklisted(@), FALSE)]
+       /\ calls' = [calls EXCEPT ![c] = Silent]
+
 ---------------------------------------------------------------------------
 (***************************************************************************)
 (* ClientHandleSession(c, r)      WHO: client                              *)
 (* CEPH: Client::handle_client_session                                     *)
 (* The session is open; or it is closed, and all its caps with it; or the  *)
-(* rank asks the client to acknowledge a flush.                            *)
+(* rank asks the client to acknowledge a flush. A client that unmounts     *)
+(* asks again to close a session that opens, and ends with its last        *)
+(* session.                                                                *)
 (***************************************************************************)
 LOCAL Closed(k, r) ==
     LET dirs == {d \in DOMAIN k.caps : r \in DOMAIN k.caps[d]}
         remove(x, d) == RemoveCap(x, d, r)
-    IN [FoldDown(remove, k, dirs) EXCEPT !.sessions = Drop(@, {r})]
+    IN WithPushes([FoldDown(remove, k, dirs) EXCEPT !.sessions = Drop(@, {r})], r, 0)
 
 ClientHandleSession(c, r) ==
     LET message == Head(calls[c][r].down)
-        known == r \in DOMAIN clients[c].sessions
+        k == clients[c]
+        type == IF r \in DOMAIN k.sessions THEN message.type ELSE ""
+        next == CASE type = "SessionOpen" -> [k EXCEPT !.sessions[r] = "open"]
+                  [] type = "SessionClose" -> Closed(k, r)
+                  [] OTHER -> k
+        said == CASE type = "FlushMsg" -> Speak(Take(c, r), c, r, [type |-> "FlushMsgAck", seq |-> message.seq])
+                  [] type = "SessionOpen" /\ IsUnmounting(k) -> Speak(Take(c, r), c, r, RequestClose(k, r))
+                  [] OTHER -> Take(c, r)
     IN /\ Takes(c, r, {"SessionOpen", "SessionClose", "FlushMsg"})
-       /\ clients' = [clients EXCEPT ![c] =
-              CASE ~known -> @
-                [] message.type = "SessionOpen" -> [@ EXCEPT !.sessions[r] = "open"]
-                [] message.type = "SessionClose" -> Closed(@, r)
-                [] OTHER -> @]
-       /\ calls' = IF known /\ message.type = "FlushMsg"
-                   THEN Speak(Take(c, r), c, r, [type |-> "FlushMsgAck", seq |-> message.seq])
-                   ELSE Take(c, r)
+       /\ IF IsUnmounting(k) /\ next.sessions = Empty THEN Disappear(c)
+          ELSE clients' = [clients EXCEPT ![c] = next] /\ calls' = said
        /\ UNCHANGED <<mds, net, maps, monitor, budget>>
 
 (***************************************************************************)
@@ -152,9 +180,18 @@ LOCAL Awaits(k, message) ==
 (* before, which is another behaviour.                                     *)
 LOCAL HasNoAddress(p) == ~UpIn(monitor.map, p)
 
+(* Client::got_mds_push: a client that unmounts repeats its request with   *)
+(* the new count. It has no inode left, so it returns a cap that arrives.  *)
+LOCAL AnswerUnmounting(c, k, r, message) ==
+    LET again == Speak(Take(c, r), c, r, RequestClose(k, r))
+        release == [type |-> "CapRelease", dir |-> message.dir, capId |-> message.capId, seq |-> message.seq]
+    IN IF message.type = "CapImport" THEN Speak(again, c, r, release) ELSE again
+
 ClientHandleCaps(c, r) ==
     LET message == Head(calls[c][r].down)
-        k == clients[c]
+        known == r \in DOMAIN clients[c].sessions
+        k == IF known THEN WithPushes(clients[c], r, Pushes(clients[c], r) + 1) ELSE clients[c]
+        leaves == known /\ IsUnmounting(k)
         p == message.peer.rank
         next == Capped(k, r, message)
         opens == p \in DOMAIN next.sessions /\ p \notin DOMAIN k.sessions
@@ -164,8 +201,9 @@ ClientHandleCaps(c, r) ==
         asked == IF opens THEN Speak(Take(c, r), c, p, [type |-> "RequestOpen"]) ELSE Take(c, r)
     IN /\ Takes(c, r, {"CapExport", "CapImport"})
        /\ ~Awaits(k, message)
-       /\ clients' = [clients EXCEPT ![c] = IF dies THEN aborted ELSE next]
-       /\ calls' = IF dies THEN Take(c, r)
+       /\ clients' = [clients EXCEPT ![c] = IF leaves THEN k ELSE IF dies THEN aborted ELSE next]
+       /\ calls' = IF leaves THEN AnswerUnmounting(c, k, r, message)
+                   ELSE IF dies THEN Take(c, r)
                    ELSE IF GivesBack(k, r, message) THEN Speak(asked, c, p, CapRelease(k, message.dir, p))
                    ELSE asked
        /\ UNCHANGED <<mds, net, maps, monitor, budget>>
@@ -177,7 +215,7 @@ ClientHandleCaps(c, r) ==
 (* The map tells the client that a new instance of r waits for it. The     *)
 (* client lists its caps from r on a new connection and restarts their     *)
 (* counters. A client without a session with r stays silent until the      *)
-(* timeout.                                                                *)
+(* timeout; if it is blacklisted, the rank does not wait that long.        *)
 (***************************************************************************)
 ClientReconnect(c, r) ==
     LET k == clients[c]
@@ -187,10 +225,12 @@ ClientReconnect(c, r) ==
                 THEN [type |-> "ClientReconnect", caps |-> [d \in dirs |-> k.caps[d][r].capId]]
                 ELSE [type |-> "Silence"]
     IN /\ Takes(c, r, {"Reconnect"})
-       /\ clients' = [clients EXCEPT
-              ![c].caps = [d \in DOMAIN @ |-> IF d \in dirs THEN anew(d) ELSE @[d]],
-              ![c].instances = Put(@, r, Head(calls[c][r].down).instance)]
-       /\ calls' = Speak(Take(c, r), c, r, says)
+       /\ clients' = [clients EXCEPT ![c] =
+              [WithPushes(k, r, 0) EXCEPT
+                  !.caps = [d \in DOMAIN @ |-> IF d \in dirs THEN anew(d) ELSE @[d]],
+                  !.instances = Put(@, r, Head(calls[c][r].down).instance)]]
+       /\ calls' = IF says.type = "Silence" /\ IsBlacklisted(k) THEN Take(c, r)
+                   ELSE Speak(Take(c, r), c, r, says)
        /\ UNCHANGED <<mds, net, maps, monitor, budget>>
 
 ---------------------------------------------------------------------------
@@ -204,6 +244,7 @@ ClientConnect(c, r) ==
     /\ Tree.settings.injectSessionRace
     /\ Alive
     /\ ~clients[c].gone
+    /\ ~IsUnmounting(clients[c])
     /\ r \notin DOMAIN clients[c].sessions
     /\ clients' = [clients EXCEPT ![c].sessions = Put(@, r, "opening")]
     /\ calls' = Speak(Speak(calls, c, r, [type |-> "Accept"]), c, r, [type |-> "RequestOpen"])
@@ -214,16 +255,30 @@ ClientConnect(c, r) ==
 (* The client disappears without notice. Messages in flight in either      *)
 (* direction are lost.                                                     *)
 (***************************************************************************)
-Silent == [r \in Ranks |-> [up |-> <<>>, down |-> <<>>]]
-
 ClientGone(c) ==
     /\ Alive
     /\ ~clients[c].gone
     /\ Spend("gone")
-    /\ clients' = [clients EXCEPT ![c] = [sessions |-> Empty, caps |-> Empty, authCap |-> Empty,
-                                          instances |-> Empty, unheard |-> {}, gone |-> TRUE]]
-    /\ calls' = [calls EXCEPT ![c] = Silent]
+    /\ Disappear(c)
     /\ UNCHANGED <<mds, net, maps, monitor>>
+
+(***************************************************************************)
+(* ClientUnmount(c)      WHO: a client      CEPH: Client::_close_sessions  *)
+(* The client has dropped its caps with its cache. It asks each rank to    *)
+(* close its session, and says how many messages about caps it has seen.   *)
+(***************************************************************************)
+ClientUnmount(c) ==
+    LET k == clients[c]
+        close(x, r) == Speak(x, c, r, RequestClose(k, r))
+        bare == [k EXCEPT !.caps = Empty, !.authCap = Empty, !.unheard = {}]
+    IN /\ SpendOptional("unmounts")
+       /\ Alive
+       /\ ~k.gone
+       /\ ~IsUnmounting(k)
+       /\ IF k.sessions = Empty THEN Disappear(c)
+          ELSE /\ clients' = [clients EXCEPT ![c] = Put(bare, "unmounting", TRUE)]
+               /\ calls' = FoldRanks(close, calls, DOMAIN k.sessions)
+       /\ UNCHANGED <<mds, net, maps, monitor>>
 
 (***************************************************************************)
 (* DropCall(c, r)      WHO: the messenger of r                             *)

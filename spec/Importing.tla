@@ -55,8 +55,9 @@ HandleExportDiscover(r, p) == /\ Receive(r, p, "MExportDirDiscover", HandleDisco
 LOCAL ResumeDiscover(t, c) ==
     LET d == c.message.dir
         past == Attempt(t.mds, d, c.from, c.message) /\ t.mds.imports[d].state # "DISCOVERING"
+        replaced == MatchDecline /\ c.message.sender # t.mds.map.incarnation[c.from]
     IN IF IgnoreResumedDiscover /\ past THEN t
-       ELSE IF State(t.mds) # "active" THEN Decline(t, c.from, c.message)
+       ELSE IF State(t.mds) # "active" THEN (IF replaced THEN t ELSE Decline(t, c.from, c.message))
        ELSE IF ~Attempt(t.mds, d, c.from, c.message) THEN t
        ELSE FindInode(Check(t, t.mds.imports[d].state = "DISCOVERING", "ResumeExportDiscoverState"),
                       c.from, c.message)

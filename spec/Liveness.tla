@@ -25,7 +25,7 @@ LOCAL Message(r, p) ==
        \/ HandleExportDir(r, p) \/ HandleExportAck(r, p)
        \/ HandleExportFinish(r, p) \/ HandleExportCancel(r, p)
        \/ HandleDiscover(r, p) \/ HandleDiscoverReply(r, p)
-       \/ HandleCacheExpire(r, p) \/ HandleResolve(r, p)
+       \/ HandleCacheExpire(r, p) \/ HandleSnapUpdate(r, p) \/ HandleResolve(r, p)
        \/ HandleGatherCaps(r, p) \/ HandleExportCaps(r, p) \/ HandleExportCapsAck(r, p)
        \/ HandleOpenIno(r, p) \/ HandleOpenInoReply(r, p)
        \/ HandleCacheRejoin(r, p) \/ HandleCacheRejoinAck(r, p)
@@ -53,7 +53,7 @@ LOCAL OwesClientStep(r) ==
 LOCAL ClientStep(r) ==
     \/ \E d \in Dirs : ExportSessionsFlushed(r, d)
     \/ \E c \in Clients : HandleClientSession(r, c) \/ HandleAccept(r, c) \/ HandleCapRelease(r, c)
-    \/ \E c \in Clients : FindIdleSessions(r, c) \/ KillSession(r, c)
+    \/ \E c \in Clients : FindIdleSessions(r, c) \/ KillSession(r, c) \/ ApplyBlacklist(r, c)
     \/ \E c \in Clients : HandleClientReconnect(r, c) \/ ReconnectTick(r, c) \/ ClientReconnect(c, r)
     \/ \E c \in Clients : ClientHandleSession(c, r) \/ ClientHandleCaps(c, r) \/ DropCall(c, r)
 

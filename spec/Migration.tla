@@ -67,17 +67,18 @@
 (*   Discovery, Trimming                    how replicas come and go       *)
 (*   Monitor, MdsMap, Stopping              cluster maps, and clean stops  *)
 (*   Sessions, Reconnecting, Clients,       clients and their caps         *)
-(*   CapExports                                                            *)
+(*   CapExports, Blacklisting                                              *)
 (*   Failure, Booting                       failures, and new instances    *)
 (*   Resolves, Resolving, Rejoining         recovery                       *)
 (*   Opening                                look-ups by inode number       *)
 (*   Requesting                             requests that span ranks       *)
 (*   Renaming                               paths that change after a      *)
 (*                                          cancel                         *)
+(*   Snapshots                              news for all ranks             *)
 (*   Environment                            environment actions            *)
 (*   Authority, Freezing, Journal, Network  what all of them use           *)
 (***************************************************************************)
-EXTENDS Environment, Bystander, Booting, Clients, Renaming
+EXTENDS Environment, Bystander, Booting, Blacklisting, Renaming, Snapshots
 
 ---------------------------------------------------------------------------
 (* The initial state places everything as Tree says. *)
@@ -126,11 +127,12 @@ LOCAL FirstClient(c) ==
                         [capId |-> cap(d, r).capId, seq |-> cap(d, r).seq, mseq |-> cap(d, r).mseq]]
         dirs == {d \in Dirs : FirstIssuers(c, d) # {}}
         met == UNION {FirstIssuers(c, d) : d \in dirs} \cup Tree.clients[c].ranks
-    IN [sessions |-> [r \in met |-> "open"],
-        caps |-> [d \in dirs |-> known(d)],
-        authCap |-> [d \in Tree.clients[c].caps |-> OwnerAtStart(d)],
-        instances |-> Empty, unheard |-> {},
-        gone |-> FALSE]
+        first == [sessions |-> [r \in met |-> "open"],
+                  caps |-> [d \in dirs |-> known(d)],
+                  authCap |-> [d \in Tree.clients[c].caps |-> OwnerAtStart(d)],
+                  instances |-> Empty, unheard |-> {},
+                  gone |-> FALSE]
+    IN IF MaxUnmounts > 0 THEN Put(first, "pushes", [r \in Ranks |-> 0]) ELSE first
 
 LOCAL FirstMds(r) ==
     LET held == HeldFirst(r)
@@ -143,6 +145,18 @@ LOCAL FirstMds(r) ==
             !.uncommitted = Tree.uncommitted \cap owned,
             !.sessionMap = FirstSessionMap(r)]
 
+LOCAL FirstBudget ==
+    LET always == [exports |-> MaxExports, pins |-> MaxPins, locks |-> MaxLocks,
+                   waiters |-> MaxWaiters, trims |-> MaxTrims, stops |-> MaxStops,
+                   drains |-> MaxDrains, epochs |-> MaxEpochs, failures |-> MaxFailures,
+                   standbys |-> MaxStandbys, restarts |-> MaxRestarts, segments |-> MaxSegments,
+                   queued |-> MaxQueued, clears |-> MaxClears, resizes |-> MaxResizes,
+                   empties |-> MaxEmpties, errors |-> MaxErrors, requests |-> MaxRequests,
+                   gone |-> MaxGone, resets |-> MaxResets, gathers |-> MaxGathers]
+        optional == [unmounts |-> MaxUnmounts, blacklists |-> MaxBlacklists, snapshots |-> MaxSnapshots]
+        add(all, what) == WithOptionalField(all, what, optional[what], 0)
+    IN FoldSet(add, always, DOMAIN optional)
+
 Init ==
     /\ mds = [r \in Ranks |-> FirstMds(r)]
     /\ net = [p \in Ranks |-> [q \in Ranks |-> <<>>]]
@@ -150,13 +164,7 @@ Init ==
     /\ monitor = [map |-> FirstMap, asked |-> Empty]
     /\ clients = [c \in Clients |-> FirstClient(c)]
     /\ calls = [c \in Clients |-> Silent]
-    /\ budget = [exports |-> MaxExports, pins |-> MaxPins, locks |-> MaxLocks,
-                 waiters |-> MaxWaiters, trims |-> MaxTrims, stops |-> MaxStops,
-                 drains |-> MaxDrains, epochs |-> MaxEpochs, failures |-> MaxFailures,
-                 standbys |-> MaxStandbys, restarts |-> MaxRestarts, segments |-> MaxSegments,
-                 queued |-> MaxQueued, clears |-> MaxClears, resizes |-> MaxResizes,
-                 empties |-> MaxEmpties, errors |-> MaxErrors, requests |-> MaxRequests,
-                 gone |-> MaxGone, resets |-> MaxResets, gathers |-> MaxGathers]
+    /\ budget = FirstBudget
 
 ---------------------------------------------------------------------------
 (* How many maps the queue of a rank can hold. *)
@@ -199,6 +207,7 @@ Protocol ==
     \/ \E r \in Ranks, p \in Ranks : HandleDiscoverReply(r, p)
     \/ \E r \in Ranks : RetryDiscoverPath(r)
     \/ \E r \in Ranks, p \in Ranks : HandleCacheExpire(r, p)
+    \/ \E r \in Ranks, p \in Ranks : HandleSnapUpdate(r, p)
     \/ \E r \in Ranks, p \in Ranks : HandleSlaveAuthPin(r, p)
     \/ \E r \in Ranks : RetrySlaveAuthPin(r)
     \/ \E r \in Ranks : RetryRequest(r)
@@ -228,6 +237,7 @@ Protocol ==
     \/ \E r \in Ranks, c \in Clients : HandleAccept(r, c)
     \/ \E r \in Ranks, c \in Clients : FindIdleSessions(r, c)
     \/ \E r \in Ranks, c \in Clients : KillSession(r, c)
+    \/ \E r \in Ranks, c \in Clients : ApplyBlacklist(r, c)
     \/ \E r \in Ranks : SessionLogged(r)
     \/ \E r \in Ranks, p \in Ranks : HandleGatherCaps(r, p)
     \/ \E r \in Ranks, p \in Ranks : HandleExportCaps(r, p)
@@ -266,8 +276,11 @@ Environment ==
     \/ PublishEpoch
     \/ \E c \in Clients, r \in Ranks : ClientConnect(c, r)
     \/ \E c \in Clients : ClientGone(c)
+    \/ \E c \in Clients : ClientUnmount(c)
+    \/ \E c \in Clients : BlacklistClient(c)
     \/ \E c \in Clients, r \in Ranks : ResetSession(c, r)
     \/ \E r \in Ranks, d \in Dirs : GatherCaps(r, d)
+    \/ \E r \in Ranks, d \in Dirs : SendSnapUpdate(r, d)
 
 (* A failure is two steps in either order: the daemon halts, and the       *)
 (* monitor marks it as failed. After one of them the other is fair.        *)

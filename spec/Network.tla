@@ -134,4 +134,8 @@ DropStale(r, p) ==
     /\ UNCHANGED <<mds, maps, monitor, clients, calls, budget>>
 
 Spend(what) == budget[what] > 0 /\ budget' = [budget EXCEPT ![what] = @ - 1]
+
+(* The same for a budget that is an optional field. *)
+SpendOptional(what) ==
+    what \in DOMAIN budget /\ budget' = WithOptionalField(budget, what, budget[what] - 1, 0)
 =============================================================================

@@ -15,10 +15,10 @@ EXTENDS Authority, Reconnecting
 (*   owner     the result, or NoRank; it stays until that rank has the cap *)
 (* `recovery` has this field only while it is not empty.                   *)
 (***************************************************************************)
-OpenInos(m) == IF "openInos" \in DOMAIN m.recovery THEN m.recovery.openInos ELSE Empty
+OpenInos(m) == OptionalField(m.recovery, "openInos", Empty)
 
 LOCAL WithOpenInos(t, all) ==
-    [t EXCEPT !.mds.recovery = IF all = Empty THEN Drop(@, {"openInos"}) ELSE Put(@, "openInos", all)]
+    [t EXCEPT !.mds.recovery = WithOptionalField(@, "openInos", all, Empty)]
 
 LOCAL Note(t, d, info) == WithOpenInos(t, Put(OpenInos(t.mds), d, info))
 ForgetOpenInos(t, S) == WithOpenInos(t, Drop(OpenInos(t.mds), S))

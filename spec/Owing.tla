@@ -36,12 +36,14 @@ OwesShutdown(r) ==
           \/ budget.drains > 0 /\ \E d \in Held(m) : MayDrain(m, d) \/ MayTrimEmptyImport(m, d)
           \/ MayAskToStop(m)
 
-(* A rank handles a client's message, or finds that the client is gone. *)
+(* A rank handles a client's message, or finds that the client is gone or  *)
+(* blacklisted.                                                            *)
 OwesReconnect(r) ==
     /\ Idle(r) /\ State(mds[r]) \in AtLeastReconnect
     /\ \E c \in Clients :
            \/ calls[c][r].up # <<>> /\ Head(calls[c][r].up).type \in {"ClientReconnect", "Silence"}
            \/ clients[c].gone /\ MayTick(mds[r], c)
+           \/ IsBlacklisted(clients[c]) /\ MayApplyBlacklist(mds[r], c)
 
 OwesClient(r) ==
     /\ ServesClients(r)

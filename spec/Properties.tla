@@ -85,18 +85,19 @@ QuietOwnerInv ==
         /\ \A d \in Dirs : \E r \in Up_ : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)
         /\ \A r \in Up_ : \A d \in Held(mds[r]) : mds[r].cache[d].freeze = NoDir
 
-(* In a quiescent state a live client and the owner of a directory agree   *)
-(* on the client's cap: the same number, the same count of migrations, and *)
-(* no other issuer. This excludes clients whose session is closing or has  *)
-(* queued messages, and caps issued by holders of a replica from the       *)
-(* start. A client may have no cap if it learned of one too late, when the *)
-(* rank was another instance already, or if a holder of a replica stops.   *)
+(* In a quiescent state a mounted client and the owner of a directory      *)
+(* agree on the client's cap: the same number, the same count of           *)
+(* migrations, and no other issuer. This excludes clients whose session is *)
+(* closing or has queued messages, and caps issued by holders of a replica *)
+(* from the start. A client may have no cap if it learned of one too late, *)
+(* when the rank was another instance already, or if a holder of a replica *)
+(* stops.                                                                  *)
 (* Without it: a client writes with a cap that no rank knows, or cannot    *)
 (* write.                                                                  *)
 CapsInv ==
     Quiet =>
         \A c \in Clients : \A d \in {d \in Dirs : FirstIssuers(c, d) # {}} :
-            ~clients[c].gone /\ (\A r \in Up_ : ~IsToldLater(mds[r], c)) =>
+            IsMounted(clients[c]) /\ (\A r \in Up_ : ~IsToldLater(mds[r], c)) =>
             LET known == IF d \in DOMAIN clients[c].caps THEN clients[c].caps[d] ELSE Empty
                 issuers == {r \in Up_ : c \in DOMAIN CapsOn(mds[r], d)}
                 agrees(r) ==
@@ -111,14 +112,14 @@ CapsInv ==
                /\ \A r \in issuers : agrees(r)
 
 (* In a quiescent state a session that is open at a rank is open at its    *)
-(* client, too, and no message waits for the client to connect. This       *)
-(* excludes a session for which an import is still being logged: it cannot *)
-(* be evicted until then.                                                  *)
+(* mounted client, too, and no message waits for the client to connect.    *)
+(* This excludes a session for which an import is still being logged: it   *)
+(* cannot be evicted until then.                                           *)
 (* Without it: the client does not renew the session, and is evicted after *)
 (* minutes.                                                                *)
 SessionsAgreeInv ==
     Quiet =>
-        \A c \in {c \in Clients : ~clients[c].gone} : \A r \in Up_ :
+        \A c \in {c \in Clients : IsMounted(clients[c])} : \A r \in Up_ :
             HasSession(mds[r], c) /\ Sessions(mds[r])[c].state = "open" /\ ~LogsImportFor(mds[r], c) =>
                 /\ Sessions(mds[r])[c].outbox = <<>>
                 /\ r \in DOMAIN clients[c].sessions /\ clients[c].sessions[r] = "open"
@@ -126,6 +127,20 @@ SessionsAgreeInv ==
 (* No live client is evicted.                                              *)
 (* Without it: a client loses what it has not written back, and its mount. *)
 EvictionInv == \A r \in Ranks : mds[r].sessionMap.evicted = {}
+
+(* In a quiescent state a client that unmounts has no session left with an *)
+(* active rank, unless that rank's journal is behind or the client is      *)
+(* blacklisted.                                                            *)
+(* Without it: an unmount never returns.                                   *)
+UnmountInv ==
+    \A c \in Clients :
+        (IsUnmounting(clients[c]) /\ ~IsBlacklisted(clients[c]) /\ Quiet) =>
+            \A r \in DOMAIN clients[c].sessions : State(mds[r]) = "active" => mds[r].journal # <<>>
+
+(* A rank keeps the session of a client that it knows to be blacklisted    *)
+(* only while an import marks it.                                          *)
+(* Without it: an evicted client keeps its caps, and others wait for them. *)
+BlacklistInv == \A r \in Up_ : \A c \in Blacklist(mds[r]) : ~IsKillable(mds[r], c)
 
 (* A rank has failed or halted for good, and the others wait for nothing   *)
 (* else.                                                                   *)
@@ -266,13 +281,14 @@ NoncesInv ==
             LET replicas == mds[r].cache[d].replicas
             IN q \in DOMAIN replicas => replicas[q] = mds[q].cache[d].nonce
 
-(* In a quiescent state no subtree root but an auxiliary one has the       *)
-(* authority of its parent.                                                *)
+(* In a quiescent state no subtree root has the authority of its parent,   *)
+(* but for the auxiliary ones of mds_thrash_exports.                       *)
 (* Without it: the subtree map grows with every migration.                 *)
 QuietSubtreesInv ==
     Quiet =>
         \A r \in Up_ : \A d \in Held(mds[r]) \ {Root} :
-            mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) => "AUXSUBTREE" \in mds[r].cache[d].state
+            mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) =>
+                Tree.settings.thrashExports /\ "AUXSUBTREE" \in mds[r].cache[d].state
 
 (* In a quiescent state every holder of a dirfrag knows its owner.         *)
 (* Without it: requests are sent to the wrong server for good.             *)
@@ -299,15 +315,18 @@ QuietRecoveryInv ==
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
                /\ sessions.rejoin = NoRejoin
 
-(* Of two caps that a client has for one file, one has migrated more       *)
-(* often. Caps issued by holders of a replica do not count.                *)
+(* Of two caps that a mounted client has for one file, one has migrated    *)
+(* more often, and it has the one that it takes for the auth cap. Caps     *)
+(* issued by holders of a replica do not count.                            *)
 (* Without it: a client cannot tell which of the two counts.               *)
 ClientCapsInv ==
-    \A c \in Clients : \A d \in DOMAIN clients[c].caps :
-        LET caps == clients[c].caps[d]
-            owned == DOMAIN caps \ OnReplica(d)
-        IN /\ \A r \in owned, p \in owned : r # p => caps[r].mseq # caps[p].mseq
-           /\ owned # {} /\ (\E q \in Clients : d \in Tree.clients[q].caps) => d \in DOMAIN clients[c].authCap
+    \A c \in {c \in Clients : IsMounted(clients[c])} :
+        LET k == clients[c]
+            owned(d) == DOMAIN k.caps[d] \ OnReplica(d)
+        IN /\ \A d \in DOMAIN k.authCap : HasCap(k, d, k.authCap[d])
+           /\ \A d \in DOMAIN k.caps :
+                  /\ \A r \in owned(d), p \in owned(d) : r # p => k.caps[d][r].mseq # k.caps[d][p].mseq
+                  /\ owned(d) # {} /\ (\E q \in Clients : d \in Tree.clients[q].caps) => d \in DOMAIN k.authCap
 
 ---------------------------------------------------------------------------
 (* Bookkeeping: what one rank counts and marks belongs to something in     *)
@@ -387,7 +406,8 @@ AttemptsInv ==
                   m.imports[d].bystanders \cap {r, m.imports[d].peer} = {}
 
 (* What the request of an export refers to is in the cache, also after the *)
-(* export has ended; and the parts of a split tree lie in that tree.       *)
+(* export has ended; an export pins nothing in the tree that it has        *)
+(* frozen; and the parts of a split tree lie in that tree.                 *)
 (* Without it: a request uses a trimmed object, or the wrong tree is       *)
 (* queued again.                                                           *)
 ReferencesInv ==
@@ -397,12 +417,13 @@ ReferencesInv ==
         IN /\ \A d \in Dirs : (KeepsDirfrag(m, d) => d \in Held(m)) /\ (KeepsInode(m, d) => d \in DOMAIN m.inodes)
            /\ \A d \in ExportsOf(m, {"LOCKING", "DISCOVERING"}) :
                   m.exports[d].remote.asked \subseteq DOMAIN m.inodes
+           /\ \A d \in ExportsOf(m, Late) : \A x \in m.exports[d].pins : d \notin Path[x]
            /\ \A d \in DOMAIN q.parents :
                   q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
 
-(* A deferred expire belongs to a migration in progress, a session in      *)
-(* opening to a journal entry that is not durable yet, and the dirfrag of  *)
-(* such an EImportStart is in the cache.                                   *)
+(* A deferred expire belongs to a migration in progress, a session that is *)
+(* neither open nor stale to a journal entry that is not durable yet, and  *)
+(* the dirfrag of such an EImportStart is in the cache.                    *)
 (* Without it: deferred work is never done, or uses a trimmed object.      *)
 DeferredInv ==
     \A r \in Up_ :
@@ -410,9 +431,12 @@ DeferredInv ==
             opens(entry, c) ==
                 IF entry.kind = "ESession" THEN entry.open /\ entry.client = c
                 ELSE "sessions" \in DOMAIN entry /\ c \in DOMAIN entry.sessions
+            ends(entry, c) == entry.kind = "ESession" /\ ~entry.open /\ entry.client = c
         IN /\ DOMAIN m.delayedExpires \subseteq DOMAIN m.exports \cup DOMAIN m.imports
            /\ \A c \in DOMAIN Sessions(m) :
-                  Sessions(m)[c].state = "opening" => \E i \in DOMAIN m.journal : opens(m.journal[i], c)
+                  CASE Sessions(m)[c].state = "opening" -> \E i \in DOMAIN m.journal : opens(m.journal[i], c)
+                    [] Sessions(m)[c].state \in {"closing", "killing"} -> \E i \in DOMAIN m.journal : ends(m.journal[i], c)
+                    [] OTHER -> Sessions(m)[c].state # "closed"
            /\ \A i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" => m.journal[i].dir \in Held(m)
 
 (* A session has one importing mark for each import in ACKING that brought *)
@@ -433,7 +457,7 @@ SessionsAccountedInv ==
 
 (* The counters of the exporter are exact: the exports in LOCKING, the     *)
 (* total size of the others, and the parts of each split that have not     *)
-(* ended.                                                                  *)
+(* ended. No export past LOCKING counts as smaller than its root.          *)
 (* Without it: too many exports begin at once, or none any more.           *)
 QueueAccountedInv ==
     \A r \in Up_ :
@@ -445,6 +469,8 @@ QueueAccountedInv ==
         IN /\ q.locking = Cardinality(locking)
            /\ DOMAIN q.sizes \subseteq DOMAIN m.exports \ locking
            /\ q.exporting = FoldSet(add, 0, DOMAIN q.sizes)
+           /\ \A d \in DOMAIN m.exports \ locking :
+                  (IF d \in DOMAIN q.sizes THEN q.sizes[d] ELSE 0) >= Tree.sizing.size[d]
            /\ DOMAIN q.parents \subseteq DOMAIN m.exports
            /\ {q.parents[d] : d \in DOMAIN q.parents} = DOMAIN q.splits
            /\ \A tid \in DOMAIN q.splits : q.splits[tid].pending = parts(tid)

@@ -19,15 +19,13 @@ ReplayedSessions(durable) ==
 (* reconnect.                                                              *)
 AfterResolve(m) == IF Sessions(m) = Empty THEN "rejoin" ELSE "reconnect"
 
-LOCAL Announce(t, c, message) ==
-    Then(t, LAMBDA x : [x EXCEPT !.calls = Append(@, [client |-> c, message |-> message])])
-
 (* Server::reconnect_clients: the map asks all clients to reconnect. *)
 ReconnectClients(t) ==
     LET call(x, c) == Announce(x, c, [type |-> "Reconnect", instance |-> t.mds.incarnation])
     IN FoldClients(call, [t EXCEPT !.mds.sessionMap.reconnectGather = DOMAIN Sessions(t.mds)], Clients)
 
-LOCAL Gathered(t, c) ==
+(* The rank waits no longer for this client. *)
+ReconnectGathered(t, c) ==
     LET waited == t.mds.sessionMap.reconnectGather
         heard == [t EXCEPT !.mds.sessionMap.reconnectGather = @ \ {c}]
     IN IF waited = {c} THEN AskFor(heard, "rejoin") ELSE heard
@@ -48,7 +46,7 @@ LOCAL Back(t, c, message) ==
         noted == FoldDown(note, t, DOMAIN message.caps)
         raised == [noted EXCEPT !.mds.sessionMap.lastCapId = CHOOSE x \in ids : \A y \in ids : y <= x,
                                 !.mds.sessionMap.rejoin.clients = @ \cup {c}]
-    IN Gathered(Announce(raised, c, [type |-> "SessionOpen"]), c)
+    IN ReconnectGathered(Announce(raised, c, [type |-> "SessionOpen"]), c)
 
 LOCAL Deny(t, c) ==
     LET closed == Announce(t, c, [type |-> "SessionClose"])
@@ -73,7 +71,7 @@ LOCAL Evict(t, c, lives) ==
     LET forced == t.mds.sessionMap.durable[c]
         spared == ~lives \/ (SpareForcedSessions /\ forced)
         evicted == IF spared THEN t ELSE [t EXCEPT !.mds.sessionMap.evicted = @ \cup {c}]
-    IN IF c \in t.mds.sessionMap.reconnectGather THEN Gathered(LogEnd(evicted, c, "killing"), c) ELSE t
+    IN IF c \in t.mds.sessionMap.reconnectGather THEN ReconnectGathered(LogEnd(evicted, c, "killing"), c) ELSE t
 
 LOCAL HandleSilence(t, c, message) == Evict(t, c, TRUE)
 
@@ -167,7 +165,7 @@ RejoinedCaps(m, imports, from, met) ==
             IF c \in met
             THEN [capId |-> CapsOn(m, d)[c].capId, issueSeq |-> CapsOn(m, d)[c].seq,
                   mseq |-> CapsOn(m, d)[c].mseq, instance |-> m.incarnation]
-            ELSE [capId |-> 0, issueSeq |-> 0, mseq |-> 0, instance |-> m.incarnation]
+            ELSE NoImportedCap(m)
     IN [d \in {d \in DOMAIN imports : clients_(d) # {}} |-> [c \in clients_(d) |-> imported(d, c)]]
 
 (* Logs that sessions open for the clients whose caps have arrived. *)

@@ -180,6 +180,22 @@ AnswerWhenActive == "AnswerWhenActive" \in Repairs
 (* connect and learn of an import.                                         *)
 FlushUnconnected == "FlushUnconnected" \in Repairs
 
+(* A request to close a session that an import marks is kept until the     *)
+(* last mark is removed.                                                   *)
+DeferClose == "DeferClose" \in Repairs
+
+(* The session of a blacklisted client that an import marks is killed when *)
+(* the last mark is removed.                                               *)
+KillBlacklisted == "KillBlacklisted" \in Repairs
+
+(* The news of a snapshot leaves an inode with the auth bit alone: the     *)
+(* snapshot has come with the tree, or the import will be cancelled.       *)
+IgnoreLateSnapUpdate == "IgnoreLateSnapUpdate" \in Repairs
+
+(* A resumed discover is not declined to a later instance of the exporter  *)
+(* than the one that sent it.                                              *)
+MatchDecline == "MatchDecline" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -193,5 +209,6 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "ForgetRejoinedCaps", "HoldRejoins", "EndRequestsOfStopped", "HoldStarting",
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
-               "AnswerWhenActive", "FlushUnconnected"}
+               "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
+               "IgnoreLateSnapUpdate", "MatchDecline"}
 =============================================================================

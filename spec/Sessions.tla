@@ -13,6 +13,8 @@ NewSession ==
 Sessions(m) == m.sessionMap.sessions
 HasSession(m, c) == c \in DOMAIN Sessions(m)
 
+Blacklist(m) == OptionalField(m.sessionMap, "blacklist", {})
+
 CapsOn(m, d) == IF d \in DOMAIN m.sessionMap.caps THEN m.sessionMap.caps[d] ELSE Empty
 
 (* The clients with a cap in S. *)
@@ -35,7 +37,11 @@ TellClient(t, c, message) ==
                   ELSE [x EXCEPT !.mds.sessionMap.sessions[c].outbox = Append(@, message)]
     IN Then(t, say)
 
-(* The same for a message about a cap, which the session counts. *)
+(* Sends it on the client's connection, with or without a session. *)
+Announce(t, c, message) ==
+    Then(t, LAMBDA x : [x EXCEPT !.calls = Append(@, [client |-> c, message |-> message])])
+
+(* Sends or queues a message about a cap, which the session counts. *)
 TellCounted(t, c, message) ==
     IF ~HasSession(t.mds, c) THEN t
     ELSE TellClient([t EXCEPT !.mds.sessionMap.sessions[c].pushSeq = @ + 1], c, message)
@@ -86,28 +92,47 @@ LOCAL Leave(t, c, state) ==
     LET flushed == FinishFlush(t, c, Sessions(t.mds)[c].pushSeq)
     IN WithSession(flushed, c, Enter(Sessions(flushed.mds)[c], state))
 
+(* Server::journal_close_session *)
+LogEnd(t, c, state) ==
+    LET left == Leave(t, c, state)
+    IN Submit(left, [kind |-> "ESession", client |-> c, open |-> FALSE,
+                     stateSeq |-> Sessions(left.mds)[c].stateSeq])
+
 ---------------------------------------------------------------------------
 (***************************************************************************)
 (* Server::prepare_force_open_sessions: opens sessions for the clients of  *)
 (* arriving caps, and marks them as importing. Records the sequence number *)
 (* that the session's state must have when this is durable, or 0 for a     *)
-(* session that was open or opening already.                               *)
+(* session that was open or opening already. It passes over blacklisted    *)
+(* clients.                                                                *)
 (***************************************************************************)
 LOCAL Opens == {"opening", "open", "stale"}
 
 LOCAL Known(m, c) == IF HasSession(m, c) THEN Sessions(m)[c] ELSE NewSession
 
 Expected(m, S) ==
-    [c \in S |-> IF Known(m, c).state \in Opens THEN 0 ELSE Known(m, c).stateSeq + 1]
+    [c \in S \ Blacklist(m) |-> IF Known(m, c).state \in Opens THEN 0 ELSE Known(m, c).stateSeq + 1]
 
 PrepareForceOpenSessions(t, S) ==
     LET open(session) == IF session.state \in Opens THEN session ELSE Enter(session, "opening")
         prepare(x, c) == WithSession(x, c, [open(Known(x.mds, c)) EXCEPT !.importing = @ + 1])
-    IN FoldClients(prepare, t, S)
+    IN FoldClients(prepare, t, S \ Blacklist(t.mds))
+
+(* Server::kill_session ends no other session. *)
+IsKillable(m, c) == HasSession(m, c) /\ Sessions(m)[c].state \in Opens /\ Sessions(m)[c].importing = 0
+
+(* Ends a session that only its marks have kept. In Nautilus nothing       *)
+(* follows when the last mark is removed.                                  *)
+LOCAL EndSpared(t, c) ==
+    IF ~IsKillable(t.mds, c) THEN t
+    ELSE IF KillBlacklisted /\ c \in Blacklist(t.mds) THEN LogEnd(t, c, "killing")
+    ELSE IF OptionalField(Sessions(t.mds)[c], "closeDeferred", FALSE)
+    THEN LogEnd([t EXCEPT !.mds.sessionMap.sessions[c] = Drop(@, {"closeDeferred"})], c, "closing")
+    ELSE t
 
 (* Session::dec_importing *)
 ReleaseSessionsOf(t, S) ==
-    LET release(x, c) == [x EXCEPT !.mds.sessionMap.sessions[c].importing = @ - 1]
+    LET release(x, c) == EndSpared([x EXCEPT !.mds.sessionMap.sessions[c].importing = @ - 1], c)
     IN FoldClients(release, t, {c \in S : HasSession(t.mds, c)})
 
 (* Server::finish_force_open_sessions, with what was recorded. *)
@@ -147,6 +172,13 @@ UnpinImportingCaps(t, S) ==
                             IF @[d] = 1 THEN Drop(@, {d}) ELSE [@ EXCEPT ![d] = @ - 1]]
     IN FoldDown(unpin, t, S)
 
+(* The caps of those clients for which sessions were opened. *)
+Admitted(exports, sessions) ==
+    [d \in DOMAIN exports |-> Drop(exports[d], DOMAIN exports[d] \ DOMAIN sessions)]
+
+(* What the former issuer is told of a client without a session here. *)
+NoImportedCap(m) == [capId |-> 0, issueSeq |-> 0, mseq |-> 0, instance |-> m.incarnation]
+
 (* finish_import_inode_caps, when the import is durable: issues a cap to   *)
 (* each client that has none here. A client that has one keeps it as it    *)
 (* is.                                                                     *)
@@ -158,10 +190,11 @@ AddImportedCaps(t, exports) ==
         in(x, d) == LET add(y, c) == one(y, d, c) IN FoldClients(add, x, DOMAIN exports[d])
     IN FoldDown(in, t, DOMAIN exports)
 
-ImportedCaps(m, exports) ==
+ImportedCaps(m, exports, sessions) ==
     LET imported(d, c) == [capId |-> CapsOn(m, d)[c].capId, issueSeq |-> CapsOn(m, d)[c].seq + 1,
                            mseq |-> exports[d][c].mseq, instance |-> m.incarnation]
-    IN [d \in DOMAIN exports |-> [c \in DOMAIN exports[d] |-> imported(d, c)]]
+    IN [d \in DOMAIN exports |->
+           [c \in DOMAIN exports[d] |-> IF c \in DOMAIN sessions THEN imported(d, c) ELSE NoImportedCap(m)]]
 
 (* import_finish: the caps are this rank's, and it tells the clients which *)
 (* rank had issued them.                                                   *)
@@ -192,8 +225,8 @@ RemoveImportingCaps(t, exports) ==
 FinishExportInodeCaps(t, d, to, imported) ==
     LET caps == CapsOn(t.mds, d)
         given == IF d \in DOMAIN imported THEN imported[d] ELSE Empty
-        peer(i) == [capId |-> i.capId, seq |-> i.issueSeq, mseq |-> i.mseq, rank |-> to,
-                    instance |-> i.instance]
+        peer(i) == [capId |-> i.capId, seq |-> i.issueSeq, mseq |-> i.mseq,
+                    rank |-> IF i.capId = 0 THEN NoRank ELSE to, instance |-> i.instance]
         message(c) == [type |-> "CapExport", dir |-> d, capId |-> caps[c].capId, mseq |-> caps[c].mseq,
                        peer |-> peer(given[c])]
         tell(x, c) ==
@@ -218,21 +251,36 @@ ReceiveCall(r, c, types, states, Handle(_, _, _)) ==
 (* HandleClientSession(r, c)      WHO: any rank                            *)
 (* CEPH: Server::handle_client_session                                     *)
 (* The client opens a session, which the rank ignores if there is one      *)
-(* already or if it is stopping; or the client acknowledges a flush.       *)
+(* already or if it is stopping, and refuses to a blacklisted client. Or   *)
+(* the client acknowledges a flush. Or it closes its session, which the    *)
+(* rank ignores if an import marks the session, or if the client has not   *)
+(* seen every message about a cap.                                         *)
 (***************************************************************************)
 LOCAL OpenSession(t, c) ==
     LET opening == WithSession(t, c, [Enter(Known(t.mds, c), "opening") EXCEPT !.connected = TRUE])
         entry == [kind |-> "ESession", client |-> c, open |-> TRUE,
                   stateSeq |-> Known(t.mds, c).stateSeq + 1]
         dropped == Known(t.mds, c).state \in Opens \cup {"killing"} \/ State(t.mds) = "stopping"
-    IN IF dropped THEN t ELSE Submit(opening, entry)
+    IN IF dropped THEN t
+       ELSE IF c \in Blacklist(t.mds) THEN Announce(t, c, [type |-> "SessionClose"])
+       ELSE Submit(opening, entry)
+
+LOCAL CloseSession(t, c, seq) ==
+    LET session == Known(t.mds, c)
+    IN IF session.state \notin Opens THEN t
+       ELSE IF session.importing > 0
+       THEN (IF DeferClose THEN WithSession(t, c, Put(session, "closeDeferred", TRUE)) ELSE t)
+       ELSE IF seq # session.pushSeq THEN t
+       ELSE LogEnd(t, c, "closing")
 
 LOCAL HandleSession(t, c, message) ==
     CASE message.type = "RequestOpen" -> OpenSession(Accept(t, c), c)
+      [] message.type = "RequestClose" -> CloseSession(Accept(t, c), c, message.seq)
       [] message.type = "FlushMsgAck" ->
              IF HasSession(t.mds, c) THEN FinishFlush(t, c, message.seq) ELSE t
 
-HandleClientSession(r, c) == /\ ReceiveCall(r, c, {"RequestOpen", "FlushMsgAck"}, Serving, HandleSession)
+HandleClientSession(r, c) ==
+    /\ ReceiveCall(r, c, {"RequestOpen", "RequestClose", "FlushMsgAck"}, Serving, HandleSession)
 
 (***************************************************************************)
 (* HandleAccept(r, c)      WHO: any rank                                   *)
@@ -274,11 +322,6 @@ FindIdleSessions(r, c) ==
 (* The client of a stale session does not return, and the rank logs the    *)
 (* session's end, unless the session is marked as importing.               *)
 (***************************************************************************)
-LogEnd(t, c, state) ==
-    LET left == Leave(t, c, state)
-    IN Submit(left, [kind |-> "ESession", client |-> c, open |-> FALSE,
-                     stateSeq |-> Sessions(left.mds)[c].stateSeq])
-
 MayKill(m, c) == HasSession(m, c) /\ Sessions(m)[c].state = "stale" /\ Sessions(m)[c].importing = 0
 
 KillSession(r, c) ==

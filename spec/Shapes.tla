@@ -170,6 +170,7 @@ Shapes ==
                              {<<1, "/a", 2>>, <<1, "/a", 0>>}),
       awayHome     |-> Plain(2, OneDir, AwayAt(1), Nobody2,
                              {<<1, "/a", 0>>}),
+      overtaking   |-> Plain(3, Chain, AwayAt(1), Nobody3, {<<1, "/a", 0>>, <<0, "/a", 2>>}),
       bound        |-> Plain(3, Chain, BoundAt(2), Nobody3,
                              {<<0, "/a", 1>>}),
       boundMoves   |-> Plain(3, Chain, BoundAt(2), Nobody3,

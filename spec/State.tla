@@ -34,6 +34,9 @@ MaxRequests == 0    \* requests that need a second pin, at another rank or in an
 MaxGone == 0        \* clients that disappear without notice
 MaxGathers == 0     \* requests of an authority for the caps on replicas
 MaxResets == 0      \* client connections that break and lose a flush
+MaxUnmounts == 0    \* clients that unmount
+MaxBlacklists == 0  \* clients that are blacklisted
+MaxSnapshots == 0   \* snapshots, of which all ranks are told
 
 KillExportAt == 0   \* the kill point at which an exporter dies: mds_kill_export_at; 0 for none
 KillImportAt == 0   \* the kill point at which an importer dies: mds_kill_import_at; 0 for none
@@ -56,6 +59,13 @@ vars == <<mds, net, maps, monitor, clients, calls, budget>>
 Put(f, k, v) == [x \in DOMAIN f \cup {k} |-> IF x = k THEN v ELSE f[x]]
 Drop(f, S) == [x \in DOMAIN f \ S |-> f[x]]
 Empty == <<>>
+
+(* A record lacks an optional field while that has the value `none`. So a  *)
+(* model that never sets it has the same states as without it.             *)
+OptionalField(record, name, none) == IF name \in DOMAIN record THEN record[name] ELSE none
+WithOptionalField(record, name, value, none) ==
+    IF value # none THEN Put(record, name, value)
+    ELSE IF name \in DOMAIN record THEN Drop(record, {name}) ELSE record
 
 ---------------------------------------------------------------------------
 (* The order of names is that of their characters in ASCII, so a directory *)
@@ -275,7 +285,8 @@ NoQueue ==
 (*              how many imports mark the session; whether the client is   *)
 (*              connected, and the messages queued until it is; the number *)
 (*              of messages about caps; and the flushes in progress, with  *)
-(*              the number of messages that each covers                    *)
+(*              the number of messages that each covers. Optional:         *)
+(*              closeDeferred, see the repair DeferClose                   *)
 (*   caps       dirfrag -> client -> its cap on the file in there: [capId, *)
 (*              seq, mseq, importing]                                      *)
 (*   lastCapId  the number of the last cap issued                          *)
@@ -291,6 +302,7 @@ NoQueue ==
 (*              those opened; capImports: the caps that came with rejoins, *)
 (*              as dirfrag -> client -> rank -> the number there           *)
 (*   evicted    clients that were evicted while alive                      *)
+(*   blacklist  optional: the clients that it knows to be blacklisted      *)
 (***************************************************************************)
 NoRejoin == [clients |-> {}, sessions |-> {}, capImports |-> Empty]
 

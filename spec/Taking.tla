@@ -103,9 +103,9 @@ LOCAL LoggedStart(t, entry) ==
                               bystanders |-> e.bystanders, peerExports |-> e.peerExports,
                               sessions |-> entry.sessions]], "ImportAcking")
         opened == FinishForceOpenSessions(acking, entry.sessions)
-        capped == AddImportedCaps(opened, e.peerExports)
+        capped == AddImportedCaps(opened, Admitted(e.peerExports, entry.sessions))
         ack == [type |-> "MExportDirAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                dir |-> d, tid |-> e.tid, imported |-> ImportedCaps(capped.mds, e.peerExports)]
+                dir |-> d, tid |-> e.tid, imported |-> ImportedCaps(capped.mds, e.peerExports, entry.sessions)]
         aborted == UnmarkReversed(FinishForceOpenSessions(durable, entry.sessions), entry.sessions)
     IN IF d \notin DOMAIN m.imports THEN aborted
        ELSE IF m.imports[d].state # "LOGGINGSTART" THEN aborted
@@ -139,8 +139,8 @@ ImportFinish(t, d, notify, last) ==
         mine == KillAt(IF acking THEN AdjustSubtreeAuth(auth, d, <<m.rank, m.rank>>) ELSE auth,
                        "ImportFinishing")
         e == m.imports[d]
-        released == IF acking THEN Unmark(FinishImportedCaps(mine, e.peer, e.peerExports), e.sessions)
-                    ELSE mine
+        capped == FinishImportedCaps(mine, e.peer, Admitted(e.peerExports, e.sessions))
+        released == IF acking THEN Unmark(capped, e.sessions) ELSE mine
         finishing == [state |-> "FINISHING", peer |-> e.peer, tid |-> e.tid, bounds |-> e.bounds,
                       bystanders |-> e.bystanders, peerExports |-> [y \in DOMAIN e.peerExports |-> Empty]]
         early == Then(Check(released, acking, "ImportFinishEarly"), LAMBDA x :

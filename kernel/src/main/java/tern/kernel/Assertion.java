@@ -289,7 +289,10 @@ public enum Assertion {
       "MDSRankDispatcher::handle_mds_map"),
   AddUpdateCapId(
       "A late import message is about another cap than the client has from that rank.",
-      "Client::add_update_cap");
+      "Client::add_update_cap"),
+  HandleSnapUpdateAuth(
+      "The news of a snapshot arrives at a rank that has the auth bit of the inode.",
+      "MDCache::handle_snap_update");
 
   private final String sentence;
   private final String ceph;

@@ -146,6 +146,9 @@ public sealed interface Event {
   /// Somebody has dropped a replica. Ceph: `MDCache::handle_cache_expire`.
   record HandleCacheExpire(Rank r, Rank p) implements Delivery {}
 
+  /// Another rank has made a snapshot. Ceph: `MDCache::handle_snap_update`.
+  record HandleSnapUpdate(Rank r, Rank p) implements Delivery {}
+
   /// A request of another rank wants a pin here. Ceph: `Server::handle_slave_auth_pin`.
   record HandleSlaveAuthPin(Rank r, Rank p) implements Delivery {}
 
@@ -237,6 +240,9 @@ public sealed interface Event {
 
   /// A session to which nobody comes back ends. Ceph: `Server::kill_session`.
   record KillSession(Rank r, Client c) implements AtRank {}
+
+  /// A rank learns that a client is blacklisted. Ceph: `Server::apply_blacklist`.
+  record ApplyBlacklist(Rank r, Client c) implements AtRank {}
 
   /// That a session opens or ends is durable. Ceph: `Server::_session_logged`.
   record SessionLogged(Rank r) implements AtRank {}
@@ -350,12 +356,22 @@ public sealed interface Event {
   /// A client goes away without a word.
   record ClientGone(Client c) implements AtClient, Environment {}
 
+  /// A client asks to close all its sessions. Ceph: `Client::_close_sessions`.
+  record ClientUnmount(Client c) implements AtClient, Environment {}
+
+  /// A client is barred from the cluster. Ceph: `MDSRank::evict_client`.
+  record BlacklistClient(Client c) implements AtClient, Environment {}
+
   /// A client's connection breaks and loses a flush. Ceph: `ms_handle_reset`.
   record ResetSession(Client c, Rank r) implements Listening, Environment {}
 
   /// A quota has changed: who holds a replica is to hand over its caps. Ceph:
   /// `MDCache::broadcast_quota_to_client`.
   record GatherCaps(Rank r, Dir d) implements AtRank, Environment {}
+
+  /// A snapshot of a directory is durable, and all ranks are told. Ceph:
+  /// `MDCache::send_snap_update`.
+  record SendSnapUpdate(Rank r, Dir d) implements AtRank, Environment {}
 
   /// The instance of a rank ends, and all that only it knew. Ceph: `MDSDaemon::respawn`.
   record Halt(Rank r) implements AtRank, Failing {}

@@ -22,6 +22,9 @@ public sealed interface Input {
   /// Whether a client is gone. TLA+: `clients[c].gone`.
   record Lease(boolean over) implements Input {}
 
+  /// A client is blacklisted. TLA+: `IsBlacklisted(clients[c])`.
+  record Blacklisted() implements Input {}
+
   /// What the monitor's current map says of the rank. TLA+: `monitor.map.state[r]`.
   record Standing(MdsMap.State state) implements Input {}
 }

@@ -3,6 +3,7 @@ package tern.kernel;
 import tern.kernel.bystander.Believe;
 import tern.kernel.cache.Answering;
 import tern.kernel.cache.Discovery;
+import tern.kernel.cache.Snapshots;
 import tern.kernel.cache.Trimming;
 import tern.kernel.environment.RemotePins;
 import tern.kernel.environment.Renaming;
@@ -29,6 +30,7 @@ import tern.kernel.recovery.Claims;
 import tern.kernel.recovery.Opening;
 import tern.kernel.recovery.Rejoins;
 import tern.kernel.recovery.Segment;
+import tern.kernel.session.Blacklisting;
 import tern.kernel.session.CapExports;
 import tern.kernel.session.CapReleases;
 import tern.kernel.session.Reconnecting;
@@ -105,6 +107,8 @@ public final class Kernel {
           turn.runContext(Context.RetryDiscoverPath.class, Discovery::retryDiscoverPath);
       case Event.HandleCacheExpire e ->
           turn.receive(e, input, Message.MCacheExpire.class, Trimming::handleCacheExpire);
+      case Event.HandleSnapUpdate e ->
+          turn.receive(e, input, Message.MMDSSnapUpdate.class, Snapshots::handleSnapUpdate);
       case Event.HandleSlaveAuthPin e ->
           turn.receive(e, input, Message.MMDSSlaveAuthPin.class, RemotePins::handleSlaveAuthPin);
       case Event.RetrySlaveAuthPin _ ->
@@ -143,6 +147,7 @@ public final class Kernel {
       case Event.FindIdleSessions(_, var c) ->
           Sessions.findIdleSessions(turn, c, input instanceof Input.Lease(var over) && over);
       case Event.KillSession(_, var c) -> Sessions.killSession(turn, c);
+      case Event.ApplyBlacklist(_, var c) -> Blacklisting.applyBlacklist(turn, c, input);
       case Event.SessionLogged _ -> turn.complete(Entry.ESession.class, Sessions::sessionLogged);
       case Event.HandleGatherCaps e ->
           turn.receive(e, input, Message.MGatherCaps.class, CapExports::handleGatherCaps);
@@ -178,6 +183,7 @@ public final class Kernel {
       case Event.TrimInode(_, var d) -> Wishes.trimInode(turn, d);
       case Event.TrimEmptyImport(_, var d) -> Wishes.trimEmptyImport(turn, d);
       case Event.GatherCaps(_, var d) -> CapExports.gatherCaps(turn, d);
+      case Event.SendSnapUpdate(_, var d) -> Snapshots.sendSnapUpdate(turn, d);
       case Event.StartSegment _ -> Segment.startSegment(turn);
       case Event.Halt _ -> Halting.halt(turn, input);
       case Event.SurviveJournal _ -> Halting.surviveJournal(turn);

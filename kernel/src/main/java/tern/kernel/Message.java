@@ -359,6 +359,19 @@ public sealed interface Message {
     }
   }
 
+  /// The authority of an inode to all ranks: `dir` has a new snapshot.
+  record MMDSSnapUpdate(int epoch, int sender, int receiver, Dir dir) implements Message {
+    /// Before it is sent.
+    public MMDSSnapUpdate(Dir dir) {
+      this(0, 0, 0, dir);
+    }
+
+    @Override
+    public MMDSSnapUpdate stamped(int epoch, int sender, int receiver) {
+      return new MMDSSnapUpdate(epoch, sender, receiver, dir);
+    }
+  }
+
   /// Authority to who holds a replica: hand over the caps on the file in `dir`.
   record MGatherCaps(int epoch, int sender, int receiver, Dir dir) implements Message {
     /// Before it is sent.

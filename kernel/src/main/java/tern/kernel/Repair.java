@@ -138,7 +138,19 @@ public enum Repair {
       "MDSRank::active_start"),
   FlushUnconnected(
       "The flush before an export also waits for a client that has yet to connect and learn of an import.",
-      "Server::flush_client_sessions");
+      "Server::flush_client_sessions"),
+  DeferClose(
+      "A request to close a session that an import marks is kept until the last mark is removed.",
+      "Server::handle_client_session"),
+  KillBlacklisted(
+      "The session of a blacklisted client that an import marks is killed when the last mark is removed.",
+      "Server::apply_blacklist"),
+  IgnoreLateSnapUpdate(
+      "The news of a snapshot leaves an inode with the auth bit alone: the snapshot has come with the tree, or the import will be cancelled.",
+      "MDCache::handle_snap_update"),
+  MatchDecline(
+      "A resumed discover is not declined to a later instance of the exporter than the one that sent it.",
+      "handle_export_discover");
 
   private final String sentence;
   private final String ceph;

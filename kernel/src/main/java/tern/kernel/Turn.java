@@ -101,7 +101,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
 
   private static boolean isFor(Event.Hearing e, Call call) {
     return switch (call) {
-      case Call.RequestOpen _, Call.FlushMsgAck _ -> e instanceof Event.HandleClientSession;
+      case Call.RequestOpen _, Call.RequestClose _, Call.FlushMsgAck _ ->
+          e instanceof Event.HandleClientSession;
       case Call.Accept _ -> e instanceof Event.HandleAccept;
       case Call.CapRelease _ -> e instanceof Event.HandleCapRelease;
       case Call.ClientReconnect _ -> e instanceof Event.HandleClientReconnect;
@@ -194,7 +195,12 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
   private static Message message(Input input) {
     return switch (input) {
       case Input.Mail(var message) -> message;
-      case Input.Nothing _, Input.Published _, Input.Said _, Input.Lease _, Input.Standing _ ->
+      case Input.Nothing _,
+          Input.Published _,
+          Input.Said _,
+          Input.Lease _,
+          Input.Blacklisted _,
+          Input.Standing _ ->
           throw new IllegalStateException("no message in " + input);
     };
   }

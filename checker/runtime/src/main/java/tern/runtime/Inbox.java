@@ -89,6 +89,8 @@ final class Inbox {
       case Event.ReconnectTick(_, var c) when gone.contains(c) -> new Input.Lease(true);
       case Event.Hearing e when !from(e.c()).isEmpty() -> new Input.Said(from(e.c()).element());
       case Event.FindIdleSessions(_, var c) -> new Input.Lease(gone.contains(c));
+      // A server has no blacklist of its own: it takes this step only when its host orders it.
+      case Event.ApplyBlacklist _ -> new Input.Blacklisted();
       default -> Input.NOTHING;
     };
   }

@@ -66,6 +66,7 @@ public enum Mail {
           Message.MMDSExportRequestFinish _,
           Message.MMDSOpenIno _,
           Message.MMDSOpenInoReply _,
+          Message.MMDSSnapUpdate _,
           Message.MGatherCaps _,
           Message.MExportCaps _,
           Message.MExportCapsAck _ ->

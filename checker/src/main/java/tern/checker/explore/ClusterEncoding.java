@@ -77,8 +77,11 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   @Override
   public byte[] ofNode(Member value) {
     return switch (value) {
-      case Member.AtRank(var m, var standing, var gone) ->
-          new Named(RANK, Value.tuple(ranks.encode(m), standings.encode(standing), names(gone)))
+      case Member.AtRank(var m, var standing, var gone, var blacklisted) ->
+          new Named(
+                  RANK,
+                  Value.tuple(
+                      ranks.encode(m), standings.encode(standing), names(gone), names(blacklisted)))
               .toBytes();
       case Member.AtClient(var c, var k, var called, var down) ->
           new Named(
@@ -97,7 +100,10 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
     return switch (named.word) {
       case RANK ->
           new Member.AtRank(
-              ranks.decode(named.at(1)), standings.decode(named.at(2)), names(named.at(3)));
+              ranks.decode(named.at(1)),
+              standings.decode(named.at(2)),
+              names(named.at(3)),
+              names(named.at(4)));
       case CLIENT ->
           new Member.AtClient(
               names.decode(named.at(1)),
@@ -149,7 +155,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   @Override
   public byte[] ofMessage(Input message) {
     return switch (message) {
-      case Input.Nothing _, Input.Standing _, Input.Lease _ ->
+      case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Blacklisted _ ->
           new Named(NOTHING, Value.tuple()).toBytes();
       case Input.Said(var call) -> new Named(SAID, calls.encode(call)).toBytes();
       case Input.Mail(var mail) -> new Named(MAIL, messages.encode(mail)).toBytes();

@@ -103,6 +103,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return switch (value) {
       case Member.AtRank at ->
           Enabled.protocol(at.mds())
+              .appendAll(Enabled.blacklistings(at.mds(), at.blacklisted()))
               .appendAll(Enabled.environment(model.rules(), at.mds(), possible))
               .flatMap(event -> move(at, event, input(at, event)))
               .appendAll(halt(at))
@@ -122,6 +123,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return switch (event) {
       case Event.FindIdleSessions(_, var c) -> new Input.Lease(at.gone().contains(c));
       case Event.ReconnectTick(_, var c) -> new Input.Lease(at.gone().contains(c));
+      case Event.ApplyBlacklist _ -> new Input.Blacklisted();
       default -> Input.NOTHING;
     };
   }
@@ -154,7 +156,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           case Input.Mail(var mail) -> Enabled.deliveries(m.rank(), ranks.get(from), mail);
           case Input.Published _ -> Vector.of(Enabled.map(m, place));
           case Input.Said(var call) -> Vector.of(Enabled.hear(m.rank(), lines.client(from), call));
-          case Input.Nothing _, Input.Standing _, Input.Lease _ -> Vector.empty();
+          case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Blacklisted _ ->
+              Vector.empty();
         };
     return events.flatMap(event -> move(at, event, message));
   }
@@ -240,6 +243,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       case Reaction.Disabled _ -> Vector.empty();
       case Reaction.Died(var next) -> Vector.of(move(event, false, at.with(next), List.of()));
       case Reaction.Gone(var next) -> Vector.of(move(event, false, at.gone(next), lines.hangUp(c)));
+      case Reaction.Taken(var next, _) when event instanceof Event.BlacklistClient ->
+          Vector.of(move(event, false, at.with(next), lines.tellRanks(new Note.IsBlacklisted(c))));
       case Reaction.Taken(var next, var said) -> {
         var after = call instanceof Call.Reconnect ? at.heard(((Event.Listening) event).r()) : at;
         var heard = said.reject(say -> after.called().containsKey(say.to()));
@@ -328,7 +333,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   public boolean isSettled(Member value) {
     return switch (value) {
       case Member.AtClient _ -> true;
-      case Member.AtRank(var m, _, _) ->
+      case Member.AtRank(var m, _, _, _) ->
           m.exports().isEmpty() && m.imports().keySet().forAll(m.ambiguousImports()::containsKey);
       case Member.AtMonitor(var monitor, _) ->
           !monitor.map().isDegraded() || hasFailed(monitor.map());

@@ -47,6 +47,9 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
   }
 
   int up(Client c, Rank r) {
+    if (!ranks.contains(r)) {
+      throw new IllegalArgumentException("no link from " + c + " to " + r);
+    }
     return first + 2 * (clients.indexOf(c) * ranks.size() + ranks.indexOf(r));
   }
 
@@ -70,6 +73,13 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
   /// What every client is told.
   List<Effect<Input>> tellAll(Note note) {
     return clients.stream().<Effect<Input>>map(c -> new Effect.Tell<>(node(c), note)).toList();
+  }
+
+  /// What every rank is told.
+  List<Effect<Input>> tellRanks(Note note) {
+    return ranks.stream()
+        .<Effect<Input>>map(r -> new Effect.Tell<>(ranks.indexOf(r), note))
+        .toList();
   }
 
   /// A client goes away: nothing is under way any more, and each rank will notice.

@@ -22,21 +22,29 @@ public sealed interface Member {
   /// @param standing what the monitor's map says of it, as far as it is up or not: ACTIVE, STOPPED
   ///   or FAILED
   /// @param gone the clients that are gone
-  record AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone) implements Member {
+  /// @param blacklisted the clients that are blacklisted, whether or not the rank knows it
+  record AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone, TreeSet<Client> blacklisted)
+      implements Member {
+    /// One in a cluster without a blacklisted client.
+    public AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone) {
+      this(mds, standing, gone, TreeSet.empty());
+    }
+
     /// One that the monitor's map says to be up.
     static AtRank up(Mds mds) {
       return new AtRank(mds, MdsMap.State.ACTIVE, TreeSet.empty());
     }
 
     AtRank with(Mds next) {
-      return new AtRank(next, standing, gone);
+      return new AtRank(next, standing, gone, blacklisted);
     }
 
     @Override
     public Member told(Note note) {
       return switch (note) {
-        case Note.Stands(var now) -> new AtRank(mds, now, gone);
-        case Note.Goes(var c) -> new AtRank(mds, standing, gone.add(c));
+        case Note.Stands(var now) -> new AtRank(mds, now, gone, blacklisted);
+        case Note.Goes(var c) -> new AtRank(mds, standing, gone.add(c), blacklisted);
+        case Note.IsBlacklisted(var c) -> new AtRank(mds, standing, gone, blacklisted.add(c));
         case Note.AsksFor _, Note.Lives _, Note.Calls _, Note.IsUp _ ->
             throw new IllegalStateException("not to a rank: " + note);
       };
@@ -64,7 +72,7 @@ public sealed interface Member {
       return switch (note) {
         case Note.AsksFor(var r, var wanted) -> new AtMonitor(monitor.ask(r, wanted), instances);
         case Note.Lives(var r, var now) -> new AtMonitor(monitor, instances.put(r, now));
-        case Note.Stands _, Note.Goes _, Note.Calls _, Note.IsUp _ ->
+        case Note.Stands _, Note.Goes _, Note.IsBlacklisted _, Note.Calls _, Note.IsUp _ ->
             throw new IllegalStateException("not to the monitor: " + note);
       };
     }
@@ -105,7 +113,7 @@ public sealed interface Member {
             new AtClient(client, state, called.put(r, called.getOrElse(r, 0) + 1), down);
         case Note.IsUp(var r, var up) ->
             new AtClient(client, state, called, up ? down.remove(r) : down.add(r));
-        case Note.AsksFor _, Note.Lives _, Note.Stands _, Note.Goes _ ->
+        case Note.AsksFor _, Note.Lives _, Note.Stands _, Note.Goes _, Note.IsBlacklisted _ ->
             throw new IllegalStateException("not to a client: " + note);
       };
     }

@@ -19,6 +19,9 @@ public sealed interface Note {
   /// To a rank: a client is gone.
   record Goes(Client client) implements Note {}
 
+  /// To a rank: a client is blacklisted.
+  record IsBlacklisted(Client client) implements Note {}
+
   /// To a client: a rank is up in the monitor's map from now on, or is not.
   record IsUp(Rank rank, boolean up) implements Note {}
 

@@ -35,6 +35,14 @@ public enum Effect {
       "session",
       "a session cannot be closed",
       "The client's session can be neither closed nor evicted until the rank that imported the tree is restarted."),
+  UNMOUNT(
+      "unmount",
+      "an unmount hangs",
+      "The client's unmount does not return until the client is evicted or killed."),
+  SPARED(
+      "spared",
+      "an evicted client stays",
+      "The eviction reports success, but one rank keeps the client's session and caps for as long as the client renews them. Other clients may wait for those caps."),
   STALE_CAP(
       "stale-cap",
       "a client has a stale cap",

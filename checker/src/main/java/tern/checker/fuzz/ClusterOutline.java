@@ -39,7 +39,7 @@ final class ClusterOutline {
   }
 
   private static String node(Member member) {
-    if (!(member instanceof Member.AtRank(var m, _, _))) {
+    if (!(member instanceof Member.AtRank(var m, _, _, _))) {
       return "";
     }
     var text = new StringBuilder(m.halted() ? "halted" : m.state().name());
@@ -51,7 +51,7 @@ final class ClusterOutline {
 
   /// What a rank believes and what it waits for.
   private static String detail(Member member) {
-    if (!(member instanceof Member.AtRank(var m, _, _))) {
+    if (!(member instanceof Member.AtRank(var m, _, _, _))) {
       return "";
     }
     var text = new StringBuilder(node(member));

@@ -130,8 +130,9 @@ final class Runner {
       aborts.accept(event, assertion);
       return false;
     }
+    var before = cluster;
     cluster = next;
-    if (event instanceof Event.Listening at) {
+    if (event instanceof Event.Listening at && isGone(before, at) == isGone(next, at)) {
       wake(new Source.Up(at.c(), at.r()));
       if (at instanceof Event.ClientHandleCaps) { // it may speak to the other rank of a migration
         next.clients()
@@ -141,9 +142,16 @@ final class Runner {
             .forEach((r, _) -> wake(new Source.Up(at.c(), r)));
       }
     } else {
+      if (event instanceof Event.ClientUnmount(var c)) {
+        before.clients().get(c).get().sessions().keySet().forEach(r -> wake(new Source.Up(c, r)));
+      }
       wakeAll();
     }
     return true;
+  }
+
+  private static boolean isGone(Cluster cluster, Event.AtClient event) {
+    return cluster.clients().get(event.c()).get().gone();
   }
 
   private boolean takeAtRank(Event.AtRank event) {
@@ -187,6 +195,9 @@ final class Runner {
         .forEach((r, _) -> {
           wake(new Source.Own(r));
           wake(new Source.Timeouts(r));
+          if (model.bounds().blacklists() > 0) {
+            wake(new Source.Blacklist(r));
+          }
           wakeAt(r);
         });
   }

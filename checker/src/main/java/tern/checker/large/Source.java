@@ -42,6 +42,14 @@ sealed interface Source {
     }
   }
 
+  /// What a rank has yet to learn of blacklisted clients.
+  record Blacklist(Rank r) implements AtRank {
+    @Override
+    public Vector<? extends Event> events(Cluster cluster) {
+      return Enabled.blacklistings(cluster.mds().get(r).get(), cluster.blacklisted());
+    }
+  }
+
   /// The channel from one rank to another.
   record Channel(Rank p, Rank r) implements AtRank {
     @Override

@@ -64,6 +64,7 @@ public enum FairSource {
       case Event.Hearing hearing -> at(FLUSHES, hearing.r());
       case Event.FindIdleSessions(var r, _) -> at(FLUSHES, r);
       case Event.KillSession(var r, _) -> at(FLUSHES, r);
+      case Event.ApplyBlacklist(var r, _) -> at(FLUSHES, r);
       case Event.ClientHandleSession(_, var r) -> at(FLUSHES, r);
       case Event.ClientHandleCaps(_, var r) -> at(FLUSHES, r);
       case Event.ClientReconnect(_, var r) -> at(FLUSHES, r);

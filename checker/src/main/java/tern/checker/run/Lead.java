@@ -56,7 +56,16 @@ public final class Lead {
   public static Ending along(
       Model model, List<Event> events, Path home, Jvm jvm, Consumer<String> out)
       throws IOException {
-    var setup = new Setup(model.shape(), model.kills(), model.repairs(), true, 0, 0, Option.none());
+    var setup =
+        new Setup(
+            model.shape(),
+            model.kills(),
+            model.repairs(),
+            true,
+            0,
+            0,
+            Option.none(),
+            model.bounds().unmounts() > 0);
     try (var fleet = new Fleet(setup, home, _ -> jvm)) {
       setup.names().forEach(fleet::start);
       fleet.meanwhile(() ->
@@ -134,9 +143,9 @@ public final class Lead {
     switch (event) {
       case Event.Halt(var r) -> halt(r, index);
       case Event.SurviveJournal _, Event.DropCall _ -> {}
-      case Event.ClientGone(var c) -> {
-        fleet.kill(c.name());
-        order(Names.MONITOR, event);
+      case Event.AtClient last when next.clients().get(last.c()).get().gone() -> {
+        fleet.kill(last.c().name());
+        order(Names.MONITOR, new Event.ClientGone(last.c()));
       }
       default -> {
         if (order(place(event), event).digest() != Steps.digest(event, next)) {

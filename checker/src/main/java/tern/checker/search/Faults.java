@@ -160,6 +160,9 @@ public record Faults(
       case GONE -> "client that goes away";
       case RESETS -> "broken connection";
       case GATHERS -> "quota that changes";
+      case UNMOUNTS -> "unmount";
+      case BLACKLISTS -> "blacklisted client";
+      case SNAPSHOTS -> "snapshot";
     };
   }
 
@@ -186,6 +189,9 @@ public record Faults(
       case GONE -> "clients that go away";
       case RESETS -> "broken connections";
       case GATHERS -> "quotas that change";
+      case UNMOUNTS -> "unmounts";
+      case BLACKLISTS -> "blacklisted clients";
+      case SNAPSHOTS -> "snapshots";
     };
   }
 }

@@ -40,7 +40,7 @@ final class FindingsCommandTest {
   void withoutItsRepairEachViolationComesBack() {
     var told = MainTest.tern("findings");
     assertEquals(0, told.status(), told.err());
-    assertTrue(told.out().endsWith("63 findings, 45 repairs\n"), told.out());
+    assertTrue(told.out().endsWith("68 findings, 49 repairs\n"), told.out());
   }
 
   @Test

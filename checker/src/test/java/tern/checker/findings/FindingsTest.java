@@ -39,6 +39,9 @@ final class FindingsTest {
   /// does.
   private static final Set<String> TOLD_BETTER = Set.of("OwnershipProp", "QuietViewInv");
 
+  /// What takes two repairs under Nautilus, so that its finding is told with all others in force.
+  private static final Set<String> TOLD_UNDER_SOUND = Set.of("DeferClose UnmountInv");
+
   private static Stream<Violation> known() {
     return MANIFEST.models().stream()
         .flatMap(entry -> Stream.ofNullable(entry.protocols().get(SEED)))
@@ -53,8 +56,12 @@ final class FindingsTest {
         .forEach(violation -> violated.add(violation.repair() + " " + violation.property()));
     var found = new TreeSet<String>();
     FINDINGS.all().stream()
-        .filter(finding -> finding.protocol() == SEED)
-        .forEach(finding -> found.add(finding.repair() + " " + finding.property()));
+        .forEach(finding -> {
+          var cause = finding.repair() + " " + finding.property();
+          if (finding.protocol() == SEED || TOLD_UNDER_SOUND.contains(cause)) {
+            found.add(cause);
+          }
+        });
     assertEquals(violated, found);
   }
 

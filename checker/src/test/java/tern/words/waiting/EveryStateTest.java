@@ -106,6 +106,9 @@ final class EveryStateTest {
     "client-far-recovers",
     "client-stops",
     "around-for-ever",
+    "client-unmounts",
+    "client-blacklisted",
+    "snapshot",
     "unanswered",
     "session-race",
     "remote-pin",
@@ -132,6 +135,15 @@ final class EveryStateTest {
   })
   void neitherWhereOneRepairIsMissing(String name, Repair missing) {
     assertNobodyIsSaidWhereNobodyIs(model(name, Finding.allBut(missing)));
+  }
+
+  /// A flush is lost, and the session ends for another reason.
+  @ParameterizedTest
+  @CsvSource({"MaxUnmounts=1", "MaxBlacklists=1"})
+  void neitherWhereAClientLeaves(String change) {
+    var file = ModelFile.find(SmallModel.SPEC.resolve("models"), "client-resets");
+    assertNobodyIsSaidWhereNobodyIs(
+        ModelCodec.decode(file.changed(List.of(change), List.of()).constants()));
   }
 
   /// A rank that stops sends one tree home while another is on its way to it.

@@ -124,6 +124,9 @@ public final class Actions {
         "HandleCacheExpire(r, p)",
         "Another rank has dropped its replica: remove it from the replica map, now or after the export.");
     add(
+        "HandleSnapUpdate(r, p)",
+        "Another rank has made a snapshot: update the replica of the inode, if there is one.");
+    add(
         "HandleSlaveAuthPin(r, p)",
         "A request of another rank needs a pin here: give it, or let it wait until the tree has thawed.");
     add(
@@ -193,7 +196,7 @@ public final class Actions {
     add("DirCommitted(r, d)", "The directory's own entry in its parent is on disk.");
     add(
         "HandleClientSession(r, c)",
-        "The client asks for a session, or acknowledges a flush of the session's messages.");
+        "The client asks to open or close a session, or acknowledges a flush of the session's messages.");
     add(
         "HandleAccept(r, c)",
         "The client has a new connection: the messages queued for it are sent.");
@@ -201,6 +204,9 @@ public final class Actions {
         "FindIdleSessions(r, c)",
         "The client has been silent for too long: its session is stale, and no flush waits for it.");
     add("KillSession(r, c)", "The client does not return to the stale session: journal its end.");
+    add(
+        "ApplyBlacklist(r, c)",
+        "The client is blacklisted: kill its session, unless an import marks it.");
     add(
         "SessionLogged(r)",
         "The journal entry is durable: the session is open, or gone with all its caps.");
@@ -277,11 +283,18 @@ public final class Actions {
     add("ClientConnect(c, r)", "The client needs this rank: it connects and opens a session.");
     add("ClientGone(c)", "The client crashes; messages in flight to it and from it are lost.");
     add(
+        "ClientUnmount(c)",
+        "The client unmounts: it drops its caps, and asks to close each session.");
+    add(
+        "BlacklistClient(c)",
+        "The client is evicted from the cluster; each rank learns of that at its own time.");
+    add(
         "ResetSession(c, r)",
         "The connection breaks: a flush that the rank waits for is lost, and the client reconnects.");
     add(
         "GatherCaps(r, d)",
         "A quota has changed: gather the caps that other ranks have issued on replicas.");
+    add("SendSnapUpdate(r, d)", "A snapshot of the directory is durable: tell all ranks.");
     add("Halt(r)", "The instance crashes: its memory and the messages in flight to it are lost.");
     add(
         "PublishFailed(r)",

@@ -107,6 +107,7 @@ public final class Captions {
         "HandleCacheExpire",
         "Note the dropped copy",
         "The owner keeps a list of who has a copy. {p} is to be taken off it.");
+    add("HandleSnapUpdate", "Note the snapshot");
     add(
         "HandleSlaveAuthPin",
         "Consider the request for a pin",
@@ -180,6 +181,7 @@ public final class Captions {
     add("HandleAccept", "Send {c} what was waiting");
     add("FindIdleSessions", "Stop waiting for {c}");
     add("KillSession", "End the session of {c}");
+    add("ApplyBlacklist", "Learn that {c} is barred");
     add("SessionLogged", "Finish writing the session down");
     add("HandleGatherCaps", "Send the caps");
     add("HandleExportCaps", "Take the caps");
@@ -233,8 +235,11 @@ public final class Captions {
     add("PublishEpoch", "Publish unrelated news");
     add("ClientConnect", "Connect to {r}");
     add("ClientGone", "{c} crashes");
+    add("ClientUnmount", "{c} unmounts");
+    add("BlacklistClient", "Bar {c} from the cluster");
     add("ResetSession", "The connection to {r} breaks");
     add("GatherCaps", "Gather the caps on {d}");
+    add("SendSnapUpdate", "Announce a snapshot of {d}");
     add(
         "Halt",
         "Pull the plug on {r}",

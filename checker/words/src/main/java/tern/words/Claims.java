@@ -83,6 +83,21 @@ final class Claims {
     return Fields.truth(Fields.field(client, "gone"));
   }
 
+  /// Whether a client waits for the end of its sessions.
+  static boolean isUnmounting(Value client) {
+    return Fields.get(client, "unmounting").isPresent();
+  }
+
+  /// Whether a client is barred from the cluster.
+  static boolean isBlacklisted(Value client) {
+    return Fields.get(client, "blacklisted").isPresent();
+  }
+
+  /// The clients that a rank knows to be blacklisted, by its `sessionMap`.
+  static List<String> blacklist(Value sessionMap) {
+    return Fields.get(sessionMap, "blacklist").map(Fields::texts).orElse(List.of());
+  }
+
   /// Whether a rank gets no mail, in this map.
   static boolean isDown(Value map, Node rank) {
     String state = Fields.text(Fields.at(Fields.field(map, "state"), rank.rank()));

@@ -31,6 +31,12 @@ final class ClientChanges {
     if (Claims.isGone(after)) {
       return Claims.isGone(before) ? List.of() : List.of("✗ it goes away");
     }
+    if (Claims.isBlacklisted(after) && !Claims.isBlacklisted(before)) {
+      changes.lines.add("✗ it is blacklisted");
+    }
+    if (Claims.isUnmounting(after) && !Claims.isUnmounting(before)) {
+      changes.lines.add("waits for the end of its sessions");
+    }
     changes.sessions();
     changes.caps();
     changes.authCap();

@@ -30,6 +30,7 @@ final class Deduction {
 
   static {
     BY_MESSAGE.put("RequestOpen", "HandleClientSession");
+    BY_MESSAGE.put("RequestClose", "HandleClientSession");
     BY_MESSAGE.put("FlushMsgAck", "HandleClientSession");
     BY_MESSAGE.put("Accept", "HandleAccept");
     BY_MESSAGE.put("ClientReconnect", "HandleClientReconnect");
@@ -44,6 +45,7 @@ final class Deduction {
     BY_MESSAGE.put("MDiscover", "HandleDiscover");
     BY_MESSAGE.put("MDiscoverReply", "HandleDiscoverReply");
     BY_MESSAGE.put("MCacheExpire", "HandleCacheExpire");
+    BY_MESSAGE.put("MMDSSnapUpdate", "HandleSnapUpdate");
     BY_MESSAGE.put("MMDSSlaveAuthPin", "HandleSlaveAuthPin");
     BY_MESSAGE.put("MMDSSlaveAuthPinAck", "HandleSlaveAuthPinAck");
     BY_MESSAGE.put("MMDSExportAuthPin", "HandleExportAuthPin");
@@ -119,8 +121,7 @@ final class Deduction {
       return receipt(before, taken);
     }
     if (actor.isClient()) {
-      return connecting(actor, delivery.sent())
-          .or(() -> Optional.of(Actions.call("ClientGone", List.of(actor.value()))));
+      return Optional.of(wish(before, after, actor, delivery.sent()));
     }
     if (actor.isMonitor()) {
       return Optional.empty();
@@ -140,11 +141,23 @@ final class Deduction {
         .map(action -> Actions.call(action, List.of(Value.of(actor.rank()))));
   }
 
-  /// A client that says something by itself opens a session.
-  private static Optional<Call> connecting(Node client, List<Letter> sent) {
-    return sent.stream()
-        .findFirst()
-        .map(letter -> Actions.call("ClientConnect", List.of(client.value(), letter.to().value())));
+  /// What a client does by itself, or what is done to it.
+  private static Call wish(Value before, Value after, Node client, List<Letter> sent) {
+    Value was = Story.client(before, client);
+    Value is = Story.client(after, client);
+    if (Claims.isBlacklisted(is) && !Claims.isBlacklisted(was)) {
+      return Actions.call("BlacklistClient", List.of(client.value()));
+    }
+    if (!unmountsLeft(before).equals(unmountsLeft(after))) {
+      return Actions.call("ClientUnmount", List.of(client.value()));
+    }
+    return sent.isEmpty()
+        ? Actions.call("ClientGone", List.of(client.value()))
+        : Actions.call("ClientConnect", List.of(client.value(), sent.getFirst().to().value()));
+  }
+
+  private static Optional<Value> unmountsLeft(Value state) {
+    return Fields.get(state, "budget").flatMap(budget -> Fields.get(budget, "unmounts"));
   }
 
   private static boolean runs(Value mds, Node rank) {

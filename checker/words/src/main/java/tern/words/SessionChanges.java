@@ -31,11 +31,18 @@ final class SessionChanges {
       return List.of();
     }
     SessionChanges changes = new SessionChanges(before, after);
+    changes.blacklist();
     changes.sessions();
     changes.caps();
     changes.pins();
     changes.reconnects();
     return changes.lines;
+  }
+
+  private void blacklist() {
+    Claims.blacklist(after).stream()
+        .filter(client -> !Claims.blacklist(before).contains(client))
+        .forEach(client -> lines.add("knows that " + client + " is blacklisted"));
   }
 
   private void sessions() {
@@ -64,6 +71,9 @@ final class SessionChanges {
     marks(client, number(was, "importing"), number(is, "importing"));
     if (!truth(was, "connected") && truth(is, "connected")) {
       lines.add(client + " has a connection now");
+    }
+    if (Fields.get(is, "closeDeferred").isPresent() && Fields.get(was, "closeDeferred").isEmpty()) {
+      lines.add("will close the session of " + client + " when no import marks it");
     }
     outbox(client, outbox(was), outbox(is));
     int flushes = flushes(is) - flushes(was);

@@ -41,6 +41,8 @@ final class WhyBroken {
           });
       case "FlagsAccountedInv" -> why.ranks.forEach(why::files);
       case "EvictionInv" -> why.ranks.forEach(why::evictions);
+      case "BlacklistInv" -> why.ranks.forEach(why::spared);
+      case "UnmountInv" -> Story.clients(chronicle.behaviour().last()).forEach(why::unmount);
       case "QueueMovesInv" -> why.ranks.forEach(why::queue);
       case "QuietOwnerInv" -> why.dirs("cache").forEach(why::owner);
       case "DurableOwnerInv" -> why.dirs("durable").forEach(why::durable);
@@ -156,6 +158,44 @@ final class WhyBroken {
                           .formatted(state.get(), since(client, there, "from the start"))
                       : "has had none with %s %s"
                           .formatted(rank, since(client, there, "at any time"))));
+    }
+  }
+
+  /// The sessions that a rank keeps for blacklisted clients.
+  private void spared(Node rank) {
+    for (String client : Claims.blacklist(sessionMap(now(rank)))) {
+      if (session(now(rank), client).isPresent() && marked(now(rank), client) == 0) {
+        sentences.add(
+            "%s has known that %s is blacklisted %s. No import has marked its session %s, but the session is still there."
+                .formatted(
+                    rank,
+                    client,
+                    since(
+                        rank,
+                        mds -> Claims.blacklist(sessionMap(mds)).contains(client),
+                        "from the start"),
+                    since(rank, mds -> marked(mds, client), "at any time")));
+      }
+    }
+  }
+
+  /// The sessions that a client still waits for, and when imports have marked them.
+  private void unmount(Node client) {
+    if (!Claims.isUnmounting(now(client))) {
+      return;
+    }
+    for (Node rank : ranks) {
+      if (Fields.get(Fields.field(now(client), "sessions"), rank.value()).isPresent()) {
+        int marks = marked(now(rank), client.client());
+        sentences.add(
+            "%s has been unmounting %s, and still has a session with %s. There it has been marked by %s %s. No request to close it is in flight."
+                .formatted(
+                    client,
+                    since(client, Claims::isUnmounting, "from the start"),
+                    rank,
+                    marks == 0 ? "no import" : count(marks),
+                    since(rank, mds -> marked(mds, client.client()), "from the start")));
+      }
     }
   }
 

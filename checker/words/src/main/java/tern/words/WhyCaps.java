@@ -34,12 +34,16 @@ final class WhyCaps {
   static List<String> of(Model model, Chronicle chronicle) {
     WhyCaps why = new WhyCaps(chronicle);
     for (Node client : Story.clients(chronicle.behaviour().last())) {
-      if (!Claims.isGone(now(chronicle, client)) && !why.isOwedAWord(client)) {
+      if (isMounted(now(chronicle, client)) && !why.isOwedAWord(client)) {
         var files = model.shape().clients().get(new Client(client.client())).get().dirs();
         files.forEach(dir -> why.file(model, client, dir));
       }
     }
     return why.sentences;
+  }
+
+  private static boolean isMounted(Value client) {
+    return !Claims.isGone(client) && !Claims.isUnmounting(client) && !Claims.isBlacklisted(client);
   }
 
   private static Value now(Chronicle chronicle, Node node) {

@@ -55,7 +55,7 @@ final class Words {
       return "MdsMap " + Fields.number(Fields.field(message, "epoch"));
     }
     String type = Fields.text(Fields.field(message, "type"));
-    return type.startsWith("FlushMsg")
+    return type.startsWith("FlushMsg") || type.equals("RequestClose")
         ? type + " " + Fields.number(Fields.field(message, "seq"))
         : type + Fields.get(message, "tid").map(tid -> " t" + tid).orElse("");
   }

@@ -23,6 +23,10 @@ import tern.kernel.session.Cap;
 /// @param unheard the dirfrags on which it gave its cap up, as it was told of another one too late:
 ///   at an instance that is gone; it has got no new one since
 /// @param gone whether it has gone away; it does not come back
+/// @param pushes how many messages about caps it has seen in its session with each rank; empty if
+///   it never unmounts, and need not count
+/// @param unmounting whether it waits for the end of its sessions
+/// @param blacklisted whether it is barred from the cluster
 @With(PRIVATE)
 public record ClientState(
     TreeMap<Rank, Standing> sessions,
@@ -30,7 +34,21 @@ public record ClientState(
     TreeMap<Dir, Rank> authCap,
     TreeMap<Rank, Integer> instances,
     TreeSet<Dir> unheard,
-    boolean gone) {
+    boolean gone,
+    TreeMap<Rank, Integer> pushes,
+    boolean unmounting,
+    @With(PACKAGE) boolean blacklisted) {
+
+  /// One that never unmounts, and is not blacklisted.
+  public ClientState(
+      TreeMap<Rank, Standing> sessions,
+      TreeMap<Dir, TreeMap<Rank, Held>> caps,
+      TreeMap<Dir, Rank> authCap,
+      TreeMap<Rank, Integer> instances,
+      TreeSet<Dir> unheard,
+      boolean gone) {
+    this(sessions, caps, authCap, instances, unheard, gone, TreeMap.empty(), false, false);
+  }
 
   /// How its session with a rank stands.
   public enum Standing {
@@ -78,6 +96,39 @@ public record ClientState(
       return Assertion.AddUpdateCapId;
     }
     return sessions.containsValue(Standing.NO_ADDRESS) ? Assertion.OpenMdsSessionAddress : null;
+  }
+
+  /// Whether it is alive and wants to stay, and may. TLA+: `IsMounted`.
+  public boolean isMounted() {
+    return !gone && !unmounting && !blacklisted;
+  }
+
+  /// What is left when it has gone away. TLA+: `Disappear`.
+  ClientState disappeared() {
+    return GONE.withBlacklisted(blacklisted);
+  }
+
+  /// The same without its cache, and waiting for the end of its sessions. TLA+: `ClientUnmount`.
+  ClientState unmounted() {
+    return withCaps(TreeMap.empty())
+        .withAuthCap(TreeMap.empty())
+        .withUnheard(TreeSet.empty())
+        .withUnmounting(true);
+  }
+
+  /// The same, counting the messages about caps from these ranks. TLA+: `FirstClient`.
+  public ClientState counting(TreeSet<Rank> ranks) {
+    return withPushes(ranks.foldLeft(pushes, (all, r) -> all.put(r, 0)));
+  }
+
+  /// How many messages about caps it has counted in a session. TLA+: `Pushes`.
+  int pushesOf(Rank r) {
+    return pushes.getOrElse(r, 0);
+  }
+
+  /// The same with another count, if it counts. TLA+: `WithPushes`.
+  ClientState withPushesOf(Rank r, int count) {
+    return pushes.isEmpty() ? this : withPushes(pushes.put(r, count));
   }
 
   /// The same as if it had not died.
@@ -158,12 +209,12 @@ public record ClientState(
         caps.filterValues(from -> from.containsKey(r))
             .keySet()
             .foldLeft(this, (k, d) -> k.remove(d, r));
-    return left.withSessions(sessions.remove(r));
+    return left.withSessions(sessions.remove(r)).withPushesOf(r, 0);
   }
 
   /// The same after an instance of a rank has called on it.
   ClientState called(Rank r, int instance) {
-    return withInstances(instances.put(r, instance));
+    return withInstances(instances.put(r, instance)).withPushesOf(r, 0);
   }
 
   /// The same: a client notices nothing when an instance of a rank dies.

@@ -40,6 +40,8 @@ public final class Clients {
       case Event.DropCall _ -> dropCall(k, call);
       case Event.ClientConnect(_, var r) -> clientConnect(rules, k, r);
       case Event.ClientGone _ -> clientGone(k);
+      case Event.ClientUnmount _ -> clientUnmount(k);
+      case Event.BlacklistClient _ -> blacklistClient(k);
       case Event.ResetSession(_, var r) -> resetSession(k, r, call);
     };
   }
@@ -93,6 +95,9 @@ public final class Clients {
     if (!rules.settings().injectSessionRace()) {
       return new Reaction.Disabled("Tree.settings.injectSessionRace");
     }
+    if (k.unmounting()) {
+      return UNMOUNTING;
+    }
     return k.sessions().containsKey(r)
         ? new Reaction.Disabled("r \\notin DOMAIN clients[c].sessions")
         : take(
@@ -106,7 +111,36 @@ public final class Clients {
 
   /// It goes away without a word. TLA+: `ClientGone`.
   private static Reaction clientGone(ClientState k) {
-    return take(k, x -> !x.gone(), () -> new Reaction.Gone(ClientState.GONE));
+    return take(k, x -> !x.gone(), () -> new Reaction.Gone(k.disappeared()));
+  }
+
+  /// It asks each rank to close its session. TLA+: `ClientUnmount`. Ceph:
+  /// `Client::_close_sessions`.
+  private static Reaction clientUnmount(ClientState k) {
+    var requests = k.sessions().keysIterator().toVector().map(r -> requestClose(k, r));
+    return k.unmounting()
+        ? UNMOUNTING
+        : take(k, x -> !x.gone(), () -> takenOrGone(k.unmounted(), requests));
+  }
+
+  /// TLA+: `RequestClose`.
+  private static Say requestClose(ClientState k, Rank r) {
+    return new Say(r, new Call.RequestClose(k.pushesOf(r)));
+  }
+
+  /// A client that unmounts ends with its last session.
+  private static Reaction takenOrGone(ClientState next, Vector<Say> said) {
+    return next.unmounting() && next.sessions().isEmpty()
+        ? new Reaction.Gone(next.disappeared())
+        : new Reaction.Taken(next, said);
+  }
+
+  /// The map of the object stores lists it from now on; it need not notice. TLA+:
+  /// `BlacklistClient`. Ceph: `MDSRank::evict_client`.
+  private static Reaction blacklistClient(ClientState k) {
+    return k.blacklisted()
+        ? new Reaction.Disabled("~IsBlacklisted(clients[c])")
+        : take(k, x -> !x.gone(), () -> taken(k.withBlacklisted(true)));
   }
 
   /// Its connection breaks, and a flush is lost. TLA+: `ResetSession`. Ceph: `ms_handle_reset`.
@@ -115,6 +149,8 @@ public final class Clients {
         ? take(k, x -> !x.gone(), () -> say(k, r, new Call.Accept()))
         : NOTHING_SAID;
   }
+
+  private static final Reaction UNMOUNTING = new Reaction.Disabled("~IsUnmounting(clients[c])");
 
   private static final Reaction NOTHING_SAID =
       new Reaction.Disabled("Head(calls[c][r].down).type \\in types");
@@ -143,22 +179,30 @@ public final class Clients {
       return taken(k);
     }
     return switch (call) {
-      case Call.SessionOpen _ -> taken(k.with(r, Standing.OPEN));
-      case Call.SessionClose _ -> taken(k.closed(r));
+      case Call.SessionOpen _ ->
+          new Reaction.Taken(
+              k.with(r, Standing.OPEN),
+              k.unmounting() ? Vector.of(requestClose(k, r)) : Vector.empty());
+      case Call.SessionClose _ -> takenOrGone(k.closed(r), Vector.empty());
       case Call.FlushMsg(var seq) -> say(k, r, new Call.FlushMsgAck(seq));
     };
   }
 
   private static Reaction reconnect(ClientState k, Rank r) {
-    return k.sessions().containsKey(r)
-        ? say(k.anew(r), r, new Call.ClientReconnect(k.capIds(r)))
-        : say(k, r, new Call.Silence());
+    if (k.sessions().containsKey(r)) {
+      return say(k.anew(r), r, new Call.ClientReconnect(k.capIds(r)));
+    }
+    return k.blacklisted() ? taken(k) : say(k, r, new Call.Silence());
   }
 
   private static Reaction handleCaps(
-      Rules rules, ClientState k, Rank r, Call.OfCap call, TreeSet<Rank> down) {
-    if (!k.sessions().containsKey(r)) {
-      return taken(k);
+      Rules rules, ClientState before, Rank r, Call.OfCap call, TreeSet<Rank> down) {
+    if (!before.sessions().containsKey(r)) {
+      return taken(before);
+    }
+    var k = before.withPushesOf(r, before.pushesOf(r) + 1);
+    if (k.unmounting()) {
+      return new Reaction.Taken(k, answerUnmounting(k, r, call));
     }
     return switch (call) {
       case Call.CapExport message -> capExport(rules, k, r, message, down);
@@ -167,6 +211,15 @@ public final class Clients {
               ? new Reaction.Died(k.with(r, Standing.OTHER_CAP))
               : new Reaction.Taken(capImport(rules, k, r, message), givenBack(rules, k, message));
     };
+  }
+
+  /// A client that unmounts repeats its request with the new count. It has no inode left, so it
+  /// returns a cap that arrives. TLA+: `AnswerUnmounting`. Ceph: `Client::got_mds_push`.
+  private static Vector<Say> answerUnmounting(ClientState k, Rank r, Call.OfCap call) {
+    var again = Vector.of(requestClose(k, r));
+    return call instanceof Call.CapImport it
+        ? again.append(new Say(r, new Call.CapRelease(it.dir(), it.capId(), it.seq())))
+        : again;
   }
 
   /// What a rank with no more than a replica had given goes back to it. TLA+: `GivesBack`.

@@ -28,6 +28,9 @@ import tern.kernel.Event;
 /// @param gone clients that go away without a word
 /// @param resets connections of clients that break and lose a flush
 /// @param gathers calls of authorities for the caps on replicas
+/// @param unmounts clients that unmount
+/// @param blacklists clients that are blacklisted
+/// @param snapshots snapshots, of which all ranks are told
 public record Budget(
     int exports,
     int pins,
@@ -49,7 +52,39 @@ public record Budget(
     int requests,
     int gone,
     int resets,
-    int gathers) {
+    int gathers,
+    int unmounts,
+    int blacklists,
+    int snapshots) {
+
+  /// Without unmounts, blacklisted clients and snapshots.
+  public Budget(
+      int exports,
+      int pins,
+      int locks,
+      int waiters,
+      int trims,
+      int stops,
+      int drains,
+      int epochs,
+      int failures,
+      int standbys,
+      int restarts,
+      int segments,
+      int queued,
+      int clears,
+      int resizes,
+      int empties,
+      int errors,
+      int requests,
+      int gone,
+      int resets,
+      int gathers) {
+    this(
+        exports, pins, locks, waiters, trims, stops, drains, epochs, failures, standbys, restarts,
+        segments, queued, clears, resizes, empties, errors, requests, gone, resets, gathers, 0, 0,
+        0);
+  }
 
   /// What can be spent; the names are the components'.
   public enum Kind {
@@ -94,7 +129,13 @@ public record Budget(
     /// `resets`
     RESETS,
     /// `gathers`
-    GATHERS
+    GATHERS,
+    /// `unmounts`
+    UNMOUNTS,
+    /// `blacklists`
+    BLACKLISTS,
+    /// `snapshots`
+    SNAPSHOTS
   }
 
   /// Nothing may be spent.
@@ -140,6 +181,9 @@ public record Budget(
       case Event.ClientGone _ -> Kind.GONE;
       case Event.ResetSession _ -> Kind.RESETS;
       case Event.GatherCaps _ -> Kind.GATHERS;
+      case Event.ClientUnmount _ -> Kind.UNMOUNTS;
+      case Event.BlacklistClient _ -> Kind.BLACKLISTS;
+      case Event.SendSnapUpdate _ -> Kind.SNAPSHOTS;
     };
   }
 
@@ -167,6 +211,9 @@ public record Budget(
       case GONE -> gone;
       case RESETS -> resets;
       case GATHERS -> gathers;
+      case UNMOUNTS -> unmounts;
+      case BLACKLISTS -> blacklists;
+      case SNAPSHOTS -> snapshots;
     };
   }
 
@@ -203,6 +250,9 @@ public record Budget(
         kind == Kind.REQUESTS ? amount : requests,
         kind == Kind.GONE ? amount : gone,
         kind == Kind.RESETS ? amount : resets,
-        kind == Kind.GATHERS ? amount : gathers);
+        kind == Kind.GATHERS ? amount : gathers,
+        kind == Kind.UNMOUNTS ? amount : unmounts,
+        kind == Kind.BLACKLISTS ? amount : blacklists,
+        kind == Kind.SNAPSHOTS ? amount : snapshots);
   }
 }

@@ -144,6 +144,11 @@ public record Cluster(
             .forAll(instance -> instance == Instance.RUNS || instance == Instance.STOPPED);
   }
 
+  /// The clients that are blacklisted, whether or not a rank knows it.
+  public TreeSet<Client> blacklisted() {
+    return clients.foldLeft(TreeSet.empty(), (all, k) -> k._2.blacklisted() ? all.add(k._1) : all);
+  }
+
   /// How the instance of each rank stands.
   public TreeMap<Rank, Instance> instances() {
     return mds.mapValues(m -> Instance.of(m, monitor.map()));
@@ -183,6 +188,8 @@ public record Cluster(
               .<Input>map(Input.Said::new)
               .getOrElse(Input.NOTHING);
       case Event.FindIdleSessions(_, var c) -> new Input.Lease(clients.get(c).get().gone());
+      case Event.ApplyBlacklist(_, var c) when clients.get(c).get().blacklisted() ->
+          new Input.Blacklisted();
       case Event.Halt(var r) -> new Input.Standing(monitor.map().stateOf(r));
       case Event.AtRank _ -> Input.NOTHING;
     };

@@ -3,6 +3,7 @@ package tern.kernel.cluster;
 import io.vavr.Tuple2;
 import io.vavr.collection.Traversable;
 import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.function.Function;
 import tern.kernel.Context;
@@ -44,6 +45,7 @@ public final class Enabled {
       all = all.appendAll(halt(m, cluster.monitor().map().stateOf(r), cluster.budget()));
       all = all.appendAll(environment(rules, m, cluster.budget()));
       all = all.appendAll(hearings(cluster, r));
+      all = all.appendAll(blacklistings(m, cluster.blacklisted()));
     }
     all = all.appendAll(clients(rules, cluster));
     return all.appendAll(monitor(cluster.monitor(), cluster.instances(), cluster.budget()));
@@ -98,6 +100,14 @@ public final class Enabled {
         new Event.FindIdleSessions(r, c),
         new Event.KillSession(r, c),
         new Event.ReconnectTick(r, c));
+  }
+
+  /// What a rank has yet to learn of the clients that are blacklisted.
+  public static Vector<Event.AtRank> blacklistings(Mds m, TreeSet<Client> blacklisted) {
+    return blacklisted
+        .diff(m.sessionMap().blacklist())
+        .toVector()
+        .map(c -> new Event.ApplyBlacklist(m.rank(), c));
   }
 
   /// What runs a context that is at the head of its queue.
@@ -169,6 +179,7 @@ public final class Enabled {
       case Message.MDiscover _ -> new Event.HandleDiscover(r, p);
       case Message.MDiscoverReply _ -> new Event.HandleDiscoverReply(r, p);
       case Message.MCacheExpire _ -> new Event.HandleCacheExpire(r, p);
+      case Message.MMDSSnapUpdate _ -> new Event.HandleSnapUpdate(r, p);
       case Message.MMDSSlaveAuthPin _ -> new Event.HandleSlaveAuthPin(r, p);
       case Message.MMDSSlaveAuthPinAck _ -> new Event.HandleSlaveAuthPinAck(r, p);
       case Message.MGatherCaps _ -> new Event.HandleGatherCaps(r, p);
@@ -201,7 +212,8 @@ public final class Enabled {
       case Call.CapRelease _ -> new Event.HandleCapRelease(r, c);
       case Call.ClientReconnect _ -> new Event.HandleClientReconnect(r, c);
       case Call.Silence _ -> new Event.ReconnectTick(r, c);
-      case Call.RequestOpen _, Call.FlushMsgAck _ -> new Event.HandleClientSession(r, c);
+      case Call.RequestOpen _, Call.RequestClose _, Call.FlushMsgAck _ ->
+          new Event.HandleClientSession(r, c);
       case Call.OfSession _, Call.OfCap _, Call.Reconnect _ ->
           throw new IllegalArgumentException("no client says " + call);
     };
@@ -214,7 +226,13 @@ public final class Enabled {
         rules.settings().injectSessionRace()
             ? ranks.map(r -> new Event.ClientConnect(c, r))
             : Vector.empty();
-    return budget.gone() > 0 ? all.append(new Event.ClientGone(c)) : all;
+    if (budget.gone() > 0) {
+      all = all.append(new Event.ClientGone(c));
+    }
+    if (budget.unmounts() > 0) {
+      all = all.append(new Event.ClientUnmount(c));
+    }
+    return budget.blacklists() > 0 ? all.append(new Event.BlacklistClient(c)) : all;
   }
 
   /// What clients can do.
@@ -320,6 +338,9 @@ public final class Enabled {
     }
     if (budget.gathers() > 0) {
       all = all.appendAll(each(m.cache().keySet(), d -> new Event.GatherCaps(r, d)));
+    }
+    if (budget.snapshots() > 0) {
+      all = all.appendAll(each(m.inodes().keySet(), d -> new Event.SendSnapUpdate(r, d)));
     }
     if (budget.trims() > 0) {
       all =

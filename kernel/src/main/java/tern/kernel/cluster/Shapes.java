@@ -56,6 +56,7 @@ public final class Shapes {
         .put("away", plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2)))
         .put("awayTwice", plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2), wish(1, "/a", 0)))
         .put("awayHome", plain(2, ONE_DIR, owned("/a", 1), wish(1, "/a", 0)))
+        .put("overtaking", plain(3, CHAIN, owned("/a", 1), wish(1, "/a", 0), wish(0, "/a", 2)))
         .put("bound", plain(3, CHAIN, owned("/a/b", 2), wish(0, "/a", 1)))
         .put("boundMoves", plain(3, CHAIN, owned("/a/b", 2), wish(0, "/a", 1), wish(2, "/a/b", 0)))
         .merge(aparts())

@@ -47,12 +47,13 @@ record Start(
     }
     var start = new Start(shape, tree, owned, replicas(shape, tree));
     var sessions = start.firstSessionMaps();
+    var blank = model.bounds().unmounts() > 0 ? ClientState.NEW.counting(ranks) : ClientState.NEW;
     return new Cluster(
         sessions.map((r, sessionMap) -> Tuple.of(r, start.firstMds(r, map, sessionMap))),
         Network.idle(ranks),
         ranks.foldLeft(TreeMap.empty(), (maps, r) -> maps.put(r, Vector.empty())),
         new Monitor(map, TreeMap.empty()),
-        shape.clients().map((c, has) -> Tuple.of(c, start.firstClient(c, has, sessions))),
+        shape.clients().map((c, has) -> Tuple.of(c, start.firstClient(blank, c, has, sessions))),
         Calls.silent(shape),
         model.bounds());
   }
@@ -203,8 +204,9 @@ record Start(
 
   /// A client knows the caps that it has. One of a rank that has only a replica never counts. TLA+:
   /// `FirstClient`.
-  private ClientState firstClient(Client c, Shape.Holding has, TreeMap<Rank, SessionMap> maps) {
-    var k = ClientState.NEW.withFirstSessions(has.ranks());
+  private ClientState firstClient(
+      ClientState blank, Client c, Shape.Holding has, TreeMap<Rank, SessionMap> maps) {
+    var k = blank.withFirstSessions(has.ranks());
     for (var d : has.dirs()) {
       for (var r : firstIssuers(d, has)) {
         k = k.withFirstCap(d, r, maps.get(r).get().capsOn(d).get(c).get());

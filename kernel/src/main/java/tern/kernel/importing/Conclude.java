@@ -76,7 +76,7 @@ public final class Conclude {
         comeToFinish(
             adjustSubtreeAuth(
                 t.check(t.mds().dirfrag(d).auth(), Assertion.ImportFinishAuth), d, itself));
-    return Caps.finishImportedCaps(mine, e.peer(), e.peerExports())
+    return Caps.finishImportedCaps(mine, e.peer(), Caps.admitted(e.peerExports(), e.sessions()))
         .then(x -> Abandon.unmark(x, e.sessions()));
   }
 

@@ -44,7 +44,10 @@ public final class Discover {
       return t;
     }
     if (t.mds().state() != MdsMap.State.ACTIVE) {
-      return decline(t, c.from(), c.message());
+      boolean replaced = c.message().sender() != t.mds().map().incarnationOf(c.from());
+      return replaced && t.rules().repairs(Repair.MatchDecline)
+          ? t
+          : decline(t, c.from(), c.message());
     }
     if (!current) {
       return t;

@@ -189,11 +189,14 @@ public final class Take {
     var acknowledged = t.with(m -> m.withImport(d, acking)).killAt(KillPoint.ImportAcking);
     var opened = Sessions.finishForceOpenSessions(acknowledged, start.sessions());
     return opened
-        .then(x -> Caps.addImportedCaps(x, e.peerExports()))
+        .then(x -> Caps.addImportedCaps(x, Caps.admitted(e.peerExports(), start.sessions())))
         .then(x ->
             x.send(
                 start.from(),
-                new Message.MExportDirAck(d, e.tid(), Caps.importedCaps(x.mds(), e.peerExports()))))
+                new Message.MExportDirAck(
+                    d,
+                    e.tid(),
+                    Caps.importedCaps(x.mds(), e.peerExports(), start.sessions().keySet()))))
         .killAt(KillPoint.ImportAckSent);
   }
 

@@ -29,8 +29,9 @@ final class AttemptInvariants {
     return !twice && !entry.peer().equals(m.rank());
   }
 
-  /// What the request of an export refers to is in the cache, also after the export has ended; and
-  /// the parts of a split tree lie in that tree.
+  /// What the request of an export refers to is in the cache, also after the export has ended; an
+  /// export pins nothing in the tree that it has frozen; and the parts of a split tree lie in that
+  /// tree.
   ///
   /// Without it: a request uses a trimmed object, or the wrong tree is queued again.
   static boolean referencesInv(Model model, Mds m) {
@@ -43,6 +44,10 @@ final class AttemptInvariants {
         && m.exports()
             .values()
             .forAll(e -> !(e instanceof Export.Requested it) || isCached(m, it.remote()))
+        && m.exports()
+            .forAll(e ->
+                e._2 instanceof Export.Requested
+                    || !e._2.pins().exists(x -> tree.isWithin(x, e._1)))
         && queue
             .parents()
             .forAll(part ->

@@ -3,6 +3,7 @@ package tern.kernel.invariant;
 import io.vavr.collection.TreeMap;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
+import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.client.ClientState;
 import tern.kernel.client.ClientState.Held;
@@ -14,17 +15,17 @@ import tern.kernel.session.Client;
 public final class ClientInvariants {
   private ClientInvariants() {}
 
-  /// In a quiescent state a live client and the owner of a directory agree on the client's cap: the
-  /// same number, the same count of migrations, and no other issuer. This excludes clients whose
-  /// session is closing or has queued messages, and caps issued by holders of a replica from the
-  /// start. A client may have no cap if it learned of one too late, when the rank was another
+  /// In a quiescent state a mounted client and the owner of a directory agree on the client's cap:
+  /// the same number, the same count of migrations, and no other issuer. This excludes clients
+  /// whose session is closing or has queued messages, and caps issued by holders of a replica from
+  /// the start. A client may have no cap if it learned of one too late, when the rank was another
   /// instance already, or if a holder of a replica stops.
   ///
   /// Without it: a client writes with a cap that no rank knows, or cannot write.
   static boolean capsInv(
       Model model, TreeMap<Rank, Issuer> ranks, TreeMap<Client, ClientState> clients) {
     return clients.forAll(client ->
-        client._2.gone()
+        !client._2.isMounted()
             || ranks.exists(rank -> rank._2.tellsLater(client._1))
             || model
                 .shape()
@@ -59,15 +60,15 @@ public final class ClientInvariants {
         && cap.mseq() == known.mseq();
   }
 
-  /// In a quiescent state a session that is open at a rank is open at its client, too, and no
-  /// message waits for the client to connect. This excludes a session for which an import is still
-  /// being logged: it cannot be evicted until then.
+  /// In a quiescent state a session that is open at a rank is open at its mounted client, too, and
+  /// no message waits for the client to connect. This excludes a session for which an import is
+  /// still being logged: it cannot be evicted until then.
   ///
   /// Without it: the client does not renew the session, and is evicted after minutes.
   static boolean sessionsAgreeInv(
       Model model, TreeMap<Rank, Opened> ranks, TreeMap<Client, ClientState> clients) {
     return clients.forAll(client ->
-        client._2.gone()
+        !client._2.isMounted()
             || ranks.forAll(rank ->
                 !rank._2.unsaid().contains(client._1)
                     && (!rank._2.clients().contains(client._1)
@@ -81,20 +82,50 @@ public final class ClientInvariants {
     return m.sessionMap().evicted().isEmpty();
   }
 
-  /// Of two caps that a client has for one file, one has migrated more often. Caps issued by
-  /// holders of a replica do not count.
+  /// Whether a rank is active, and waits for no journal entry.
+  static boolean isCaughtUp(Model model, Mds m) {
+    return m.state() == MdsMap.State.ACTIVE && m.journal().isEmpty();
+  }
+
+  /// In a quiescent state a client that unmounts has no session left with an active rank, unless
+  /// that rank's journal is behind or the client is blacklisted.
+  ///
+  /// Without it: an unmount never returns.
+  static boolean unmountInv(
+      Model model, TreeMap<Rank, Boolean> caughtUp, TreeMap<Client, ClientState> clients) {
+    return clients
+        .valuesIterator()
+        .filter(k -> k.unmounting() && !k.blacklisted())
+        .forAll(k -> !k.sessions().keysIterator().exists(r -> caughtUp.get(r).get()));
+  }
+
+  /// A rank keeps the session of a client that it knows to be blacklisted only while an import
+  /// marks it.
+  ///
+  /// Without it: an evicted client keeps its caps, and others wait for them.
+  static boolean blacklistInv(Model model, Mds m) {
+    return !m.sessionMap().blacklist().exists(m.sessionMap()::isKillable);
+  }
+
+  /// Of two caps that a mounted client has for one file, one has migrated more often, and it has
+  /// the one that it takes for the auth cap. Caps issued by holders of a replica do not count.
   ///
   /// Without it: a client cannot tell which of the two counts.
   static boolean clientCapsInv(Model model, ClientState k) {
-    return k.caps()
-        .forAll(held -> {
-          var others = model.shape().onReplica(held._1);
-          var owned = held._2.filterKeys(r -> !others.contains(r)).values();
-          boolean counts =
-              model.shape().clients().values().exists(has -> has.caps().contains(held._1));
-          return (owned.isEmpty() || !counts || k.authCap().containsKey(held._1))
-              && owned.map(Held::mseq).distinct().size() == owned.size();
-        });
+    if (!k.isMounted()) {
+      return true;
+    }
+    return k.authCap()
+            .forAll(auth -> k.caps().get(auth._1).exists(from -> from.containsKey(auth._2)))
+        && k.caps()
+            .forAll(held -> {
+              var others = model.shape().onReplica(held._1);
+              var owned = held._2.filterKeys(r -> !others.contains(r)).values();
+              boolean counts =
+                  model.shape().clients().values().exists(has -> has.caps().contains(held._1));
+              return (owned.isEmpty() || !counts || k.authCap().containsKey(held._1))
+                  && owned.map(Held::mseq).distinct().size() == owned.size();
+            });
   }
 
   /// A client's cap has migrated from one rank to another.

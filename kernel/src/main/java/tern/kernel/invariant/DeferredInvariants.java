@@ -10,21 +10,30 @@ import tern.kernel.session.Session;
 final class DeferredInvariants {
   private DeferredInvariants() {}
 
-  /// A deferred expire belongs to a migration in progress, a session in opening to a journal entry
-  /// that is not durable yet, and the dirfrag of such an EImportStart is in the cache.
+  /// A deferred expire belongs to a migration in progress, a session that is neither open nor stale
+  /// to a journal entry that is not durable yet, and the dirfrag of such an EImportStart is in the
+  /// cache.
   ///
   /// Without it: deferred work is never done, or uses a trimmed object.
   static boolean deferredInv(Model model, Mds m) {
     return m.delayedExpires()
             .keysIterator()
             .forAll(d -> m.exports().containsKey(d) || m.imports().containsKey(d))
-        && m.sessionMap()
-            .sessions()
-            .forAll(session ->
-                session._2.state() != Session.State.OPENING
-                    || m.journal().exists(entry -> opens(entry, session._1)))
+        && m.sessionMap().sessions().forAll(session -> isSettledOrLogged(m, session._1, session._2))
         && m.journal()
             .forAll(entry -> !(entry instanceof Entry.EImportStart start) || m.holds(start.dir()));
+  }
+
+  private static boolean isSettledOrLogged(Mds m, Client c, Session session) {
+    return switch (session.state()) {
+      case OPEN, STALE -> true;
+      case OPENING -> m.journal().exists(entry -> opens(entry, c));
+      case CLOSING, KILLING ->
+          m.journal()
+              .exists(entry ->
+                  entry instanceof Entry.ESession it && !it.open() && it.client().equals(c));
+      case CLOSED -> false;
+    };
   }
 
   private static boolean opens(Entry entry, Client c) {

@@ -102,7 +102,8 @@ public final class Invariants {
           inv(
               "ReferencesInv",
               "What the request of an export refers to is in the cache, also after the "
-                  + "export has ended; and the parts of a split tree lie in that tree.",
+                  + "export has ended; an export pins nothing in the tree that it has frozen; and"
+                  + " the parts of a split tree lie in that tree.",
               "a request uses a trimmed object, or the wrong tree is queued again.",
               eachUp(AttemptInvariants::referencesInv)),
           inv(
@@ -114,8 +115,9 @@ public final class Invariants {
               eachUp(PinInvariants::sessionsAccountedInv)),
           inv(
               "QueueAccountedInv",
-              "The counters of the exporter are exact: the exports in LOCKING, the total size of "
-                  + "the others, and the parts of each split that have not ended.",
+              "The counters of the exporter are exact: the exports in LOCKING, the total "
+                  + "size of the others, and the parts of each split that have not ended. No "
+                  + "export past LOCKING counts as smaller than its root.",
               "too many exports begin at once, or none any more.",
               eachUp(QueueInvariants::queueAccountedInv)),
           inv(
@@ -153,7 +155,7 @@ public final class Invariants {
               quiet(Calm::of, QuietInvariants::quietOwnerInv)),
           inv(
               "CapsInv",
-              "In a quiescent state a live client and the owner of a directory agree on the "
+              "In a quiescent state a mounted client and the owner of a directory agree on the "
                   + "client's cap: the same number, the same count of migrations, and no other "
                   + "issuer. This excludes clients whose session is closing or has queued "
                   + "messages, and caps issued by holders of a replica from the start. A client "
@@ -163,7 +165,7 @@ public final class Invariants {
               new Check.OfClients<>(Issuer::of, ClientInvariants::capsInv)),
           inv(
               "SessionsAgreeInv",
-              "In a quiescent state a session that is open at a rank is open at its "
+              "In a quiescent state a session that is open at a rank is open at its mounted "
                   + "client, too, and no message waits for the client to connect. This excludes"
                   + " a session for which an import is still being logged: it cannot be evicted "
                   + "until then.",
@@ -175,9 +177,22 @@ public final class Invariants {
               "a client loses what it has not written back, and its mount.",
               eachRank(ClientInvariants::evictionInv)),
           inv(
+              "UnmountInv",
+              "In a quiescent state a client that unmounts has no session left with an active "
+                  + "rank, unless that rank's journal is behind or the client is blacklisted.",
+              "an unmount never returns.",
+              new Check.OfClients<>(ClientInvariants::isCaughtUp, ClientInvariants::unmountInv)),
+          inv(
+              "BlacklistInv",
+              "A rank keeps the session of a client that it knows to be blacklisted only while "
+                  + "an import marks it.",
+              "an evicted client keeps its caps, and others wait for them.",
+              eachUp(ClientInvariants::blacklistInv)),
+          inv(
               "ClientCapsInv",
-              "Of two caps that a client has for one file, one has migrated more often. Caps "
-                  + "issued by holders of a replica do not count.",
+              "Of two caps that a mounted client has for one file, one has migrated more "
+                  + "often, and it has the one that it takes for the auth cap. Caps issued by "
+                  + "holders of a replica do not count.",
               "a client cannot tell which of the two counts.",
               new Check.OfClient(ClientInvariants::clientCapsInv)),
           inv(
@@ -211,15 +226,15 @@ public final class Invariants {
               quiet(Nonces::of, QuietInvariants::noncesInv)),
           inv(
               "QuietSubtreesInv",
-              "In a quiescent state no subtree root but an auxiliary one has the "
-                  + "authority of its parent.",
+              "In a quiescent state no subtree root has the authority of its parent, but "
+                  + "for the auxiliary ones of mds_thrash_exports.",
               "the subtree map grows with every migration.",
               quiet(QuietInvariants::hasMerged, QuietInvariants::quietSubtreesInv)),
           inv(
               "DeferredInv",
-              "A deferred expire belongs to a migration in progress, a session in opening"
-                  + " to a journal entry that is not durable yet, and the dirfrag of such an "
-                  + "EImportStart is in the cache.",
+              "A deferred expire belongs to a migration in progress, a session that is "
+                  + "neither open nor stale to a journal entry that is not durable yet, and the "
+                  + "dirfrag of such an EImportStart is in the cache.",
               "deferred work is never done, or uses a trimmed object.",
               eachUp(DeferredInvariants::deferredInv)),
           prop(

@@ -10,7 +10,8 @@ final class QueueInvariants {
   private QueueInvariants() {}
 
   /// The counters of the exporter are exact: the exports in LOCKING, the total size of the others,
-  /// and the parts of each split that have not ended.
+  /// and the parts of each split that have not ended. No export past LOCKING counts as smaller than
+  /// its root.
   ///
   /// Without it: too many exports begin at once, or none any more.
   static boolean queueAccountedInv(Model model, Mds m) {
@@ -24,6 +25,10 @@ final class QueueInvariants {
     return queue.locking() == locking.size()
         && m.exports().keySet().removeAll(locking).containsAll(queue.sizes().keySet())
         && queue.exporting() == queue.sizes().values().sum().intValue()
+        && m.exports()
+            .keySet()
+            .removeAll(locking)
+            .forAll(d -> queue.sizes().getOrElse(d, 0) >= model.rules().sizes().getOrElse(d, 0))
         && m.exports().keySet().containsAll(queue.parents().keySet())
         && queue.splits().mapValues(base -> base.pending()).equals(parts);
   }

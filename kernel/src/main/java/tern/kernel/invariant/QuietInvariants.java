@@ -84,7 +84,8 @@ public final class QuietInvariants {
         .forAll(owner -> ranks.forAll(holder -> owner.agreesWith(holder._1, holder._2)));
   }
 
-  /// In a quiescent state no subtree root but an auxiliary one has the authority of its parent.
+  /// In a quiescent state no subtree root has the authority of its parent, but for the auxiliary
+  /// ones of mds_thrash_exports.
   ///
   /// Without it: the subtree map grows with every migration.
   static boolean quietSubtreesInv(Model model, TreeMap<Rank, Boolean> merged) {
@@ -99,7 +100,8 @@ public final class QuietInvariants {
             .forAll(held ->
                 held._1.equals(Dir.ROOT)
                     || !held._2.isSubtreeRoot()
-                    || held._2.state().contains(Dirfrag.Flag.AUXSUBTREE)
+                    || (model.rules().settings().thrashExports()
+                        && held._2.state().contains(Dirfrag.Flag.AUXSUBTREE))
                     || !held._2.dirAuth().equals(Authority.inodeAuthority(tree, m, held._1)));
   }
 

@@ -90,6 +90,7 @@ public final class RestInvariants {
         Enabled.protocol(m),
         mail,
         Enabled.hearings(cluster, r),
+        Enabled.blacklistings(m, cluster.blacklisted()),
         Enabled.maps(m, cluster.maps().get(r).get().size()),
         Enabled.halt(m, cluster.monitor().map().stateOf(r), cluster.budget()));
   }

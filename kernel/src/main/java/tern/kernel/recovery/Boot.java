@@ -37,7 +37,12 @@ public final class Boot {
                   "map.incarnation[r] > m.incarnation",
                   m -> map.incarnationOf(m.rank()) > m.incarnation())
               .apply(t -> begin(t.with(m -> m.begun(map))));
-      case Input.Nothing _, Input.Mail _, Input.Said _, Input.Lease _, Input.Standing _ ->
+      case Input.Nothing _,
+          Input.Mail _,
+          Input.Said _,
+          Input.Lease _,
+          Input.Blacklisted _,
+          Input.Standing _ ->
           new Transition.Disabled("k <= Len(maps[r])");
     };
   }

@@ -50,6 +50,11 @@ public sealed interface Call {
   /// Open a session, on a new connection. Ceph: `CEPH_SESSION_REQUEST_OPEN`.
   record RequestOpen() implements FromClient {}
 
+  /// Close the session. Ceph: `CEPH_SESSION_REQUEST_CLOSE`.
+  ///
+  /// @param seq how many messages about caps the client has seen in it
+  record RequestClose(int seq) implements FromClient {}
+
   /// All has come. Ceph: `CEPH_SESSION_FLUSHMSG_ACK`.
   record FlushMsgAck(int seq) implements FromClient {}
 

@@ -64,6 +64,12 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
   /// @param issueSeq how often it will have been sent when the client hears of it
   /// @param instance the importer's incarnation
   public record Imported(int capId, int issueSeq, int mseq, int instance) {
+    /// What stands for the cap of a client without a session at the importer. TLA+:
+    /// `NoImportedCap`.
+    static Imported none(int instance) {
+      return new Imported(0, 0, 0, instance);
+    }
+
     /// What the client is told of the rank that has it.
     Peer peer(Rank to) {
       return new Peer(capId, issueSeq, mseq, to, instance);

@@ -9,6 +9,7 @@ import static tern.kernel.session.Sessions.fold;
 import static tern.kernel.session.Sessions.tellCounted;
 import static tern.kernel.session.Sessions.with;
 
+import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
@@ -101,17 +102,21 @@ public final class CapExports {
   /// `LoggedImportCaps`. Ceph: `Migrator::logged_import_caps`.
   public static Step loggedImportCaps(Step t, Entry.ESessions entry) {
     var d = entry.dir();
-    var unmet = entry.caps().filterKeys(c -> !t.mds().sessionMap().session(c).connected());
+    var unmet =
+        entry
+            .caps()
+            .filterKeys(c ->
+                !entry.sessions().containsKey(c) || !t.mds().sessionMap().session(c).connected());
     return Sessions.openedByForce(
             t.replay(entry).check(t.mds().dirfrag(d).auth(), Assertion.LoggedImportCapsAuth),
             entry.sessions())
         .then(x ->
             fold(
                 x,
-                entry.caps().keySet(),
+                entry.sessions().keySet(),
                 (y, c) -> take(y, d, c, entry.from(), entry.caps().get(c).get())))
         .then(x -> with(x, map -> map.unpin(d)))
-        .then(x -> unmet.isEmpty() ? x : x.send(entry.from(), ack(x.mds(), d, unmet)))
+        .then(x -> unmet.isEmpty() ? x : x.send(entry.from(), ack(x.mds(), entry, unmet)))
         .then(x -> authUnpinOn(x, d));
   }
 
@@ -126,15 +131,17 @@ public final class CapExports {
         new Call.CapImport(d, cap.capId(), cap.seq(), cap.mseq(), export.peer(from), true));
   }
 
-  private static Message.MExportCapsAck ack(Mds m, Dir d, TreeMap<Client, Exported> unmet) {
-    var caps = m.sessionMap().capsOn(d);
+  private static Message.MExportCapsAck ack(
+      Mds m, Entry.ESessions entry, TreeMap<Client, Exported> unmet) {
+    var caps = m.sessionMap().capsOn(entry.dir());
     return new Message.MExportCapsAck(
-        d,
-        unmet
-            .keySet()
-            .foldLeft(
-                TreeMap.<Client, Imported>empty(),
-                (all, c) -> all.put(c, caps.get(c).get().taken(m.incarnation()))),
+        entry.dir(),
+        unmet.map((c, _) ->
+            Tuple.of(
+                c,
+                entry.sessions().containsKey(c)
+                    ? caps.get(c).get().taken(m.incarnation())
+                    : Imported.none(m.incarnation()))),
         unmet.mapValues(Exported::capId));
   }
 

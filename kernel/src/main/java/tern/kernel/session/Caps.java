@@ -5,6 +5,7 @@ import static tern.kernel.session.Sessions.tellCounted;
 import static tern.kernel.session.Sessions.with;
 
 import io.vavr.Tuple;
+import io.vavr.collection.Set;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
@@ -50,6 +51,12 @@ public final class Caps {
     return TreeSet.ofAll(exports.keySet());
   }
 
+  /// The caps of those clients for which sessions were opened. TLA+: `Admitted`.
+  public static TreeMap<Dir, TreeMap<Client, Exported>> admitted(
+      TreeMap<Dir, TreeMap<Client, Exported>> exports, TreeMap<Client, Integer> sessions) {
+    return exports.mapValues(caps -> caps.filterKeys(sessions::containsKey));
+  }
+
   /// The import is durable: clients that have no cap here get one. TLA+: `AddImportedCaps`. Ceph:
   /// `Migrator::finish_import_inode_caps`.
   public static Step addImportedCaps(Step t, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
@@ -63,15 +70,26 @@ public final class Caps {
                     with(y, map -> map.capsOn(d).containsKey(c) ? map : map.withNewCap(d, c))));
   }
 
-  /// What the exporter is told of them. TLA+: `ImportedCaps`.
+  /// What the exporter is told of them, if no client is blacklisted.
   public static TreeMap<Dir, TreeMap<Client, Imported>> importedCaps(
       Mds m, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
+    return importedCaps(m, exports, clients(exports));
+  }
+
+  /// What the exporter is told of them. TLA+: `ImportedCaps`.
+  ///
+  /// @param admitted the clients for which sessions were opened
+  public static TreeMap<Dir, TreeMap<Client, Imported>> importedCaps(
+      Mds m, TreeMap<Dir, TreeMap<Client, Exported>> exports, Set<Client> admitted) {
     return exports.map((d, caps) ->
         Tuple.of(
             d,
             caps.map((c, from) ->
                 Tuple.of(
-                    c, m.sessionMap().capsOn(d).get(c).get().imported(from, m.incarnation())))));
+                    c,
+                    admitted.contains(c)
+                        ? m.sessionMap().capsOn(d).get(c).get().imported(from, m.incarnation())
+                        : Imported.none(m.incarnation())))));
   }
 
   /// The exporter has let go: the caps are this rank's, and the clients are told whose they were.
@@ -128,9 +146,11 @@ public final class Caps {
 
   private static Step finishExported(
       Step t, Dir d, Client c, Cap cap, Rank to, TreeMap<Client, Imported> given) {
-    return given.containsKey(c)
-        ? tellCounted(
-            t, c, new Call.CapExport(d, cap.capId(), cap.mseq(), given.get(c).get().peer(to)))
-        : t.die(Assertion.FinishExportInodeCapsPeer);
+    if (!given.containsKey(c)) {
+      return t.die(Assertion.FinishExportInodeCapsPeer);
+    }
+    var imported = given.get(c).get();
+    var peer = imported.peer(imported.capId() == 0 ? Rank.NONE : to);
+    return tellCounted(t, c, new Call.CapExport(d, cap.capId(), cap.mseq(), peer));
   }
 }

@@ -65,7 +65,13 @@ public final class Reconnecting {
     return m.sessionMap().reconnectGather().contains(c);
   }
 
-  private static Step gathered(Step t, Client c) {
+  /// TLA+: `MayTick`.
+  static boolean mayTick(Mds m, Client c) {
+    return m.state() == State.RECONNECT && awaits(m, c);
+  }
+
+  /// The rank waits no longer for this client. TLA+: `ReconnectGathered`.
+  static Step gathered(Step t, Client c) {
     var waited = t.mds().sessionMap().reconnectGather();
     var heard = with(t, map -> map.withReconnectGather(waited.remove(c)));
     return waited.size() == 1 ? heard.owe(new Effect.Ask(State.REJOIN)) : heard;
@@ -81,7 +87,7 @@ public final class Reconnecting {
   public static Transition reconnectTick(Turn turn, Client c, boolean gone) {
     return turn.idle()
         .when("clients[c].gone", _ -> gone)
-        .when("MayTick(mds[r], c)", m -> m.state() == State.RECONNECT && awaits(m, c))
+        .when("MayTick(mds[r], c)", m -> mayTick(m, c))
         .act(t -> evict(t, c, false));
   }
 

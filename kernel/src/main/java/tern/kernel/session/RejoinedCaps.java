@@ -182,7 +182,7 @@ public final class RejoinedCaps {
   private static Imported imported(Mds m, Dir d, Client c, TreeSet<Client> met) {
     return met.contains(c)
         ? m.sessionMap().capsOn(d).get(c).get().taken(m.incarnation())
-        : new Imported(0, 0, 0, m.incarnation());
+        : Imported.none(m.incarnation());
   }
 
   /// The clients hear who has their caps, which must be those that were sent. TLA+:

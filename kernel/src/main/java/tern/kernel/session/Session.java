@@ -19,6 +19,8 @@ import tern.kernel.Flush;
 /// @param outbox what is to be said to the client when it has
 /// @param pushSeq how many messages about caps were said to it
 /// @param flushes the flushes that wait for it
+/// @param closeDeferred whether the client has asked to close it while an import marked it; only
+///   under the repair `DeferClose`
 @With(PACKAGE)
 public record Session(
     State state,
@@ -27,7 +29,20 @@ public record Session(
     boolean connected,
     Vector<Call> outbox,
     int pushSeq,
-    TreeSet<Waiting> flushes) {
+    TreeSet<Waiting> flushes,
+    boolean closeDeferred) {
+
+  /// One that its client has not asked to close.
+  public Session(
+      State state,
+      int stateSeq,
+      int importing,
+      boolean connected,
+      Vector<Call> outbox,
+      int pushSeq,
+      TreeSet<Waiting> flushes) {
+    this(state, stateSeq, importing, connected, outbox, pushSeq, flushes, false);
+  }
 
   /// Ceph: `Session::STATE_...`.
   public enum State {
@@ -39,9 +54,9 @@ public record Session(
     OPEN,
     /// The client has not renewed its lease.
     STALE,
-    /// That it ends is being logged, as the rank stops.
+    /// That it ends is being logged, as the rank stops or the client has asked for it.
     CLOSING,
-    /// That it ends is being logged, as the client is gone.
+    /// That it ends is being logged, as the client is gone or blacklisted.
     KILLING;
 
     /// Whether it is open, or was.

@@ -25,6 +25,7 @@ import tern.kernel.journal.Entry;
 /// @param reconnected the numbers of the caps that they have said to have
 /// @param rejoin the caps that came with other ranks' rejoins, and whose sessions open for them
 /// @param evicted the clients that were there and were evicted
+/// @param blacklist the clients that it knows to be blacklisted
 @With(PRIVATE)
 public record SessionMap(
     TreeMap<Client, Session> sessions,
@@ -35,7 +36,32 @@ public record SessionMap(
     @With(PACKAGE) TreeSet<Client> reconnectGather,
     TreeMap<Dir, TreeMap<Client, Integer>> reconnected,
     @With(PACKAGE) Rejoin rejoin,
-    @With TreeSet<Client> evicted) {
+    @With TreeSet<Client> evicted,
+    @With TreeSet<Client> blacklist) {
+
+  /// Without a blacklisted client.
+  public SessionMap(
+      TreeMap<Client, Session> sessions,
+      TreeMap<Dir, TreeMap<Client, Cap>> caps,
+      int lastCapId,
+      TreeMap<Dir, Integer> importingCaps,
+      TreeMap<Client, Boolean> durable,
+      TreeSet<Client> reconnectGather,
+      TreeMap<Dir, TreeMap<Client, Integer>> reconnected,
+      Rejoin rejoin,
+      TreeSet<Client> evicted) {
+    this(
+        sessions,
+        caps,
+        lastCapId,
+        importingCaps,
+        durable,
+        reconnectGather,
+        reconnected,
+        rejoin,
+        evicted,
+        TreeSet.empty());
+  }
 
   /// Without a failure.
   public SessionMap(
@@ -72,6 +98,11 @@ public record SessionMap(
   /// A session, or a new one. TLA+: `Known`.
   Session known(Client c) {
     return sessions.getOrElse(c, Session.NEW);
+  }
+
+  /// Whether a session is open, or was or will be, and no import marks it. TLA+: `IsKillable`.
+  public boolean isKillable(Client c) {
+    return known(c).state().opens() && known(c).importing() == 0;
   }
 
   /// The caps on the file in a dirfrag. TLA+: `CapsOn`.

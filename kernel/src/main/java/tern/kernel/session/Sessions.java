@@ -57,7 +57,15 @@ public final class Sessions {
   /// Opens the sessions of clients whose caps come, if they are not, and marks them as importing.
   /// TLA+: `PrepareForceOpenSessions`. Ceph: `Server::prepare_force_open_sessions`.
   public static Step prepareForceOpenSessions(Step t, TreeSet<Client> clients) {
-    return fold(t, clients, (x, c) -> with(x, map -> map.put(c, opened(map.known(c)).marked(1))));
+    return fold(
+        t,
+        admitted(t.mds(), clients),
+        (x, c) -> with(x, map -> map.put(c, opened(map.known(c)).marked(1))));
+  }
+
+  /// No session is opened by force for a blacklisted client.
+  private static TreeSet<Client> admitted(Mds m, TreeSet<Client> clients) {
+    return clients.diff(m.sessionMap().blacklist());
   }
 
   private static Session opened(Session session) {
@@ -67,8 +75,8 @@ public final class Sessions {
   /// Which number the state of each session must have when it has been logged that it opens; 0 for
   /// one that was open, or about to be. TLA+: `Expected`.
   public static TreeMap<Client, Integer> expected(Mds m, TreeSet<Client> clients) {
-    return clients.foldLeft(
-        TreeMap.empty(), (all, c) -> all.put(c, expected(m.sessionMap().known(c))));
+    return admitted(m, clients)
+        .foldLeft(TreeMap.empty(), (all, c) -> all.put(c, expected(m.sessionMap().known(c))));
   }
 
   private static int expected(Session session) {
@@ -78,7 +86,24 @@ public final class Sessions {
   /// Marks sessions once less. TLA+: `ReleaseSessionsOf`. Ceph: `Session::dec_importing`.
   public static Step release(Step t, TreeSet<Client> clients) {
     return fold(
-        t, clients, (x, c) -> x.mds().sessionMap().has(c) ? change(x, c, s -> s.marked(-1)) : x);
+        t,
+        clients,
+        (x, c) -> x.mds().sessionMap().has(c) ? endSpared(change(x, c, s -> s.marked(-1)), c) : x);
+  }
+
+  /// Ends a session that only its marks have kept. In Nautilus nothing follows when the last mark
+  /// is removed. TLA+: `EndSpared`.
+  private static Step endSpared(Step t, Client c) {
+    var map = t.mds().sessionMap();
+    if (!map.isKillable(c)) {
+      return t;
+    }
+    if (t.rules().repairs(Repair.KillBlacklisted) && map.blacklist().contains(c)) {
+      return logEnd(t, c, Session.State.KILLING);
+    }
+    return map.session(c).closeDeferred()
+        ? logEnd(change(t, c, s -> s.withCloseDeferred(false)), c, Session.State.CLOSING)
+        : t;
   }
 
   /// That sessions open has been logged with an import. TLA+: `FinishForceOpenSessions`. Ceph:
@@ -106,11 +131,12 @@ public final class Sessions {
     return tellClient(change(t, c, s -> s.enter(Session.State.OPEN)), c, new Call.SessionOpen());
   }
 
-  /// A client opens a session, or has got all that a flush asks for. TLA+: `HandleClientSession`.
-  /// Ceph: `Server::handle_client_session`.
+  /// A client opens or closes a session, or has got all that a flush asks for. TLA+:
+  /// `HandleClientSession`. Ceph: `Server::handle_client_session`.
   public static Step handleClientSession(Step t, Client c, Call.FromClient call) {
     return switch (call) {
       case Call.RequestOpen _ -> openSession(accept(t, c), c);
+      case Call.RequestClose(var seq) -> closeSession(accept(t, c), c, seq);
       case Call.FlushMsgAck(var seq) ->
           t.mds().sessionMap().has(c) ? Flushing.finishFlush(t, c, seq) : t;
       case Call.Accept _, Call.CapRelease _, Call.ClientReconnect _, Call.Silence _ ->
@@ -128,9 +154,27 @@ public final class Sessions {
     if (dropped) {
       return t;
     }
+    if (t.mds().sessionMap().blacklist().contains(c)) {
+      return t.owe(new Effect.Say(c, new Call.SessionClose()));
+    }
     var opening = known.enter(Session.State.OPENING);
     return with(t, map -> map.put(c, opening.connected() ? opening : opening.accepted()))
         .submit(new Entry.ESession(c, true, opening.stateSeq()));
+  }
+
+  /// The request is ignored if an import marks the session, or if the client has not seen every
+  /// message about a cap. TLA+: `CloseSession`.
+  private static Step closeSession(Step t, Client c, int seq) {
+    var session = t.mds().sessionMap().known(c);
+    if (!session.state().opens()) {
+      return t;
+    }
+    if (session.importing() > 0) {
+      return t.rules().repairs(Repair.DeferClose)
+          ? change(t, c, s -> s.withCloseDeferred(true))
+          : t;
+    }
+    return seq == session.pushSeq() ? logEnd(t, c, Session.State.CLOSING) : t;
   }
 
   /// A client has a new connection: what was to be said to it goes out. What a flush said on the

@@ -24,7 +24,12 @@ public final class Maps {
   public static Transition handleMdsMap(Turn turn, Input input) {
     return switch (input) {
       case Input.Published(var map) -> turn.act(t -> seeMap(t, map));
-      case Input.Nothing _, Input.Mail _, Input.Said _, Input.Lease _, Input.Standing _ ->
+      case Input.Nothing _,
+          Input.Mail _,
+          Input.Said _,
+          Input.Lease _,
+          Input.Blacklisted _,
+          Input.Standing _ ->
           new Transition.Disabled("k <= Len(maps[r])");
     };
   }

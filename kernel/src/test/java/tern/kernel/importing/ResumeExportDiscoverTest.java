@@ -97,6 +97,14 @@ final class ResumeExportDiscoverTest {
   }
 
   @Test
+  void aLaterInstanceOfTheExporterIsNotDeclinedUnderTheRepair() {
+    var same = stopping(found(Repair.MatchDecline));
+    assertEquals(taken(resumed(same), send(R0, answer(false))), same.step(RESUME));
+    var later = same.with(R1, m -> m.withMap(m.map().withInstance(R0, State.ACTIVE)));
+    assertEquals(taken(resumed(later)), later.step(RESUME));
+  }
+
+  @Test
   void anImportThatHasItsInodeKillsTheImporterUnlessTheLookUpIsOver() {
     var e = new Import.Discovered(R0, 1);
     var seed = found().with(R1, m -> m.withImport(A, e));

@@ -50,6 +50,11 @@ final class BrokenClients {
             "a client that is there is evicted",
             0,
             map -> map.withEvicted(map.evicted().add(C1))),
+        atRank(
+            "BlacklistInv",
+            "a blacklisted client has a session",
+            0,
+            map -> map.withBlacklist(TreeSet.of(C1))),
         atRank("CapsInv", "two ranks have issued one cap", 1, _ -> caps(cap(1, 0, false))),
         new Broken(
             "CapsInv",
@@ -90,6 +95,23 @@ final class BrokenClients {
             "a client has never heard of its session",
             MODEL,
             knowing(START, ClientState.NEW)),
+        new Broken(
+            "UnmountInv",
+            "a client unmounts, and its rank does not know",
+            MODEL,
+            knowing(
+                START,
+                new ClientState(
+                    TreeMap.of(Broken.rank(0), Standing.OPEN),
+                    TreeMap.empty(),
+                    TreeMap.empty(),
+                    TreeMap.empty(),
+                    TreeSet.empty(),
+                    false,
+                    TreeMap.empty(),
+                    true,
+                    false))),
+        atClient("ClientCapsInv", "a client lacks the cap that counts", held(0, 0), authCap(1)),
         atClient("ClientCapsInv", "no cap of a client counts", held(0, 0), TreeMap.empty()),
         atClient(
             "ClientCapsInv",

@@ -11,6 +11,7 @@ import tern.kernel.Dir;
 import tern.kernel.Late;
 import tern.kernel.Message;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Dirfrag;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Rejoin;
@@ -27,6 +28,8 @@ final class BrokenLeftovers {
     var late = new Late(rank(1), new Message.MCacheExpire(A, A, 1));
     var opening =
         new Session(Session.State.OPENING, 1, 0, true, Vector.empty(), 0, TreeSet.empty());
+    var closing =
+        new Session(Session.State.CLOSING, 2, 0, true, Vector.empty(), 0, TreeSet.empty());
     var rejoin = new Rejoin(TreeSet.empty(), TreeSet.of(C1), TreeMap.empty());
     return Vector.of(
         broken(
@@ -39,6 +42,20 @@ final class BrokenLeftovers {
             "a subtree has not merged with its parent",
             0,
             m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.sole(rank(0))))),
+        broken(
+            "QuietSubtreesInv",
+            "an auxiliary subtree without mds_thrash_exports",
+            0,
+            m ->
+                m.withDirfrag(
+                    A, f -> f.withDirAuth(DirAuth.sole(rank(0))).flag(Dirfrag.Flag.AUXSUBTREE))),
+        broken(
+            "DeferredInv",
+            "a session closes, and nobody has submitted its end",
+            0,
+            m ->
+                m.withSessionMap(
+                    new SessionMap(TreeMap.of(C1, closing), TreeMap.empty(), 0, TreeMap.empty()))),
         broken(
             "QuietRecoveryInv",
             "the sessions of a rejoin are still noted",

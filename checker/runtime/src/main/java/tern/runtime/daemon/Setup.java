@@ -31,6 +31,7 @@ import tern.runtime.wire.WireException;
 /// @param slowDisk milliseconds that each sync takes longer
 /// @param port the monitor's, which those of ranks and clients follow; 0 for any
 /// @param fault what the hosts of ranks do wrong
+/// @param unmounts whether clients may unmount, for which they count messages
 public record Setup(
     Shape shape,
     TreeSet<KillPoint> kills,
@@ -38,7 +39,20 @@ public record Setup(
     boolean led,
     int slowDisk,
     int port,
-    Option<Fault> fault) {
+    Option<Fault> fault,
+    boolean unmounts) {
+  /// That of a run in which no client unmounts.
+  public Setup(
+      Shape shape,
+      TreeSet<KillPoint> kills,
+      TreeSet<Repair> repairs,
+      boolean led,
+      int slowDisk,
+      int port,
+      Option<Fault> fault) {
+    this(shape, kills, repairs, led, slowDisk, port, fault, false);
+  }
+
   /// Up to so many dirfrags, a rank's value is compared and checked after every step.
   public static final int SMALL = 100;
 
@@ -48,7 +62,8 @@ public record Setup(
         shape,
         kills,
         Vector.of(Budget.Kind.values())
-            .foldLeft(Budget.NONE, (all, kind) -> all.with(kind, Integer.MAX_VALUE)),
+            .foldLeft(Budget.NONE, (all, kind) -> all.with(kind, Integer.MAX_VALUE))
+            .with(Budget.Kind.UNMOUNTS, unmounts ? Integer.MAX_VALUE : 0),
         repairs);
   }
 

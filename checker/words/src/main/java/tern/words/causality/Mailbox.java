@@ -36,6 +36,9 @@ final class Mailbox {
   /// The steps in which clients have gone away, which ranks notice.
   private final Map<Client, Integer> gone = new HashMap<>();
 
+  /// The steps in which clients were blacklisted, which ranks learn of.
+  private final Map<Client, Integer> blacklisted = new HashMap<>();
+
   /// What is under way at the start was sent in step 0.
   Mailbox(Cluster initial) {
     initial.mds().keySet().forEach(rank -> post(0, Place.of(rank), initial));
@@ -62,8 +65,11 @@ final class Mailbox {
   }
 
   private void live(int number, Step<Cluster, Event> step) {
-    if (step.event() instanceof Event.ClientGone end) {
-      gone.put(end.c(), number);
+    if (step.event() instanceof Event.BlacklistClient(var c)) {
+      blacklisted.put(c, number);
+    } else if (step.event() instanceof Event.AtClient end
+        && step.next().clients().get(end.c()).get().gone()) {
+      gone.putIfAbsent(end.c(), number);
     } else if (step.event() instanceof Event.BootStart boot) {
       begun.put(boot.r(), number);
       ended.remove(boot.r());
@@ -84,6 +90,7 @@ final class Mailbox {
       case Event.Seeing map -> take(senders(Place.MONITOR, Place.of(map.r())), map.k());
       case Event.Hearing call -> take(senders(Place.of(call.c()), Place.of(call.r())), 1);
       case Event.FindIdleSessions idle -> gone.getOrDefault(idle.c(), 0);
+      case Event.ApplyBlacklist entry -> blacklisted.getOrDefault(entry.c(), 0);
       case Event.Listening call -> take(senders(Place.of(call.r()), Place.of(call.c())), 1);
       case Event.PublishStopped grant -> askedIn.getOrDefault(grant.r(), 0);
       case Event.PublishWanted grant -> askedIn.getOrDefault(grant.r(), 0);

@@ -29,6 +29,8 @@ import tern.kernel.journal.Entry;
 import tern.kernel.recovery.Recovery;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
+import tern.kernel.session.Session;
+import tern.kernel.session.SessionMap;
 
 /// The kernel's types that the spec writes in a way of its own.
 final class KernelTypes {
@@ -36,6 +38,9 @@ final class KernelTypes {
   static final List<Class<?>> COMPONENTS =
       List.of(
           Message.class, MdsMap.class, Mds.class, Monitor.class, ClientState.class, Budget.class);
+
+  private static final Value NO = Value.of(false);
+  private static final Value ZERO = Value.of(0);
 
   private KernelTypes() {}
 
@@ -62,6 +67,11 @@ final class KernelTypes {
     Function<Value, Rank> rank = value -> ranks.apply(rank(value));
     return new Codecs()
         .optional(Recovery.class, Map.of("openInos", Value.tuple()))
+        .optional(Session.class, Map.of("closeDeferred", NO))
+        .optional(SessionMap.class, Map.of("blacklist", Value.set()))
+        .optional(
+            ClientState.class, Map.of("pushes", Value.tuple(), "unmounting", NO, "blacklisted", NO))
+        .optional(Budget.class, Map.of("unmounts", ZERO, "blacklists", ZERO, "snapshots", ZERO))
         .tag(Message.class, new Codecs.Tagging("type", Class::getSimpleName))
         .tag(Context.class, new Codecs.Tagging("kind", Class::getSimpleName))
         .tag(Entry.class, new Codecs.Tagging("kind", Class::getSimpleName))

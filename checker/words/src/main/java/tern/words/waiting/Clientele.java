@@ -1,6 +1,7 @@
 package tern.words.waiting;
 
 import io.vavr.collection.TreeSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,9 +43,35 @@ record Clientele(World world, Rank r) {
     return new Ways()
         .or(said(c, call -> call instanceof Call.FlushMsgAck(var all) && all >= seq))
         .or(told(c, call -> call instanceof Call.FlushMsg(var all) && all >= seq))
+        .or(world.mds(r).sessionMap().sessions().get(c).get().connected() ? List.of() : connects(c))
         .or(asksAgain ? said(c, Call.Accept.class::isInstance) : Optional.empty())
         .or(world.step(c + " is gone", new Event.FindIdleSessions(r, c)))
+        .unless(ending(c))
         .orNever(c + " has lost the question, and is not asked again");
+  }
+
+  /// How a client comes to connect for which the question waits: it has asked for the session, or
+  /// the former issuer of its cap sends it here, if need be after a recovery.
+  private List<Optional<Way>> connects(Client c) {
+    var ways = new ArrayList<>(List.of(said(c, Call.RequestOpen.class::isInstance)));
+    for (var q : world.others(r)) {
+      ways.add(
+          new Clientele(world, q)
+              .told(c, call -> call instanceof Call.CapExport it && it.peer().rank().equals(r)));
+      if (world.standing(q).isRecovering()) {
+        ways.add(new Recoveries(world).way(q));
+      }
+    }
+    return ways;
+  }
+
+  /// How a session ends whose client is blacklisted, or has asked for it.
+  private List<Optional<Way>> ending(Client c) {
+    var map = world.mds(r).sessionMap();
+    var close = new Call.RequestClose(map.sessions().get(c).get().pushSeq());
+    return map.isKillable(c)
+        ? List.of(world.step(new Event.ApplyBlacklist(r, c)), said(c, close::equals))
+        : List.of();
   }
 
   /// How a client that has no session comes to be connected.

@@ -78,6 +78,7 @@ record Doer(World world) {
           Event.ShutdownPass _,
           Event.FindIdleSessions _,
           Event.KillSession _,
+          Event.ApplyBlacklist _,
           Event.Halt _ ->
           Kind.RANK;
       case Event.Environment _, Event.SurviveJournal _ -> throw nobodyHasTo(event);
@@ -129,6 +130,8 @@ record Doer(World world) {
           "r%s receives %s from %s".formatted(it.r(), name(line(it.c(), it.r()).up()), it.c());
       case Event.FindIdleSessions(var r, var c) -> "r%s finds that %s is gone".formatted(r, c);
       case Event.KillSession(var r, var c) -> "r%s ends the session of %s".formatted(r, c);
+      case Event.ApplyBlacklist(var r, var c) ->
+          "r%s learns that %s is blacklisted".formatted(r, c);
       case Event.ClientReconnect(var c, var r) ->
           "%s learns that r%s waits for reconnects".formatted(c, r);
       case Event.ClientHandleSession(var c, var r) -> hears(c, r);

@@ -218,7 +218,8 @@ record Recoveries(World world) {
                     new Ways()
                         .or(world.step(new Event.ClientReconnect(c, r)))
                         .or(world.step(new Event.HandleClientReconnect(r, c)))
-                        .or(world.step(new Event.ReconnectTick(r, c)))))
+                        .or(world.step(new Event.ReconnectTick(r, c)))
+                        .or(world.step(new Event.ApplyBlacklist(r, c)))))
         .toList();
   }
 

@@ -32,6 +32,7 @@ final class Titles {
       case Message.MMDSExportAuthPinAck m ->
           answer(m, m.tid(), m.dir(), !m.wouldblock() && !m.readonly());
       case Message.MMDSExportRequestFinish m -> attempt(m, m.tid(), m.dir());
+      case Message.MMDSSnapUpdate m -> name(m) + " (" + m.dir() + ")";
       case Message.MGatherCaps m -> name(m) + " (" + m.dir() + ")";
       case Message.MExportCaps m -> name(m) + " (" + m.dir() + ")";
       case Message.MExportCapsAck m -> name(m) + " (" + m.dir() + ")";

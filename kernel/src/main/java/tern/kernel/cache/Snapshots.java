@@ -1,0 +1,51 @@
+package tern.kernel.cache;
+
+import static tern.kernel.cache.Freezing.isFrozen;
+
+import tern.kernel.Assertion;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.Repair;
+import tern.kernel.Step;
+import tern.kernel.Transition;
+import tern.kernel.Turn;
+
+/// The news of a snapshot goes to all ranks, not only to the holders of a replica. A migration
+/// warns only those, so it can overtake the news on its way to any other rank.
+///
+/// TLA+: module `Snapshots`. Ceph: `MDCache`.
+public final class Snapshots {
+  private Snapshots() {}
+
+  /// A snapshot is durable: tells every other rank that is in resolve or further. TLA+:
+  /// `SendSnapUpdate`. Ceph: `MDCache::send_snap_update`.
+  public static Transition sendSnapUpdate(Turn turn, Dir d) {
+    var tree = turn.rules().tree();
+    var map = turn.mds().map();
+    var others = map.up().remove(turn.mds().rank());
+    return turn.serving()
+        .when("HasInodeAuthBit(m, d)", m -> hasInodeAuthBit(tree, m, d))
+        .when("~IsFrozen(m, Parent[d])", m -> !isFrozen(m, tree.parentOf(d)))
+        .act(t ->
+            t.sendAll(
+                others.filter(q -> map.stateOf(q).isAtLeast(State.RESOLVE)),
+                new Message.MMDSSnapUpdate(d)));
+  }
+
+  /// In Nautilus the receiver asserts that it has no more than a replica of the inode. TLA+:
+  /// `HandleSnapUpdate`. Ceph: `MDCache::handle_snap_update`.
+  public static Step handleSnapUpdate(Step t, Rank from, Message.MMDSSnapUpdate message) {
+    return t.check(
+        t.rules().repairs(Repair.IgnoreLateSnapUpdate)
+            || !hasInodeAuthBit(t.tree(), t.mds(), message.dir()),
+        Assertion.HandleSnapUpdateAuth);
+  }
+
+  /// TLA+: `HasInodeAuthBit`.
+  private static boolean hasInodeAuthBit(Tree tree, Mds m, Dir d) {
+    return !d.equals(Dir.ROOT) && m.inodes().containsKey(d) && m.dirfrag(tree.parentOf(d)).auth();
+  }
+}

@@ -1,0 +1,64 @@
+package tern.kernel.cache;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static tern.kernel.Scene.A;
+import static tern.kernel.Scene.B;
+import static tern.kernel.Scene.R0;
+import static tern.kernel.Scene.R1;
+import static tern.kernel.Scene.R2;
+import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Scene.died;
+import static tern.kernel.Scene.disabled;
+import static tern.kernel.Scene.send;
+import static tern.kernel.Scene.taken;
+
+import org.junit.jupiter.api.Test;
+import tern.kernel.Assertion;
+import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.Repair;
+import tern.kernel.Scene;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.exporting.Export;
+
+/// The news of a snapshot of `/a/b`, whose inode r1 owns.
+final class SnapshotsTest {
+  private static final Event.AtRank SEND = new Event.SendSnapUpdate(R1, B);
+  private static final Message NEWS = new Message.MMDSSnapUpdate(1, 1, 1, B);
+
+  private static Scene start(Repair... repairs) {
+    var plain = Scene.of("overtaking", repairs).model();
+    var model = plain.within(plain.bounds().with(Budget.Kind.SNAPSHOTS, 1));
+    return new Scene(model, Cluster.initial(model));
+  }
+
+  @Test
+  void sendSnapUpdateTellsRanksWithoutAReplicaToo() {
+    assertFalse(start().at(R2).holds(A));
+    assertEquals(taken(start().at(R1), send(R0, NEWS), send(R2, NEWS)), start().step(SEND));
+  }
+
+  @Test
+  void onlyTheOwnerOfTheInodeSendsItAndNotWhileThatIsFrozen() {
+    var guard = disabled("HasInodeAuthBit(m, d)");
+    assertEquals(guard, start().step(new Event.SendSnapUpdate(R1, A)));
+    assertEquals(guard, start().step(new Event.SendSnapUpdate(R0, ROOT)));
+    var frozen =
+        start()
+            .then(new Event.ExportDir(R1, A, R0))
+            .until(R1, m -> m.exports().get(A).exists(Export.Prepping.class::isInstance));
+    assertEquals(disabled("~IsFrozen(m, Parent[d])"), frozen.step(SEND));
+  }
+
+  @Test
+  void handleSnapUpdateAbortsTheOwnerAlone() {
+    var sent = start().then(SEND);
+    assertEquals(taken(sent.at(R2)), sent.step(new Event.HandleSnapUpdate(R2, R1)));
+    var late = new Event.HandleSnapUpdate(R1, R0);
+    assertEquals(died(Assertion.HandleSnapUpdateAuth), start().mail(R0, R1, NEWS).step(late));
+    var repaired = start(Repair.IgnoreLateSnapUpdate).mail(R0, R1, NEWS);
+    assertEquals(taken(repaired.at(R1)), repaired.step(late));
+  }
+}
