@@ -12,6 +12,10 @@
 (* Where budgets and counters only go one way, the state graph has no      *)
 (* cycle. There these properties say of the final states what RestInv      *)
 (* says.                                                                   *)
+(*                                                                         *)
+(* "P ends" is written []<>~P, which is equivalent to P ~> ~P. For each ~> *)
+(* TLC builds a graph of its own and evaluates all fairness conditions     *)
+(* again; formulas of the form []<> share one graph.                       *)
 (***************************************************************************)
 EXTENDS Reachability
 
@@ -107,19 +111,16 @@ WithoutShutdowns == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Request
 
 (* Every export that has begun ends, well or not.                          *)
 (* Without it: a tree stays frozen, and its clients hang.                  *)
-ExportEndsProp ==
-    \A r \in Ranks, d \in Dirs : (d \in DOMAIN mds[r].exports) ~> (d \notin DOMAIN mds[r].exports)
+ExportEndsProp == \A r \in Ranks, d \in Dirs : []<>(d \notin DOMAIN mds[r].exports)
 
 (* Every import that has begun ends, well or not.                          *)
 (* Without it: a rank can neither export the tree again nor stop.          *)
-ImportEndsProp ==
-    \A r \in Ranks, d \in Dirs : (d \in DOMAIN mds[r].imports) ~> (d \notin DOMAIN mds[r].imports)
+ImportEndsProp == \A r \in Ranks, d \in Dirs : []<>(d \notin DOMAIN mds[r].imports)
 
 (* Every rank that recovers is done with that in the end, or fails again.  *)
 (* Without it: a cluster that stays degraded, in which nothing can         *)
 (* migrate.                                                                *)
-RecoveryEndsProp ==
-    \A r \in Ranks : (monitor.map.state[r] \in Recovering) ~> (monitor.map.state[r] \notin Recovering)
+RecoveryEndsProp == \A r \in Ranks : []<>(monitor.map.state[r] \notin Recovering)
 
 (* A rank is stopping, and no bound of the model keeps it from going on. *)
 LOCAL MustStop(r) ==
@@ -131,7 +132,7 @@ LOCAL MustStop(r) ==
 (* Every stopping rank stops or fails, unless the bounds of the model      *)
 (* leave it no export for a subtree, or a failed rank no standby.          *)
 (* Without it: max_mds cannot be lowered.                                  *)
-StopEndsProp == \A r \in Ranks : MustStop(r) ~> ~MustStop(r)
+StopEndsProp == \A r \in Ranks : []<>~MustStop(r)
 
 ---------------------------------------------------------------------------
 (* Negative control: the importer acknowledges a tree without caps before  *)

@@ -85,13 +85,18 @@ Offered(r, p, type) ==
     /\ Head(net[p][r]).sender = mds[r].map.incarnation[p]
     /\ Head(net[p][r]).receiver = mds[r].incarnation
 
+(* Step t, after which the rank runs its queue of contexts first. This is  *)
+(* an operator because TLC evaluates an argument once, but a LET in an     *)
+(* action at each use.                                                     *)
+ThenDrain(t) == [t EXCEPT !.mds.draining = t.mds.contexts # <<>>]
+
 (* TLC labels a step with the innermost definition that is more than an    *)
 (* alias, so an action that only calls Receive is written `/\              *)
 (* Receive(..)`.                                                           *)
 Receive(r, p, type, Handle(_, _, _)) ==
     /\ Offered(r, p, type)
     /\ LET t == Handle(Begin(mds[r]), p, Head(net[p][r]))
-       IN Apply(r, [t EXCEPT !.mds.draining = t.mds.contexts # <<>>], [net EXCEPT ![p][r] = Tail(@)], maps)
+       IN Apply(r, ThenDrain(t), [net EXCEPT ![p][r] = Tail(@)], maps)
     /\ UNCHANGED budget
 
 (* Runs the context at the head of the queue. *)
@@ -100,7 +105,7 @@ RunContext(r, kind, Handle(_, _)) ==
     /\ Head(mds[r].contexts).kind = kind
     /\ Runs(r)
     /\ LET t == Handle(Begin([mds[r] EXCEPT !.contexts = Tail(@)]), Head(mds[r].contexts))
-       IN Apply(r, [t EXCEPT !.mds.draining = t.mds.contexts # <<>>], net, maps)
+       IN Apply(r, ThenDrain(t), net, maps)
     /\ UNCHANGED budget
 
 (* Runs the completion of the journal entry at the head, which has become  *)

@@ -243,8 +243,7 @@ ReceiveCall(r, c, types, states, Handle(_, _, _)) ==
     /\ Idle(r)
     /\ State(mds[r]) \in states
     /\ LET t == Handle(Begin(mds[r]), c, Head(calls[c][r].up))
-       IN ApplyCall(r, [t EXCEPT !.mds.draining = t.mds.contexts # <<>>],
-                    [calls EXCEPT ![c][r].up = Tail(@)])
+       IN ApplyCall(r, ThenDrain(t), [calls EXCEPT ![c][r].up = Tail(@)])
     /\ UNCHANGED budget
 
 (***************************************************************************)
