@@ -13,8 +13,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault;
@@ -25,9 +23,6 @@ import tern.tla.UserError;
 /// A JVM that runs TLC, and the directory that it works in. Both go when it is closed, and when
 /// this JVM ends.
 final class ChildProcess implements AutoCloseable {
-  /// More options for that JVM, with spaces between them.
-  private static final String OPTIONS = "tern.tlc.options";
-
   private final Process process;
   private final Path directory;
   private final Frames frames;
@@ -46,15 +41,13 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /// Starts a JVM whose working directory holds the configuration.
-  ///
-  /// @param megabytes its greatest heap, 0 for what Java chooses
-  static ChildProcess start(TlcJar jar, String config, int megabytes) {
+  static ChildProcess start(TlcJar jar, String config, JvmOptions options) {
     Path directory = Cleanup.temporaryDirectory();
     try {
       configure(directory, config);
       Process process =
           Cleanup.start(
-              new ProcessBuilder(command(jar, directory, megabytes)).directory(directory.toFile()));
+              new ProcessBuilder(command(jar, directory, options)).directory(directory.toFile()));
       ChildProcess child = new ChildProcess(process, directory);
       child.listener.start();
       return child;
@@ -83,24 +76,10 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  private static List<String> command(TlcJar jar, Path directory, int megabytes) {
+  private static List<String> command(TlcJar jar, Path directory, JvmOptions options) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // The other cores have children of their own.
-    command.add("-XX:+UseSerialGC");
-    command.add("-Xss16m");
-    // Most runs are short: only what is really hot is worth the time of the second compiler.
-    command.add("-XX:CompileThresholdScaling=4");
-    command.add("-XX:InlineSmallCode=1000");
-    // What survives one collection is the parsed spec or a state: it is copied once only.
-    command.add("-XX:MaxTenuringThreshold=0");
-    command.add("--sun-misc-unsafe-memory-access=allow");
-    // Most of what is evaluated is garbage at once: with room, few collections find anything to
-    // keep.
-    command.add(megabytes > 0 ? "-Xmx" + megabytes + "m" : "-XX:NewSize=256m");
-    Stream.of(System.getProperty(OPTIONS, "").split(" "))
-        .filter(Predicate.not(String::isEmpty))
-        .forEach(command::add);
+    command.addAll(options.arguments());
     command.add("-Djava.io.tmpdir=" + directory);
     command.add("-cp");
     command.add(jar.path() + File.pathSeparator + ownClasses());

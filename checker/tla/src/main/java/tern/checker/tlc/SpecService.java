@@ -39,7 +39,7 @@ public final class SpecService implements AutoCloseable {
   ///
   /// @param threads how many threads evaluate
   public static SpecService open(TlcJar jar, TlcSpec spec, int threads) {
-    ChildProcess child = ChildProcess.start(jar, spec.config(), 0);
+    ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(threads, 0, false));
     try {
       ByteWriter job = new ByteWriter();
       job.writeByte(Request.SERVE);

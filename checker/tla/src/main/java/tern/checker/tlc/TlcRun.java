@@ -41,13 +41,15 @@ public final class TlcRun implements AutoCloseable {
   /// @param listener is told some times a second how far it is
   public static TlcRun start(
       TlcJar jar, TlcSpec spec, TlcOptions options, Consumer<Progress> listener) {
-    ChildProcess child = ChildProcess.start(jar, spec.config(), options.megabytes());
+    ChildProcess child =
+        ChildProcess.start(
+            jar, spec.config(), new JvmOptions(options.workers(), options.megabytes(), false));
     return start(child, ChildProcess::close, spec, options, listener, null);
   }
 
   /// Starts TLC with one worker; `graph` is told what it comes by.
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph) {
-    ChildProcess child = ChildProcess.start(jar, spec.config(), 0);
+    ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(1, 0, false));
     return start(child, ChildProcess::close, spec, TlcOptions.workers(1), _ -> {}, graph);
   }
 

@@ -1,0 +1,94 @@
+package tern.checker.tlc;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The options of a JVM that runs TLC, chosen by the size of its work.
+///
+/// @param threads how many threads evaluate the spec
+/// @param megabytes the maximum heap, 0 for Java's default
+/// @param shortRun whether the JVM ends before the optimising compiler pays off
+record JvmOptions(int threads, int megabytes, boolean shortRun) {
+  /// The system property with more options, separated by spaces.
+  private static final String MORE = "tern.tlc.options";
+
+  /// Up to this many states in all, a JVM is faster without the optimising compiler.
+  private static final long SHORT_RUN_STATES = 20_000;
+
+  /// The heap for a model of up to `HEAP_STATES` states. It doubles with the model.
+  private static final int HEAP_MEGABYTES = 512;
+
+  private static final long HEAP_STATES = 64_000;
+  private static final int LARGEST_HEAP_MEGABYTES = 4096;
+
+  /// Whether a JVM that searches this many states in all is a short run.
+  static boolean isShortRun(long states) {
+    return states <= SHORT_RUN_STATES;
+  }
+
+  /// The heap in megabytes for a model of this many states; 0, Java's default, for a large one.
+  static int heapFor(long states) {
+    int megabytes = HEAP_MEGABYTES;
+    for (long fits = HEAP_STATES; fits < states; fits *= 2) {
+      megabytes *= 2;
+      if (megabytes > LARGEST_HEAP_MEGABYTES) {
+        return 0;
+      }
+    }
+    return megabytes;
+  }
+
+  List<String> arguments() {
+    List<String> arguments = new ArrayList<>();
+    // The JVM's warnings would otherwise go to the standard output, which carries the results.
+    arguments.addAll(List.of("-Xlog:disable", "-Xlog:all=warning:stderr"));
+    // The other cores have children of their own.
+    arguments.add("-XX:+UseSerialGC");
+    arguments.add("-Xss16m");
+    // TLC's fingerprint set closes its files again when it is finalized. That puts their buffers
+    // into a static pool twice, so two files of a later run in this JVM would share one buffer.
+    arguments.add("--finalization=disabled");
+    if (shortRun) {
+      arguments.add("-XX:TieredStopAtLevel=1");
+    } else {
+      // Only the hottest methods are worth the time of the optimising compiler.
+      arguments.add("-XX:CompileThresholdScaling=4");
+      arguments.add("-XX:InlineSmallCode=1000");
+    }
+    // What survives one collection is the parsed spec or a state: it is copied once only.
+    arguments.add("-XX:MaxTenuringThreshold=0");
+    arguments.add("--sun-misc-unsafe-memory-access=allow");
+    if (megabytes > 0) {
+      arguments.addAll(List.of("-Xms" + megabytes + "m", "-Xmx" + megabytes + "m"));
+    }
+    // Nearly every value is garbage at once. For one thread, a young generation that fits into the
+    // processor's cache is fastest. Several threads need fewer pauses.
+    if (threads == 1) {
+      arguments.addAll(List.of("-Xmn16m", "-XX:SurvivorRatio=64"));
+    } else if (megabytes == 0) {
+      arguments.add("-XX:NewSize=256m");
+    }
+    if (hasHugePages()) {
+      arguments.add("-XX:+UseTransparentHugePages");
+    }
+    Stream.of(System.getProperty(MORE, "").split(" "))
+        .filter(Predicate.not(String::isEmpty))
+        .forEach(arguments::add);
+    return arguments;
+  }
+
+  /// Whether Linux gives huge pages on request. Elsewhere Java refuses the option or warns.
+  private static boolean hasHugePages() {
+    try {
+      return Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"))
+          .contains("[madvise]");
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package tern.checker.tlc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TlcPoolTest {
+  private static final String OPTIONS = "tern.tlc.options";
+  private static final String RING =
+      """
+      ---- MODULE Ring ----
+      EXTENDS Naturals
+      VARIABLE x
+      Next == x' = (x + 1) % 2000
+      Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)
+      Returns == []<>(x = 0)
+      ====
+      """;
+
+  /// A small heap forces full collections. With finalizers, TLC's later runs then corrupt their
+  /// files.
+  @Test
+  void aJvmChecksLivenessRepeatedlyAcrossFullCollections(@TempDir Path directory)
+      throws IOException {
+    var module = Files.writeString(directory.resolve("Ring.tla"), RING);
+    var spec = new TlcSpec(module, "SPECIFICATION Spec\nPROPERTY Returns\n");
+    var before = System.getProperty(OPTIONS, "");
+    System.setProperty(OPTIONS, before + " -Xms48m -Xmx48m");
+    try (var pool = new TlcPool(Specs.TLC, 0)) {
+      for (int i = 0; i < 30; i++) {
+        try (var run = pool.startSized(spec, 2_000, null)) {
+          assertEquals(new Verdict.Holds(), run.await().verdict(), "run " + i);
+        }
+      }
+    } finally {
+      System.setProperty(OPTIONS, before);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 512", "64000, 512", "64001, 1024", "512000, 4096", "512001, 0"})
+  void theHeapGrowsWithTheModel(long states, int megabytes) {
+    assertEquals(megabytes, JvmOptions.heapFor(states));
+  }
+}
