@@ -28,6 +28,10 @@ public final class StateGraph<S, E> {
   private int resumed;
   private @Nullable Stop stop;
 
+  // The last result of `isTrue`: callers ask all questions about one state in a row.
+  private int answeredState = -1;
+  private long answers;
+
   /// @param again finds steps again
   StateGraph(Worker<S, ?, ?, E> again, List<? extends Question<S, ?>> questions) {
     this.again = again;
@@ -226,7 +230,11 @@ public final class StateGraph<S, E> {
   /// The questions that are true in a state, by their places in [#questions]; of those about steps,
   /// the ones that are true of all steps.
   public synchronized boolean isTrue(int question, int number) {
-    return (again.answers(root(number), number < starts()) >>> question & 1) != 0;
+    if (number != answeredState) {
+      answers = again.answers(root(number), number < starts());
+      answeredState = number;
+    }
+    return (answers >>> question & 1) != 0;
   }
 
   /// What the questions say, in their order.

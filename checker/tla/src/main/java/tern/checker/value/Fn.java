@@ -49,6 +49,14 @@ public final class Fn implements Value {
     return Collections.unmodifiableList(Arrays.asList(values));
   }
 
+  /// The function with the same domain and other values, in the order of [#keys].
+  public Fn withValues(List<Value> others) {
+    if (others.size() != values.length) {
+      throw new IllegalArgumentException(others.size() + " values for the domain " + keys());
+    }
+    return new Fn(shape, others.toArray(new Value[0]));
+  }
+
   public int size() {
     return values.length;
   }

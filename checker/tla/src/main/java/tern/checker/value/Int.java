@@ -14,6 +14,17 @@ public record Int(int number) implements Value {
     return number >= 0 && number < SMALL.length ? SMALL[number] : new Int(number);
   }
 
+  // Written out for the same reason as in Str.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Int that && number == that.number;
+  }
+
+  @Override
+  public int hashCode() {
+    return number;
+  }
+
   @Override
   public String toString() {
     return Integer.toString(number);

@@ -29,6 +29,17 @@ public record Str(String text) implements Value {
     return letter && !text.startsWith("WF_") && !text.startsWith("SF_") && !RESERVED.contains(text);
   }
 
+  // Written out: the generated methods are several times slower until they are fully optimised.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Str that && text.equals(that.text);
+  }
+
+  @Override
+  public int hashCode() {
+    return text.hashCode();
+  }
+
   @Override
   public String toString() {
     return ValueText.of(this);

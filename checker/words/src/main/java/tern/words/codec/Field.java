@@ -29,6 +29,12 @@ record Field(Component component, Codec codec, @Nullable Value absent) {
     return codec.encode(component.accessor().apply(owner));
   }
 
+  /// The value of the field, or null if the TLA+ record lacks it.
+  @Nullable Value encodeIfPresent(Object owner) {
+    var value = encode(owner);
+    return value.equals(absent) ? null : value;
+  }
+
   @Nullable Object decode(Value value) {
     try {
       return codec.decode(value);

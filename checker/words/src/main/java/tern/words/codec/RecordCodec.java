@@ -2,8 +2,11 @@ package tern.words.codec;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,12 @@ final class RecordCodec implements Codec {
   private final Tag tag;
   private final Function<@Nullable Object[], Object> constructor;
 
+  /// The encoder of each field, in the order of the record's domain.
+  private final Map<Value, Function<Object, @Nullable Value>> sorted;
+
+  /// A record whose domain the next one can share, which saves sorting its fields.
+  private volatile @Nullable Fn lastRecord;
+
   /// The field that names an alternative, and the name.
   record Tag(String field, String name) {
     static final Tag NONE = new Tag("", "");
@@ -32,6 +41,13 @@ final class RecordCodec implements Codec {
     this.fields = List.copyOf(fields);
     this.tag = tag;
     this.constructor = constructor;
+    var encoders = new TreeMap<Value, Function<Object, @Nullable Value>>();
+    fields.forEach(field -> encoders.put(new Str(field.name()), field::encodeIfPresent));
+    if (!tag.isNone()) {
+      var name = new Str(tag.name());
+      encoders.put(new Str(tag.field()), _ -> name);
+    }
+    this.sorted = new LinkedHashMap<>(encoders);
   }
 
   Tag tag() {
@@ -66,17 +82,26 @@ final class RecordCodec implements Codec {
 
   @Override
   public Value encode(@Nullable Object object) {
-    var values = new HashMap<String, Value>();
-    for (var field : fields) {
-      var value = field.encode(requireNonNull(object));
-      if (!value.equals(field.absent())) {
-        values.put(field.name(), value);
+    var names = new ArrayList<Value>(sorted.size());
+    var values = new ArrayList<Value>(sorted.size());
+    sorted.forEach((name, field) -> {
+      var value = field.apply(requireNonNull(object));
+      if (value != null) {
+        names.add(name);
+        values.add(value);
       }
+    });
+    var last = lastRecord;
+    if (last != null && last.keys().equals(names)) {
+      return last.withValues(values);
     }
-    if (!tag.isNone()) {
-      values.put(tag.field(), new Str(tag.name()));
+    var mappings = new HashMap<Value, Value>();
+    for (int i = 0; i < names.size(); i++) {
+      mappings.put(names.get(i), values.get(i));
     }
-    return Value.record(values);
+    var encoded = Value.function(mappings);
+    lastRecord = encoded instanceof Fn record ? record : null;
+    return encoded;
   }
 
   @Override
