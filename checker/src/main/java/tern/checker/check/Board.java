@@ -10,7 +10,7 @@ import tern.tla.Progress;
 final class Board {
   private final Progress progress;
   private final long all;
-  private final Map<Case, Supplier<String>> running = new LinkedHashMap<>();
+  private final Map<String, Supplier<String>> running = new LinkedHashMap<>();
   private final long begin = System.nanoTime();
   private final int cases;
   private long done;
@@ -26,13 +26,13 @@ final class Board {
 
   /// Says what a case is at.
   synchronized void show(Case work, Supplier<String> what) {
-    running.put(work, what);
+    running.put(work.toString(), what);
     progress.show(this::line);
   }
 
   /// Takes a case off.
   synchronized void finish(Case work, long weight) {
-    running.remove(work);
+    running.remove(work.toString());
     done += weight;
     finished++;
     lastFinish = seconds();

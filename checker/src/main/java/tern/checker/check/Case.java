@@ -33,6 +33,15 @@ public record Case(
     boolean large,
     SpecProperties properties,
     @Nullable Expected expected) {
+  /// The assumed size of a model that the manifest does not know.
+  private static final long USUAL_STATES = 5_000;
+
+  /// TLC's start and parsing cost about as much as comparing this many states.
+  private static final long START_STATES = 500;
+
+  /// About how many times faster the kernel is explored than compared with the spec.
+  private static final long FASTER_ALONE = 300;
+
   public Case {
     reaches = List.copyOf(reaches);
   }
@@ -61,6 +70,12 @@ public record Case(
         large,
         SpecProperties.NONE,
         expected);
+  }
+
+  /// Estimates the work of checking this case, in states compared with TLC.
+  public long cost() {
+    long states = expected == null ? USUAL_STATES : expected.distinct();
+    return START_STATES + (large ? states / FASTER_ALONE : states);
   }
 
   @Override

@@ -1,7 +1,11 @@
 package tern.checker.check;
 
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tern.checker.conform.Certificate;
+import tern.checker.conform.ConformProgress;
 import tern.checker.conform.Conformance;
+import tern.checker.conform.GraphDigest;
 import tern.checker.conform.Outcome;
 import tern.checker.conform.Translation;
 import tern.checker.engine.Explorer;
@@ -20,7 +24,8 @@ import tern.tla.UserError;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
 
-/// Explores the kernel, then runs TLC on the spec and compares the two graphs while it does.
+/// Explores the kernel, then compares its graph with the spec's: with a cached result of TLC if the
+/// hashes are equal, and otherwise state by state while TLC runs.
 final class CaseJob {
   private final Case work;
   private final SpecJob spec;
@@ -30,12 +35,9 @@ final class CaseJob {
   private final EventCodec events = new EventCodec();
 
   /// What both sides found.
-  ///
-  /// @param spec null if TLC did not run
-  /// @param named what became of the properties that the model names for TLC
-  record Found(@Nullable TlcResult spec, KernelFindings kernel, NamedFindings named) {}
+  record Found(SpecFindings spec, KernelFindings kernel) {}
 
-  private record Compared(@Nullable TlcResult spec, Outcome outcome) {}
+  private record Compared(TlcResult tlc, Outcome outcome, GraphDigest digest) {}
 
   CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Board board) {
     this.work = work;
@@ -45,7 +47,7 @@ final class CaseJob {
     this.board = board;
   }
 
-  Found run() {
+  Found run(TlcUse use, TlcInputs inputs) {
     long begin = System.nanoTime();
     var graph =
         new Explorer(threads)
@@ -56,42 +58,97 @@ final class CaseJob {
                 (states, waiting, _, _) ->
                     board.show(
                         work, () -> "exploring %,d states, %,d to go".formatted(states, waiting)));
-    double seconds = (System.nanoTime() - begin) / 1e9;
-    var compared = compare(graph);
+    var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
-        compared.spec(),
+        use instanceof TlcUse.Never ? withoutTlc(graph) : withTlc(graph, use, inputs),
         new KernelFindings(
-            new Counts(graph.size(), graph.transitions(), graph.depth(), seconds),
+            counts,
             graph.complete(),
             graph.actionCounts(),
             Findings.properties(graph),
-            Findings.violations(graph, events),
-            compared.outcome()),
-        checkNamed(compared.outcome(), graph.size()));
+            Findings.violations(graph, events)));
+  }
+
+  private SpecFindings withoutTlc(StateGraph<Cluster, Event> graph) {
+    var named = NamedFindings.skipped(work);
+    if (!graph.complete() || work.large()) {
+      return SpecFindings.none(notCompared(graph), "", named);
+    }
+    return digest(graph)
+        .map(digest -> SpecFindings.none(new Outcome.Alone(), digest.graphHash(), named))
+        .orElseGet(() -> SpecFindings.none(new Outcome.Unfinished(0), "", named));
+  }
+
+  private SpecFindings withTlc(StateGraph<Cluster, Event> graph, TlcUse use, TlcInputs inputs) {
+    if (!graph.complete() || work.large()) {
+      return SpecFindings.none(notCompared(graph), "", checkNamed(graph));
+    }
+    var slot = CacheSlot.of(use, inputs, spec.runs());
+    return slot.flatMap(CacheSlot::read)
+        .flatMap(entry -> fromCache(graph, entry))
+        .orElseGet(() -> fromTlc(graph, entry -> slot.ifPresent(it -> it.write(entry))));
+  }
+
+  private static Outcome notCompared(StateGraph<Cluster, Event> graph) {
+    return graph.complete() ? new Outcome.Alone() : new Outcome.Unfinished(0);
+  }
+
+  /// Uses a cached result if it is about the same graph, with the same values of all predicates.
+  private Optional<SpecFindings> fromCache(StateGraph<Cluster, Event> graph, TlcCache.Entry entry) {
+    long begin = System.nanoTime();
+    if (!digest(graph).equals(Optional.of(entry.digest()))) {
+      return Optional.empty();
+    }
+    var hash = entry.digest().graphHash();
+    var actions = graph.actionCounts();
+    var certificate =
+        new Certificate(
+            graph.size(), graph.transitions(), entry.repeated(), actions, actions, hash);
+    return Optional.of(
+        new SpecFindings(
+            entry.result(secondsSince(begin)),
+            true,
+            new Outcome.Equal(certificate),
+            hash,
+            NamedFindings.holding(work, graph.size())));
+  }
+
+  private Optional<GraphDigest> digest(StateGraph<Cluster, Event> graph) {
+    return GraphDigest.of(graph, new AsInSpec(events), progress("hashing"));
+  }
+
+  /// Runs TLC, and passes the result to `cache` if both sides are equal and every property holds.
+  private SpecFindings fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
+    var compared = compare(graph);
+    var outcome = compared.outcome();
+    var named = outcome instanceof Outcome.Different ? NamedFindings.NONE : checkNamed(graph);
+    if (outcome instanceof Outcome.Equal(var certificate)
+        && compared.tlc().verdict() instanceof Verdict.Holds
+        && named.complete()
+        && named.violations().isEmpty()) {
+      cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
+    }
+    return SpecFindings.of(compared.tlc(), outcome, named);
   }
 
   /// What the model names for TLC, if there is any time left.
-  private NamedFindings checkNamed(Outcome outcome, long states) {
-    if (work.properties().all().isEmpty() || outcome instanceof Outcome.Different) {
+  private NamedFindings checkNamed(StateGraph<Cluster, Event> graph) {
+    if (work.properties().all().isEmpty()) {
       return NamedFindings.NONE;
     }
     board.show(work, () -> "TLC checks " + work.properties().names());
-    return NamedFindings.of(work, spec, states);
+    return NamedFindings.of(work, spec, graph.size());
   }
 
   private Compared compare(StateGraph<Cluster, Event> graph) {
-    if (!graph.complete()) {
-      return new Compared(null, new Outcome.Unfinished(0));
-    }
-    if (work.large()) {
-      return new Compared(null, new Outcome.Alone());
-    }
     try {
       var first = compare(graph, spec);
+      if (!isCutShort(first)) {
+        return first;
+      }
       // A violation ends TLC, but says nothing of the states that it has not come to.
-      return isCutShort(first)
-          ? new Compared(first.spec(), compare(graph, spec.withoutProperties()).outcome())
-          : first;
+      var second = compare(graph, spec.withoutProperties());
+      return new Compared(first.tlc(), second.outcome(), second.digest());
     } catch (TlcException e) {
       throw new UserError(work.model() + ": " + e.getMessage(), e);
     }
@@ -99,21 +156,24 @@ final class CaseJob {
 
   private static boolean isCutShort(Compared compared) {
     return compared.outcome() instanceof Outcome.Unfinished
-        && compared.spec() != null
-        && !(compared.spec().verdict() instanceof Verdict.Cancelled);
+        && !(compared.tlc().verdict() instanceof Verdict.Cancelled);
   }
 
   private Compared compare(StateGraph<Cluster, Event> graph, SpecJob job) {
-    var conformance =
-        new Conformance<>(
-            graph,
-            new AsInSpec(events),
-            (done, all) -> {
-              board.show(work, () -> "comparing %,d of %,d states".formatted(done, all));
-              return !deadline.isOver();
-            });
-    var result = job.run(conformance);
-    return new Compared(result, conformance.outcome(result.verdict()));
+    var conformance = new Conformance<>(graph, new AsInSpec(events), progress("comparing"));
+    var result = job.run(conformance, graph.size());
+    return new Compared(result, conformance.outcome(result.verdict()), conformance.digest());
+  }
+
+  private ConformProgress progress(String activity) {
+    return (done, all) -> {
+      board.show(work, () -> "%s %,d of %,d states".formatted(activity, done, all));
+      return !deadline.isOver();
+    };
+  }
+
+  private static double secondsSince(long nanos) {
+    return (System.nanoTime() - nanos) / 1e9;
   }
 
   /// Clusters and events as the spec writes them.

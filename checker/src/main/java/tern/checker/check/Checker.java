@@ -16,18 +16,15 @@ import tern.tla.Progress;
 
 /// Checks cases, as many jobs at a time as there are cores.
 public final class Checker {
-  private static final long USUAL_WEIGHT = 5_000;
-
-  /// About how many times faster the kernel is explored than compared with the spec.
-  private static final long FASTER_ALONE = 300;
-
   private final TlcJar tlc;
+  private final TlcUse use;
   private final int cores;
   private final Deadline deadline;
   private final Progress progress;
 
-  public Checker(TlcJar tlc, int cores, Deadline deadline, Progress progress) {
+  public Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Progress progress) {
     this.tlc = tlc;
+    this.use = use;
     this.cores = cores;
     this.deadline = deadline;
     this.progress = progress;
@@ -43,19 +40,19 @@ public final class Checker {
   /// @param first gets each report as soon as it is there
   /// @param inOrder gets each as soon as it and those of all cases before it are there
   public List<Report> check(List<Case> cases, Consumer<Report> first, Consumer<Report> inOrder) {
-    var board = new Board(progress, cases.size(), cases.stream().mapToLong(Checker::weight).sum());
+    var board = new Board(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
     var waiting = new HashMap<Integer, Report>();
     var reports = new ArrayList<Report>();
     var workers =
         Executors.newFixedThreadPool(
             cores, Thread.ofPlatform().daemon().name("check-", 1).factory());
-    try (var pool = new TlcPool(tlc)) {
+    try (var pool = SpecJob.pool(tlc, cases, cores)) {
       var jobs = submit(cases, pool, workers, board);
       while (reports.size() < cases.size()) {
         var done = Jobs.await(jobs);
         var work = cases.get(done.number());
         var report = Judge.judge(work, done.found());
-        board.finish(work, weight(work));
+        board.finish(work, work.cost());
         progress.clear();
         first.accept(report);
         waiting.put(done.number(), report);
@@ -74,6 +71,7 @@ public final class Checker {
 
   private CompletionService<Done> submit(
       List<Case> cases, TlcPool pool, ExecutorService workers, Board board) {
+    var inputs = TlcInputs.of(tlc);
     var left = new AtomicInteger(cases.size());
     var jobs = new ExecutorCompletionService<Done>(workers);
     for (int i = 0; i < cases.size(); i++) {
@@ -85,7 +83,7 @@ public final class Checker {
               left,
               () -> {
                 var job = new CaseJob(work, spec, threads(left.get()), deadline, board);
-                return new Done(number, job.run());
+                return new Done(number, job.run(use, inputs));
               }));
     }
     return jobs;
@@ -104,12 +102,5 @@ public final class Checker {
         jobs.decrementAndGet();
       }
     };
-  }
-
-  private static long weight(Case work) {
-    var expected = work.expected();
-    return expected == null
-        ? USUAL_WEIGHT
-        : expected.distinct() / (work.large() ? FASTER_ALONE : 1);
   }
 }

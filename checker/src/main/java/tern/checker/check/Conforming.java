@@ -7,7 +7,6 @@ import tern.checker.conform.Certificate;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
 import tern.harness.Plain;
 import tern.tla.Progress;
 import tern.words.Actions;
@@ -19,30 +18,32 @@ public final class Conforming {
 
   private final Case work;
   private final KernelFindings findings;
+  private final Outcome outcome;
   private final NamedFindings named;
   private final double seconds;
 
-  private Conforming(Case work, KernelFindings findings, NamedFindings named, double seconds) {
+  private Conforming(Case work, CaseJob.Found found, double seconds) {
     this.work = work;
-    this.findings = findings;
-    this.named = named;
+    this.findings = found.kernel();
+    this.outcome = found.spec().outcome();
+    this.named = found.spec().named();
     this.seconds = seconds;
   }
 
   public static Conforming run(
       Case work, TlcJar tlc, int threads, Deadline deadline, Progress progress) {
     long begin = System.nanoTime();
-    try (var pool = new TlcPool(tlc)) {
+    try (var pool = SpecJob.pool(tlc, List.of(work), 1)) {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
       var job = new CaseJob(work, spec, threads, deadline, new Board(progress, 1, 1));
-      var found = job.run();
+      var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
       double seconds = (System.nanoTime() - begin) / 1e9;
-      return new Conforming(work, found.kernel(), found.named(), seconds);
+      return new Conforming(work, found, seconds);
     }
   }
 
   public Outcome outcome() {
-    return findings.outcome();
+    return outcome;
   }
 
   /// What is violated of the properties that the model names for TLC.
@@ -68,7 +69,7 @@ public final class Conforming {
   }
 
   private List<String> compared() {
-    return switch (findings.outcome()) {
+    return switch (outcome) {
       case Outcome.Equal(var certificate) -> certificate(certificate);
       case Outcome.Different(var mismatch, var states) -> {
         var lines = new ArrayList<String>();
@@ -115,7 +116,7 @@ public final class Conforming {
     var json = JSON.createObjectNode();
     json.put("model", work.model()).put("protocol", work.protocol());
     boolean equal = false;
-    switch (findings.outcome()) {
+    switch (outcome) {
       case Outcome.Equal(var certificate) -> {
         equal = true;
         json.put("states", certificate.states()).put("transitions", certificate.transitions());

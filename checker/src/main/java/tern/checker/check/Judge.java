@@ -16,40 +16,34 @@ import tern.checker.tlc.TlcResult;
 /// Puts together what both sides found of a case and compares it with what is expected.
 final class Judge {
   private final Case work;
+  private final SpecFindings compared;
   private final @Nullable TlcResult tlc;
   private final KernelFindings kernel;
   private final NamedFindings named;
   private final List<Violation> violations;
   private final List<String> differences = new ArrayList<>();
 
-  private Judge(Case work, @Nullable TlcResult tlc, KernelFindings kernel, NamedFindings named) {
+  private Judge(Case work, CaseJob.Found found) {
     this.work = work;
-    this.tlc = tlc;
-    this.kernel = kernel;
-    this.named = named;
+    this.compared = found.spec();
+    this.tlc = compared.tlc();
+    this.kernel = found.kernel();
+    this.named = compared.named();
     this.violations = new ArrayList<>(kernel.violations());
   }
 
-  /// @param tlc null if TLC did not run
-  static Report judge(Case work, @Nullable TlcResult tlc, KernelFindings kernel) {
-    return new Judge(work, tlc, kernel, NamedFindings.NONE).report();
-  }
-
   static Report judge(Case work, CaseJob.Found found) {
-    return new Judge(work, found.spec(), found.kernel(), found.named()).report();
+    return new Judge(work, found).report();
   }
 
   private Report report() {
     boolean finished = (tlc == null || addTlc(tlc)) && named.complete();
     violations.addAll(named.violations());
     @Nullable Mismatch mismatch = null;
-    var hash = "";
+    var hash = compared.graphHash();
     long repeated = 0;
-    switch (kernel.outcome()) {
-      case Outcome.Equal(var certificate) -> {
-        hash = certificate.graphHash();
-        repeated = certificate.repeated();
-      }
+    switch (compared.outcome()) {
+      case Outcome.Equal(var certificate) -> repeated = certificate.repeated();
       case Outcome.Different(var found, var states) -> {
         differences.add("spec and kernel differ, after %,d equal states".formatted(states));
         mismatch = found;
@@ -76,7 +70,8 @@ final class Judge {
         work,
         spec,
         kernel.counts(),
-        !hash.isEmpty(),
+        compared.outcome() instanceof Outcome.Equal,
+        compared.cached(),
         kernel.actions(),
         hash,
         properties(),

@@ -37,7 +37,7 @@ record NamedFindings(
     add(open, work.properties().all());
     while (!open.isEmpty()) {
       var asked = open.remove();
-      var verdict = spec.check(asked).verdict();
+      var verdict = spec.check(asked, states).verdict();
       if (verdict instanceof Verdict.Cancelled) {
         open.add(asked);
         open.forEach(left -> left.forEach(named -> reports.add(report(named, false, 0))));
@@ -58,6 +58,20 @@ record NamedFindings(
       add(open, asked.stream().filter(other -> !other.equals(named)).toList());
     }
     return new NamedFindings(reports, violations, true);
+  }
+
+  /// The findings for a case whose properties all held in an earlier run of TLC.
+  static NamedFindings holding(Case work, long states) {
+    var reports = work.properties().all().stream().map(named -> report(named, true, states));
+    return new NamedFindings(reports.toList(), List.of(), true);
+  }
+
+  /// The findings for a case that is checked without TLC: no property is decided.
+  static NamedFindings skipped(Case work) {
+    var reports =
+        work.properties().all().stream()
+            .map(named -> new PropertyReport(named.name(), kind(named), false, 0, false));
+    return new NamedFindings(reports.toList(), List.of(), true);
   }
 
   private static void add(ArrayDeque<List<Named>> open, List<Named> properties) {
@@ -94,7 +108,10 @@ record NamedFindings(
   }
 
   private static PropertyReport report(Named named, boolean holds, long states) {
-    return new PropertyReport(
-        named.name(), named.invariant() ? "invariant" : "temporal", holds, states);
+    return new PropertyReport(named.name(), kind(named), holds, states);
+  }
+
+  private static String kind(Named named) {
+    return named.invariant() ? "invariant" : "temporal";
   }
 }

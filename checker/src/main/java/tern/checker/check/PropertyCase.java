@@ -31,7 +31,7 @@ record PropertyCase(String name, Outcome outcome, String message) {
       cases.add(
           property.decided()
               ? property.isReach() ? reach(report, property) : holding(report, property)
-              : skipped(property.name(), undecided(property)));
+              : skipped(property.name(), undecided(report, property)));
     }
     for (var violation : report.violations()) {
       if (cases.stream().noneMatch(it -> it.name().equals(violation.property()))) {
@@ -55,7 +55,10 @@ record PropertyCase(String name, Outcome outcome, String message) {
     return new PropertyCase(name, Outcome.SKIPPED, message);
   }
 
-  private static String undecided(PropertyReport property) {
+  private static String undecided(Report report, PropertyReport property) {
+    if (report.kernelOnly()) {
+      return "not checked: it needs TLC";
+    }
     return switch (property.kind()) {
       case PropertyReport.REACH -> "out of time; not found so far";
       case "temporal" -> "not checked: TLC did not finish";
@@ -140,9 +143,16 @@ record PropertyCase(String name, Outcome outcome, String message) {
                     report.kernel().distinct(),
                     report.kernel().transitions(),
                     report.kernel().depth(),
-                    report.spec() == null
-                        ? "too large to compare the kernel with the spec"
-                        : "spec and kernel are equal"))
+                    comparison(report)))
         : failure(WHOLE, String.join("; ", report.differences()));
+  }
+
+  private static String comparison(Report report) {
+    if (report.spec() != null) {
+      return "spec and kernel are equal" + (report.cached() ? " (cached)" : "");
+    }
+    return report.kernelOnly()
+        ? "not compared with the spec"
+        : "too large to compare the kernel with the spec";
   }
 }

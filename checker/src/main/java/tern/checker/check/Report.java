@@ -14,8 +14,10 @@ import tern.checker.model.Manifest;
 /// @param spec what TLC counts; null if it did not run
 /// @param kernel what the explorer counts
 /// @param equal whether every state has the same steps and property values on both sides
+/// @param cached whether the result of TLC comes from the cache
 /// @param actions how many steps are instances of each action
-/// @param graphHash of the graph, if it is equal on both sides; else empty
+/// @param graphHash of the graph, if it is equal on both sides or only the kernel was asked for;
+///   else empty
 /// @param differences what is not as it should be, a sentence each
 /// @param seconds how long it took, both sides together
 /// @param mismatch where spec and kernel differ; null if they don't, or were not compared
@@ -24,6 +26,7 @@ public record Report(
     @Nullable Counts spec,
     Counts kernel,
     boolean equal,
+    boolean cached,
     SortedMap<String, Long> actions,
     String graphHash,
     List<PropertyReport> properties,
@@ -37,6 +40,11 @@ public record Report(
     properties = List.copyOf(properties);
     violations = List.copyOf(violations);
     differences = List.copyOf(differences);
+  }
+
+  /// Whether the model was not compared with the spec although it is small enough.
+  public boolean kernelOnly() {
+    return spec == null && !graphHash.isEmpty();
   }
 
   /// What the manifest knows of a violation.

@@ -29,6 +29,7 @@ public final class ReportJson {
     json.set("properties", properties(report.properties()));
     json.set("violations", violations(report.violations(), report::repair));
     json.put("verdict", report.verdict().toString());
+    json.put("cached", report.cached());
     return JSON.writeValueAsString(json);
   }
 

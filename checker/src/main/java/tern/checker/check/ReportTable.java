@@ -53,7 +53,7 @@ public final class ReportTable {
         number(kernel.depth()),
         equal(report),
         "%.1f".formatted(report.seconds()),
-        result(report));
+        result(report) + (report.cached() ? " (cached)" : ""));
   }
 
   private String line(

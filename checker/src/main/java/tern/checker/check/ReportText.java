@@ -134,6 +134,20 @@ public final class ReportText {
             .collect(Collectors.joining(", "));
     section("", List.of(verdicts));
     goals();
+    withoutTlc();
+  }
+
+  /// Says for which cases TLC did not run although it could have.
+  private void withoutTlc() {
+    long cached = reports.stream().filter(Report::cached).count();
+    if (cached > 0) {
+      lines.add(
+          "%d of %d used TLC's cached result; --fresh runs TLC again"
+              .formatted(cached, reports.size()));
+    }
+    if (reports.stream().anyMatch(Report::kernelOnly)) {
+      lines.add("Kernel only: the spec and the properties that need TLC were not checked");
+    }
   }
 
   /// The violations that the manifest expects, if that is why all is as expected.

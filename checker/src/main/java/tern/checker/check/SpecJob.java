@@ -7,9 +7,11 @@ import tern.checker.model.Manifest;
 import tern.checker.model.RootModule;
 import tern.checker.model.SpecProperties.Named;
 import tern.checker.tlc.GraphListener;
+import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
+import tern.checker.tlc.TlcSpec;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
@@ -36,6 +38,13 @@ final class SpecJob {
     this.config = config;
   }
 
+  /// The JVMs for some cases, of which `parallel` run at a time.
+  static TlcPool pool(TlcJar jar, List<Case> cases, int parallel) {
+    long states = cases.stream().filter(work -> !work.large()).mapToLong(Case::cost).sum();
+    boolean known = cases.stream().allMatch(work -> work.expected() != null);
+    return known ? new TlcPool(jar, states / Math.min(parallel, cases.size())) : new TlcPool(jar);
+  }
+
   /// A job that checks what is supposed to hold.
   static SpecJob checking(Case work, TlcPool tlc, Deadline deadline) {
     var root = RootModule.of(work.spec(), work.properties().module(), work.config().definitions());
@@ -47,15 +56,28 @@ final class SpecJob {
     return new SpecJob(work, tlc, deadline, root, work.config().checking(List.of(), List.of()));
   }
 
+  /// The runs of TLC that the case needs if every property holds.
+  List<TlcSpec> runs() {
+    var named = work.properties().all();
+    return named.isEmpty()
+        ? List.of(root.with(config.text()))
+        : List.of(root.with(config.text()), only(named));
+  }
+
+  private TlcSpec only(List<Named> properties) {
+    return root.with(work.properties().only(properties, work.config()).text());
+  }
+
   /// Runs TLC on nothing but some of the properties that the model names, as [#run].
-  TlcResult check(List<Named> properties) {
-    var only = work.properties().only(properties, work.config());
-    return await(tlc.start(root.with(only.text()), 1, _ -> {}));
+  TlcResult check(List<Named> properties, long states) {
+    return await(tlc.startSized(only(properties), states, null));
   }
 
   /// Runs TLC with one worker, so that the depth is exact and a counterexample is a shortest one.
-  TlcResult run(GraphListener graph) {
-    return await(tlc.start(root.with(config.text()), graph));
+  ///
+  /// @param states the number of states of the kernel
+  TlcResult run(GraphListener graph, long states) {
+    return await(tlc.startSized(root.with(config.text()), states, graph));
   }
 
   private TlcResult await(TlcRun started) {

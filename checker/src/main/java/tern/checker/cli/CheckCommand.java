@@ -21,9 +21,13 @@ import tern.checker.check.Report;
 import tern.checker.check.ReportJson;
 import tern.checker.check.ReportTable;
 import tern.checker.check.ReportText;
+import tern.checker.check.Shard;
+import tern.checker.check.TlcCache;
+import tern.checker.check.TlcUse;
 import tern.checker.check.Verdict;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
+import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
@@ -38,6 +42,8 @@ import tern.tla.UserError;
           + "in every state, every property, and all of it against spec/models/manifest.json.",
       "What a .cfg file names as INVARIANT or PROPERTY is checked besides, by TLC if the kernel does not know it. "
           + "CHECK_DEADLOCK changes nothing: in a state without steps the bounds are spent; what hangs violates RestInv.",
+      "TLC's results are cached in the user's cache directory. The kernel is always explored, and TLC runs "
+          + "again if the spec, the model or the kernel's graph has changed. An interrupted run continues from the cache.",
       "Exit code: 0 everything is as the manifest says, 1 something is not, 2 bad input or too little time.",
     },
     footerHeading = "%nExamples:%n",
@@ -46,11 +52,16 @@ import tern.tla.UserError;
       "  tern check attempts --protocol seed     one of them",
       "  tern check cancel --repair MatchCancel  Nautilus with one repair",
       "  tern check --all --time 30m             the large ones, too",
+      "  tern check --all --shard 3/16 --fresh   a sixteenth of all models, ignoring the cache",
       "  tern check --junit-xml tern.xml         and a report for a build server",
     })
 final class CheckCommand implements Callable<Integer> {
   /// As many cases at a time.
   private static final int CORES = Runtime.getRuntime().availableProcessors();
+
+  /// The system property with Tern's cache directory. Only the launcher sets it, so tests and other
+  /// programs never use the user's cache.
+  private static final String CACHE = "tern.cache";
 
   @Parameters(
       arity = "0..*",
@@ -95,20 +106,42 @@ final class CheckCommand implements Callable<Integer> {
               + " a violation that the manifest expects is a pass that says so.")
   private @Nullable Path junitXml;
 
+  @Option(
+      names = "--shard",
+      paramLabel = "K/N",
+      description =
+          "Split the cases into N parts of about equal work, and check only part K (default: all cases).")
+  private @Nullable String shard;
+
+  @Option(
+      names = "--fresh",
+      description = "Run TLC for every case, and fill the cache without reading it.")
+  private boolean fresh;
+
+  @Option(
+      names = "--kernel-only",
+      description =
+          "Run no TLC: compare only the kernel with the manifest, including the hash of its graph.")
+  private boolean kernelOnly;
+
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {
+    if (fresh && kernelOnly) {
+      throw new UserError("--fresh runs TLC and --kernel-only does not: give only one of them");
+    }
     if (junitXml != null) {
       OutputFile.check(junitXml);
     }
     var deadline = time.deadline();
     var wanted = new CaseList.Wanted(models, all, protocol, repairs, set);
-    var cases = CaseList.of(ModelOptions.spec(), wanted);
-    if (all) {
-      Forecast.of(ModelOptions.spec(), cases, CORES).ifPresent(this::tellBeforehand);
+    var selected = CaseList.of(ModelOptions.spec(), wanted);
+    var cases = shard == null ? selected : Shard.parse(shard).of(selected);
+    if (all && !kernelOnly) {
+      Forecast.of(ModelOptions.spec(), cases, CORES).ifPresent(this::note);
     }
     var reports = json ? json(cases, deadline) : table(cases, deadline);
     if (junitXml != null) {
@@ -117,8 +150,8 @@ final class CheckCommand implements Callable<Integer> {
     return exitCode(reports);
   }
 
-  private void tellBeforehand(String forecast) {
-    spec.commandLine().getErr().println(forecast);
+  private void note(String text) {
+    spec.commandLine().getErr().println(text);
     spec.commandLine().getErr().flush();
   }
 
@@ -145,9 +178,25 @@ final class CheckCommand implements Callable<Integer> {
 
   private List<Report> check(
       List<Case> cases, Deadline deadline, Consumer<Report> first, Consumer<Report> inOrder) {
+    var use = tlcUse();
+    List<Report> reports;
     try (var progress = new Progress()) {
-      return new Checker(tlc.jar(), CORES, deadline, progress).check(cases, first, inOrder);
+      reports = new Checker(tlc.jar(), use, CORES, deadline, progress).check(cases, first, inOrder);
     }
+    if (use instanceof TlcUse.Cached(var cache, _)) {
+      cache.problem().ifPresent(problem -> note("tern: " + Plain.of(problem)));
+    }
+    return reports;
+  }
+
+  private TlcUse tlcUse() {
+    if (kernelOnly) {
+      return new TlcUse.Never();
+    }
+    var directory = System.getProperty(CACHE, "");
+    return directory.isEmpty()
+        ? new TlcUse.Uncached()
+        : new TlcUse.Cached(new TlcCache(Path.of(directory, "tlc")), fresh);
   }
 
   private int exitCode(List<Report> reports) {

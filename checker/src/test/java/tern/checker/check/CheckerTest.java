@@ -1,14 +1,20 @@
 package tern.checker.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vavr.collection.TreeSet;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.tlc.TlcJar;
+import tern.kernel.KillPoint;
 import tern.tla.Progress;
 import tern.words.codec.SmallModel;
 
@@ -31,8 +37,12 @@ class CheckerTest {
   }
 
   private static Report check(Case work, Duration time) {
+    return check(work, new TlcUse.Uncached(), time);
+  }
+
+  private static Report check(Case work, TlcUse use, Duration time) {
     try (var progress = new Progress()) {
-      return new Checker(TlcJar.bundled(), 1, Deadline.in(time), progress)
+      return new Checker(TlcJar.bundled(), use, 1, Deadline.in(time), progress)
           .check(List.of(work), _ -> {}, _ -> {})
           .getFirst();
     }
@@ -46,6 +56,30 @@ class CheckerTest {
     assertTrue(report.equal());
     assertEquals(List.of(), report.differences());
     assertEquals(Verdict.VIOLATED, report.verdict());
+  }
+
+  @Test
+  void aKernelThatDiffersFromTheCachedGraphIsComparedWithTlcAgain(@TempDir Path directory) {
+    var use = new TlcUse.Cached(new TlcCache(directory), false);
+    var work = supposedlySound("client");
+    var hour = Duration.ofHours(1);
+    assertFalse(check(work, use, hour).cached());
+    var changed =
+        new Case(
+            work.model(),
+            work.protocol(),
+            work.words(),
+            work.sound(),
+            work.spec(),
+            work.config(),
+            work.kernel().killingAt(TreeSet.of(KillPoint.ExportLocked)),
+            List.of(),
+            false,
+            null);
+    var report = check(changed, use, hour);
+    assertFalse(report.cached());
+    assertNotNull(report.mismatch());
+    assertTrue(check(work, use, hour).cached());
   }
 
   @Test

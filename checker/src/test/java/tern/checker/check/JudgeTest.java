@@ -68,18 +68,26 @@ class JudgeTest {
     return new Outcome.Equal(new Certificate(10, 20, repeated, actions, actions, "ab"));
   }
 
-  private static KernelFindings kernel(List<Violation> violations, Outcome outcome) {
+  private record Kernel(KernelFindings findings, Outcome outcome) {}
+
+  private static Report judge(Case work, @Nullable TlcResult tlc, Kernel kernel) {
+    var spec = SpecFindings.of(tlc, kernel.outcome(), NamedFindings.NONE);
+    return Judge.judge(work, new CaseJob.Found(spec, kernel.findings()));
+  }
+
+  private static Kernel kernel(List<Violation> violations, Outcome outcome) {
     var actions = new TreeMap<String, Long>();
     actions.put("AuthPin", 3L);
-    return new KernelFindings(
-        COUNTS,
-        true,
-        actions,
-        List.of(
-            new PropertyReport(BUG, "invariant", violations.isEmpty(), 10),
-            new PropertyReport("ReachNowhere", "reach", false, 0)),
-        violations,
-        outcome);
+    var findings =
+        new KernelFindings(
+            COUNTS,
+            true,
+            actions,
+            List.of(
+                new PropertyReport(BUG, "invariant", violations.isEmpty(), 10),
+                new PropertyReport("ReachNowhere", "reach", false, 0)),
+            violations);
+    return new Kernel(findings, outcome);
   }
 
   private static TlcResult tlc(tern.checker.tlc.Verdict verdict, long distinct, long generated) {
@@ -97,7 +105,7 @@ class JudgeTest {
 
   @Test
   void whatIsAsTheManifestSaysIsAsExpected() {
-    var report = Judge.judge(work(expected(10, "ab"), "AuthPin"), tlc(), kernel(NONE, equal(0)));
+    var report = judge(work(expected(10, "ab"), "AuthPin"), tlc(), kernel(NONE, equal(0)));
     assertEquals(Verdict.AS_EXPECTED, report.verdict());
     assertTrue(report.equal());
     assertEquals("ab", report.graphHash());
@@ -105,7 +113,7 @@ class JudgeTest {
 
   @Test
   void anExpectedViolationIsAsExpected() {
-    var report = Judge.judge(work(expected(10, "ab", known(2))), tlc(), kernel(ONE, equal(0)));
+    var report = judge(work(expected(10, "ab", known(2))), tlc(), kernel(ONE, equal(0)));
     assertEquals(Verdict.AS_EXPECTED, report.verdict());
     assertEquals("Mend", report.repair(report.violations().getFirst()));
   }
@@ -113,8 +121,7 @@ class JudgeTest {
   @Test
   void everyNumberThatDriftsIsTold() {
     assertDifferent(
-        Judge.judge(
-            work(expected(11, "cd"), "AuthUnpin", "ReachNowhere"), tlc(), kernel(NONE, equal(0))),
+        judge(work(expected(11, "cd"), "AuthUnpin", "ReachNowhere"), tlc(), kernel(NONE, equal(0))),
         "distinct states: 10, the manifest says 11",
         "the graph's hash: ab, the manifest says cd",
         "AuthUnpin is not reached, the manifest says it is",
@@ -124,13 +131,13 @@ class JudgeTest {
   @Test
   void aViolationThatComesGoesOrMovesIsTold() {
     assertDifferent(
-        Judge.judge(work(expected(10, "ab")), tlc(), kernel(ONE, equal(0))),
+        judge(work(expected(10, "ab")), tlc(), kernel(ONE, equal(0))),
         "SomethingInv is violated in 2 steps, which is not expected");
     assertDifferent(
-        Judge.judge(work(expected(10, "ab", known(2))), tlc(), kernel(NONE, equal(0))),
+        judge(work(expected(10, "ab", known(2))), tlc(), kernel(NONE, equal(0))),
         "SomethingInv is not violated; in 2 steps it should be");
     assertDifferent(
-        Judge.judge(work(expected(10, "ab", known(3))), tlc(), kernel(ONE, equal(0))),
+        judge(work(expected(10, "ab", known(3))), tlc(), kernel(ONE, equal(0))),
         "steps to violate SomethingInv: 2, the manifest says 3");
   }
 
@@ -138,8 +145,7 @@ class JudgeTest {
   void aMismatchOfSpecAndKernelIsADifferenceOfItsOwn() {
     var mismatch = new Mismatch.Truth(List.of(), Value.tuple(), BUG, true, false);
     var report =
-        Judge.judge(
-            work(expected(10, "ab")), tlc(), kernel(NONE, new Outcome.Different(mismatch, 7)));
+        judge(work(expected(10, "ab")), tlc(), kernel(NONE, new Outcome.Different(mismatch, 7)));
     assertDifferent(report, "spec and kernel differ, after 7 equal states");
     assertEquals(mismatch, report.mismatch());
   }
@@ -148,7 +154,7 @@ class JudgeTest {
   void aMismatchEndsTlcAndTheKernelIsJudgedAllTheSame() {
     var mismatch = new Mismatch.Truth(List.of(), Value.tuple(), BUG, true, false);
     assertDifferent(
-        Judge.judge(
+        judge(
             work(expected(11, "ab")),
             tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),
             kernel(NONE, new Outcome.Different(mismatch, 7))),
@@ -160,9 +166,9 @@ class JudgeTest {
   void aTemporalPropertyHoldsOnlyIfTlcHasComeToTheEnd() {
     var ends =
         new Expected(10, 20, 5, "ab", List.of("EverythingEndsProp"), List.<Manifest.Violation>of());
-    assertTrue(holds(Judge.judge(work(ends), tlc(), kernel(NONE, equal(0)))));
+    assertTrue(holds(judge(work(ends), tlc(), kernel(NONE, equal(0)))));
     var cancelled = tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4);
-    assertFalse(holds(Judge.judge(work(ends), cancelled, kernel(NONE, new Outcome.Unfinished(2)))));
+    assertFalse(holds(judge(work(ends), cancelled, kernel(NONE, new Outcome.Unfinished(2)))));
   }
 
   private static boolean holds(Report report) {
@@ -174,8 +180,7 @@ class JudgeTest {
   @Test
   void tlcMustCountWhatTheKernelCounts() {
     assertDifferent(
-        Judge.judge(
-            work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 9, 21), kernel(NONE, equal(0))),
+        judge(work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 9, 21), kernel(NONE, equal(0))),
         "TLC counts 9 states, 20 transitions, depth 5, "
             + "the kernel 10 states, 20 transitions, depth 5");
   }
@@ -183,7 +188,7 @@ class JudgeTest {
   @Test
   void whatTheSpecAllowsTwiceIsCountedOnce() {
     var report =
-        Judge.judge(
+        judge(
             work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 10, 26), kernel(NONE, equal(5)));
     assertEquals(20, Objects.requireNonNull(report.spec()).transitions());
     assertEquals(Verdict.HOLDS, report.verdict());
@@ -191,7 +196,7 @@ class JudgeTest {
 
   @Test
   void withoutExpectationsAViolationIsOne() {
-    assertEquals(Verdict.VIOLATED, Judge.judge(work(null), tlc(), kernel(ONE, equal(0))).verdict());
+    assertEquals(Verdict.VIOLATED, judge(work(null), tlc(), kernel(ONE, equal(0))).verdict());
   }
 
   @Test
@@ -202,7 +207,7 @@ class JudgeTest {
                 new TraceStep(ActionCall.INIT, Value.tuple()), new TraceStep(PIN, Value.tuple())),
             null);
     var report =
-        Judge.judge(
+        judge(
             work(null),
             tlc(new tern.checker.tlc.Verdict.InvariantViolated(BUG, behaviour), 3, 4),
             kernel(NONE, equal(0)));
@@ -212,12 +217,11 @@ class JudgeTest {
 
   @Test
   void aLargeModelIsJudgedByTheKernelAlone() {
-    var report =
-        Judge.judge(work(expected(10, ""), "AuthPin"), null, kernel(NONE, new Outcome.Alone()));
+    var report = judge(work(expected(10, ""), "AuthPin"), null, kernel(NONE, new Outcome.Alone()));
     assertEquals(Verdict.AS_EXPECTED, report.verdict());
     assertNull(report.spec());
     assertDifferent(
-        Judge.judge(work(expected(11, "")), null, kernel(NONE, new Outcome.Alone())),
+        judge(work(expected(11, "")), null, kernel(NONE, new Outcome.Alone())),
         "distinct states: 10, the manifest says 11");
   }
 
@@ -225,7 +229,7 @@ class JudgeTest {
   void whatHasNoTimeIsUnfinished() {
     assertEquals(
         Verdict.UNFINISHED,
-        Judge.judge(
+        judge(
                 work(expected(10, "ab")),
                 tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),
                 kernel(NONE, new Outcome.Unfinished(2)))

@@ -63,6 +63,7 @@ class ReportTest {
         SPEC,
         KERNEL,
         true,
+        false,
         actions,
         "ab",
         List.of(
@@ -89,6 +90,7 @@ class ReportTest {
         SPEC,
         KERNEL,
         false,
+        false,
         new TreeMap<>(),
         "",
         List.of(new PropertyReport("NoAssertionInv", "invariant", true, 1500)),
@@ -105,6 +107,7 @@ class ReportTest {
         work("seed", expected),
         null,
         KERNEL,
+        false,
         false,
         new TreeMap<>(),
         "",
@@ -149,7 +152,7 @@ class ReportTest {
         {"name":"ReachHandover","kind":"reach","holds":false,"states":0,"decided":false},
         {"name":"ReachCancel","kind":"reach","holds":true,"states":3},
         {"name":"EndsProp","kind":"temporal","holds":false,"states":0,"decided":false}],
-        "violations":[],"verdict":"out of time"}
+        "violations":[],"verdict":"out of time","cached":false}
         """
             .replace("\n", ""),
         ReportJson.line(report).replaceFirst(".*?(?=\"properties\")", ""));
@@ -161,6 +164,7 @@ class ReportTest {
         work("sound", new Expected(1500, 2600, 12, "", List.of(), List.of())),
         null,
         KERNEL,
+        false,
         false,
         new TreeMap<>(),
         "",
@@ -188,7 +192,7 @@ class ReportTest {
         "kernel":{"distinct":1500,"transitions":2600,"depth":12,"seconds":0.75},
         "equal":null,"actions":{},"graphHash":"",
         "properties":[{"name":"NoAssertionInv","kind":"invariant","holds":true,"states":1500}],
-        "violations":[],"verdict":"as expected"}
+        "violations":[],"verdict":"as expected","cached":false}
         """
             .replace("\n", ""),
         ReportJson.line(alone()));
@@ -233,7 +237,7 @@ class ReportTest {
         {"name":"ReachHandover","kind":"reach","holds":true,"states":3}],
         "violations":[{"property":"HandleExportCancelUnknown","steps":1,
         "trace":[{"action":"ExportDir","params":{"r":0,"d":"/a","p":1}}],
-        "repair":"IgnoreUnknownCancel"}],"verdict":"as expected"}
+        "repair":"IgnoreUnknownCancel"}],"verdict":"as expected","cached":false}
         """
             .replace("\n", ""),
         ReportJson.line(violating()));

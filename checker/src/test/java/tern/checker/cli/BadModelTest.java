@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.cli.MainTest.Outcome;
 
 /// What is wrong with a model, or with what a trace says of its own, is one line with its place.
+@Isolated
 final class BadModelTest {
   @TempDir private Path directory = Path.of("");
 

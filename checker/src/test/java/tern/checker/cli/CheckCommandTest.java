@@ -9,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.cli.MainTest.Outcome;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Isolated
 class CheckCommandTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -65,7 +67,8 @@ class CheckCommandTest {
             "graphHash",
             "properties",
             "violations",
-            "verdict"),
+            "verdict",
+            "cached"),
         List.copyOf(report.propertyNames()));
     assertEquals(report.at("/spec/distinct"), report.at("/kernel/distinct"));
     assertEquals("holds", report.at("/verdict").stringValue());
@@ -226,5 +229,11 @@ class CheckCommandTest {
     assertEquals(2, MainTest.tern("check", "tiny", "--set", "MaxPins=many").status());
     assertEquals(2, MainTest.tern("check", "tiny", "--repair", "Nothing").status());
     assertEquals(2, MainTest.tern("check", "tiny", "--tlc", "nowhere.jar").status());
+    assertRefused(
+        MainTest.tern("check", "tiny", "--fresh", "--kernel-only"),
+        "--fresh runs TLC and --kernel-only does not: give only one of them");
+    assertRefused(
+        MainTest.tern("check", "tiny", "--shard", "3/3"),
+        "--shard 3/3: more shards than cases; use at most 2");
   }
 }

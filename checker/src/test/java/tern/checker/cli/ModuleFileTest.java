@@ -11,8 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.cli.MainTest.Outcome;
 
+@Isolated
 final class ModuleFileTest {
   private final Path directory;
   private final TemporaryHome home;

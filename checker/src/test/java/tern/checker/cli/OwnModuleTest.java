@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import tern.checker.model.ModelFile;
 import tern.kernel.cluster.Shapes;
 
 /// A model whose topology and invariant are in a module beside it.
+@Isolated
 final class OwnModuleTest {
   private static final String NOTE =
       "tern: Home.cfg:8: not checked here, only TLC can check OneFreezeInv: see tern check Home.cfg\n";

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /// A home with the spec and one tiny model, in which a test may break things. It is the home until
-/// it is closed.
+/// it is closed. The home is a system property, so a test class that uses this must be `@Isolated`.
 final class TemporaryHome implements AutoCloseable {
   private static final String PROPERTY = "tern.home";
   private static final String MODEL =

@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.ExploreProgress;
@@ -115,6 +117,28 @@ class ConformanceTest {
     assertEquals(Map.of("Fill", 32L, "Empty", 32L, "Pour", 32L), certificate.specActions());
     assertEquals(16L, certificate.kernelActions().get("FILL_BIG"));
     assertEquals("ad06e2bee5b09ac0c70afad1d041c062", certificate.graphHash());
+  }
+
+  private static GraphDigest digest(List<Question<Water, Water>> questions) {
+    var graph = new Explorer(1).explore(new Jugs(), questions, Limits.NONE, ExploreProgress.NONE);
+    return GraphDigest.of(graph, new AsInSpec(), ConformProgress.NONE).orElseThrow();
+  }
+
+  private static GraphDigest digest(String name, Predicate<Water> predicate) {
+    return digest(List.of(Question.ofState(name, Question.Kind.REACH, predicate)));
+  }
+
+  @Test
+  void theGraphIsHashedWithoutTlcAsInACertificate() {
+    assertEquals("ad06e2bee5b09ac0c70afad1d041c062", digest(QUESTIONS).graphHash());
+  }
+
+  @Test
+  void theDigestCoversTheNameOfEachPredicateAndTheStatesInWhichItHolds() {
+    var digest = digest("P", new Water(3, 5)::equals);
+    assertEquals(digest, digest("P", new Water(3, 5)::equals));
+    assertNotEquals(digest, digest("P", new Water(3, 0)::equals));
+    assertNotEquals(digest, digest("Q", new Water(3, 5)::equals));
   }
 
   @Test

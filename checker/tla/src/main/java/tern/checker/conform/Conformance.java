@@ -1,13 +1,12 @@
 package tern.checker.conform;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -36,12 +35,9 @@ public final class Conformance<S, E> implements GraphListener {
   private final KernelSide<S, E> kernel;
   private final StateGraph<S, E> graph;
   private final ConformProgress progress;
-  private final List<String> names = new ArrayList<>();
-  private final List<Integer> places = new ArrayList<>();
   private final BitSet found = new BitSet();
   private final Queue<Integer> waiting = new ArrayDeque<>();
   private final SortedMap<String, Long> specActions = new TreeMap<>();
-  private final GraphHash hash = new GraphHash();
   private int done;
   private long repeated;
   private @Nullable Mismatch mismatch;
@@ -52,31 +48,21 @@ public final class Conformance<S, E> implements GraphListener {
   /// @param progress is asked after each state whether to go on
   public Conformance(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
-    if (!graph.complete()) {
-      throw new IllegalArgumentException("a graph of which something is missing");
-    }
     this.graph = graph;
-    this.kernel = new KernelSide<>(graph, translation, hash);
+    this.kernel = new KernelSide<>(graph, translation);
     this.progress = progress;
-    for (int i = 0; i < graph.questions().size(); i++) {
-      if (graph.questions().get(i).isOfStates()) {
-        names.add(graph.questions().get(i).name());
-        places.add(i);
-      }
-    }
   }
 
   /// The questions about states that the kernel was asked.
   @Override
   public List<String> predicates() {
-    return names;
+    return kernel.predicates();
   }
 
   @Override
   public boolean begin(List<Value> theirs) {
     var ours = new LinkedHashMap<Value, Integer>();
     for (int start = 0; start < graph.starts(); start++) {
-      hash.addInitial(kernel.digest(start));
       ours.put(kernel.value(start), start);
     }
     if (!Set.copyOf(theirs).equals(ours.keySet())) {
@@ -134,19 +120,22 @@ public final class Conformance<S, E> implements GraphListener {
   }
 
   private @Nullable Mismatch compare(int at, Expansion theirs) {
-    for (int i = 0; i < places.size(); i++) {
-      boolean ours = graph.isTrue(places.get(i), at);
+    var names = kernel.predicates();
+    var truths = kernel.truths(at);
+    for (int i = 0; i < names.size(); i++) {
+      boolean ours = truths.get(i);
       if (ours != theirs.truths().get(i)) {
         return new Mismatch.Truth(kernel.path(at), theirs.state(), names.get(i), !ours, ours);
       }
     }
     var ours = kernel.takeSteps(at);
     var spec = distinct(theirs.successors());
-    if (!spec.equals(ours.keySet())) {
+    var successors = spec.stream().map(ours::get).filter(Objects::nonNull).toList();
+    if (successors.size() != spec.size() || successors.size() != ours.size()) {
       return new Mismatch.Steps(
           kernel.path(at), theirs.state(), Comparison.extraSteps(spec, ours.keySet()));
     }
-    findAll(spec, ours);
+    successors.forEach(this::find);
     return null;
   }
 
@@ -161,15 +150,6 @@ public final class Conformance<S, E> implements GraphListener {
       }
     }
     return distinct;
-  }
-
-  private void findAll(Set<TraceStep> steps, Map<TraceStep, Integer> numbers) {
-    for (var step : steps) {
-      Integer number = numbers.get(step);
-      if (number != null) {
-        find(number);
-      }
-    }
   }
 
   /// How the comparison ends, when TLC has ended with this verdict. A [TlcException] says why the
@@ -192,7 +172,18 @@ public final class Conformance<S, E> implements GraphListener {
 
   private Certificate certificate() {
     return new Certificate(
-        done, kernel.transitions(), repeated, specActions, graph.actionCounts(), hash.toString());
+        done,
+        kernel.transitions(),
+        repeated,
+        specActions,
+        graph.actionCounts(),
+        digest().graphHash());
+  }
+
+  /// The hashes of the states compared so far. After an [Outcome.Equal] they describe TLC's graph
+  /// as well as the kernel's.
+  public GraphDigest digest() {
+    return kernel.digest();
   }
 
   /// Up to the last state of the behaviour, both sides are equal.

@@ -4,16 +4,18 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import tern.checker.tlc.ActionCall;
+import java.util.BitSet;
+import java.util.List;
 import tern.checker.value.Value;
 import tern.checker.value.ValueEncoder;
 
 /// A hash of a labelled graph: the sum, in two lanes of 64 bits, of a SHA-256 for the initial state
-/// and one for every step. It depends neither on the order in which they come nor on the JVM.
+/// and one for every step. It depends neither on the order in which they come nor on the JVM. A
+/// second sum covers the values of the predicates in every state.
 final class GraphHash {
   private final MessageDigest sha = sha256();
-  private long high;
-  private long low;
+  private final Sum steps = new Sum();
+  private final Sum truths = new Sum();
 
   /// The hash of a state: of the one encoding that its value has.
   Digest state(Value state) {
@@ -21,24 +23,43 @@ final class GraphHash {
   }
 
   void addInitial(Digest state) {
-    add("Init", state, state);
+    addStep(state, "Init", state);
   }
 
-  void addStep(Digest from, ActionCall action, Digest to) {
-    add(action.toString(), from, to);
-  }
-
-  private void add(String label, Digest from, Digest to) {
+  void addStep(Digest from, String label, Digest to) {
     sha.update(from.bytes());
     sha.update(to.bytes());
-    var mixed = digest(sha.digest(label.getBytes(StandardCharsets.UTF_8)));
-    high += mixed.high();
-    low += mixed.low();
+    steps.add(digest(sha.digest(label.getBytes(StandardCharsets.UTF_8))));
   }
 
-  @Override
-  public String toString() {
-    return "%016x%016x".formatted(high, low);
+  /// Adds the values of the predicates in a state, one bit each.
+  void addTruths(Digest state, BitSet values) {
+    sha.update(state.bytes());
+    truths.add(digest(sha.digest(values.toByteArray())));
+  }
+
+  /// Adds the names of the predicates, in the order of their bits.
+  void addPredicates(List<String> names) {
+    truths.add(digest(sha.digest(String.join(" ", names).getBytes(StandardCharsets.UTF_8))));
+  }
+
+  GraphDigest result() {
+    return new GraphDigest(steps.toString(), truths.toString());
+  }
+
+  private static final class Sum {
+    private long high;
+    private long low;
+
+    void add(Digest digest) {
+      high += digest.high();
+      low += digest.low();
+    }
+
+    @Override
+    public String toString() {
+      return "%016x%016x".formatted(high, low);
+    }
   }
 
   /// The first 128 bits of a SHA-256.

@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,18 +16,44 @@ import tern.checker.value.Value;
 final class KernelSide<S, E> {
   private final StateGraph<S, E> graph;
   private final Translation<S, E> translation;
-  private final GraphHash hash;
+  private final GraphHash hash = new GraphHash();
+  private final List<String> predicates = new ArrayList<>();
+  private final List<Integer> questions = new ArrayList<>();
   private final Map<Integer, Value> ahead = new HashMap<>();
   private final Map<E, ActionCall> actions = new HashMap<>();
+  private final Map<E, String> labels = new HashMap<>();
   private final GraphHash.Digest[] digests;
   private final BitSet taken = new BitSet();
   private long transitions;
 
-  KernelSide(StateGraph<S, E> graph, Translation<S, E> translation, GraphHash hash) {
+  KernelSide(StateGraph<S, E> graph, Translation<S, E> translation) {
+    if (!graph.complete()) {
+      throw new IllegalArgumentException("a graph of which something is missing");
+    }
     this.graph = graph;
     this.translation = translation;
-    this.hash = hash;
     this.digests = new GraphHash.Digest[graph.size()];
+    for (int i = 0; i < graph.questions().size(); i++) {
+      if (graph.questions().get(i).isOfStates()) {
+        predicates.add(graph.questions().get(i).name());
+        questions.add(i);
+      }
+    }
+    hash.addPredicates(predicates);
+  }
+
+  /// The names of the questions about states.
+  List<String> predicates() {
+    return predicates;
+  }
+
+  /// The values of the [#predicates] in a state.
+  BitSet truths(int number) {
+    var truths = new BitSet();
+    for (int i = 0; i < questions.size(); i++) {
+      truths.set(i, graph.isTrue(questions.get(i), number));
+    }
+    return truths;
   }
 
   /// The state with this number.
@@ -34,28 +61,46 @@ final class KernelSide<S, E> {
     return taken.get(number) ? translate(number) : ahead.computeIfAbsent(number, this::translate);
   }
 
-  GraphHash.Digest digest(int number) {
+  /// The steps from a state, each with the number of the state after it. They are taken once, and
+  /// go into the hash.
+  Map<TraceStep, Integer> takeSteps(int number) {
+    var steps = new LinkedHashMap<TraceStep, Integer>();
+    take(number, (event, next) -> steps.put(new TraceStep(action(event), value(next)), next));
+    return steps;
+  }
+
+  /// Adds a state and its steps to the hash, for a caller that does not need the steps.
+  void addToHash(int number) {
+    take(number, (_, _) -> {});
+  }
+
+  private void take(int number, StateGraph.StepVisitor<E> visitor) {
+    var from = digest(number);
+    if (number < graph.starts()) {
+      hash.addInitial(from);
+    }
+    hash.addTruths(from, truths(number));
+    graph.forEachStep(
+        number,
+        (event, successor) -> {
+          visitor.visit(event, successor);
+          hash.addStep(from, label(event), digest(successor));
+          transitions++;
+        });
+    ahead.remove(number);
+    taken.set(number);
+  }
+
+  private GraphHash.Digest digest(int number) {
     if (digests[number] == null) {
       digests[number] = hash.state(value(number));
     }
     return digests[number];
   }
 
-  /// The steps from a state, each with the number of the state after it. They are taken once, and
-  /// go into the hash.
-  Map<TraceStep, Integer> takeSteps(int number) {
-    var steps = new LinkedHashMap<TraceStep, Integer>();
-    graph.forEachStep(
-        number,
-        (event, successor) -> {
-          var action = action(event);
-          steps.put(new TraceStep(action, value(successor)), successor);
-          hash.addStep(digest(number), action, digest(successor));
-          transitions++;
-        });
-    ahead.remove(number);
-    taken.set(number);
-    return steps;
+  /// The hashes of the states and steps that were taken.
+  GraphDigest digest() {
+    return hash.result();
   }
 
   /// How many steps were taken.
@@ -70,6 +115,10 @@ final class KernelSide<S, E> {
 
   private ActionCall action(E event) {
     return actions.computeIfAbsent(event, translation::action);
+  }
+
+  private String label(E event) {
+    return labels.computeIfAbsent(event, _ -> action(event).toString());
   }
 
   private Value translate(int number) {

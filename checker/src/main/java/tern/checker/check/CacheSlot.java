@@ -1,0 +1,38 @@
+package tern.checker.check;
+
+import java.util.List;
+import java.util.Optional;
+import tern.checker.tlc.TlcSpec;
+
+/// The place of one case in the cache.
+final class CacheSlot {
+  private final TlcUse.Cached use;
+  private final TlcInputs inputs;
+  private final List<TlcSpec> runs;
+  private final String key;
+
+  private CacheSlot(TlcUse.Cached use, TlcInputs inputs, List<TlcSpec> runs, String key) {
+    this.use = use;
+    this.inputs = inputs;
+    this.runs = runs;
+    this.key = key;
+  }
+
+  /// The slot for these runs of TLC, or empty if they cannot be cached.
+  static Optional<CacheSlot> of(TlcUse use, TlcInputs inputs, List<TlcSpec> runs) {
+    return use instanceof TlcUse.Cached cached
+        ? inputs.key(runs).map(key -> new CacheSlot(cached, inputs, runs, key))
+        : Optional.empty();
+  }
+
+  Optional<TlcCache.Entry> read() {
+    return use.fresh() ? Optional.empty() : use.cache().get(key);
+  }
+
+  /// Stores a result, unless a module was edited while TLC ran.
+  void write(TlcCache.Entry entry) {
+    if (inputs.key(runs).equals(Optional.of(key))) {
+      use.cache().put(key, entry);
+    }
+  }
+}

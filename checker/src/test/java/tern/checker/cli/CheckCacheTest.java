@@ -1,0 +1,108 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import tern.checker.cli.MainTest.Outcome;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `tern check` with a cache, and with `--kernel-only`.
+@Isolated
+final class CheckCacheTest {
+  private static final String CACHE = "tern.cache";
+
+  private final TemporaryHome home;
+
+  CheckCacheTest(@TempDir Path directory) {
+    home = new TemporaryHome(directory);
+    System.setProperty(CACHE, home.file("cache").toString());
+  }
+
+  @AfterEach
+  void end() {
+    System.clearProperty(CACHE);
+    home.close();
+  }
+
+  private static Outcome check(int status, String... options) {
+    var words = Stream.concat(Stream.of("check", "tiny", "--protocol", "seed"), Stream.of(options));
+    var outcome = MainTest.tern(words.toArray(String[]::new));
+    assertEquals(status, outcome.status(), outcome.toString());
+    return outcome;
+  }
+
+  /// A JSON report without its times.
+  private static ObjectNode json(Outcome outcome) {
+    var text = outcome.out().replaceAll(",\"seconds\":[0-9.]+", "");
+    return (ObjectNode) JsonMapper.builder().build().readTree(text);
+  }
+
+  private static void assertSays(String text, Outcome outcome) {
+    assertTrue(outcome.out().contains(text), outcome.toString());
+  }
+
+  @Test
+  void aCachedRowIsMarkedAndOtherwiseEqualUntilTheSpecChanges() {
+    var fresh = json(check(0, "--json", "--fresh"));
+    assertFalse(fresh.get("cached").booleanValue());
+    assertEquals(fresh.deepCopy().put("cached", true), json(check(0, "--json")));
+    var table = check(0);
+    assertSays("properties hold (cached)\n", table);
+    assertSays("1 of 1 used TLC's cached result; --fresh runs TLC again\n", table);
+    assertEquals(fresh, json(check(0, "--json", "--fresh")));
+
+    home.replace("spec/Properties.tla", "NoAssertionInv == Alive", "NoAssertionInv == ~Alive");
+    assertSays("NoAssertionInv", check(1));
+  }
+
+  @Test
+  void aViolationOfANamedPropertyIsNotCached() {
+    home.replace(
+        "spec/Reachability.tla",
+        "ReachExportLocking ==",
+        "IdleInv == \\A r \\in Ranks : mds[r].exports = Empty\nReachExportLocking ==");
+    home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT IdleInv");
+    assertSays("tiny seed: IdleInv, in 1 step", check(1));
+    assertFalse(Files.exists(home.file("cache")));
+  }
+
+  @Test
+  void aCacheThatCannotBeWrittenChangesNoVerdict() throws IOException {
+    Files.createFile(home.file("cache"));
+    var outcome = check(0);
+    assertSays("1 holds\n", outcome);
+    assertTrue(outcome.err().matches("tern: cannot write to the cache in .*\n"), outcome.err());
+  }
+
+  @Test
+  void theKernelAloneIsComparedWithThePinnedHashAndTheReportSaysSo() {
+    home.write("spec/Exporting.tla", "TLC cannot read this.");
+    var report = json(check(0, "--kernel-only", "--json"));
+    assertTrue(report.get("spec").isNull() && report.get("equal").isNull(), report.toString());
+    var hash = report.get("graphHash").stringValue();
+    home.write(
+        "spec/models/manifest.json",
+        """
+        {"models": [{"name": "tiny", "theme": "t", "purpose": "p", "set": "default", "seed":
+          {"distinct": %s, "transitions": %s, "depth": %s, "graphHash": "%s", "violations": []}}]}
+        """
+            .formatted(
+                report.at("/kernel/distinct"),
+                report.at("/kernel/transitions"),
+                report.at("/kernel/depth"),
+                hash));
+    assertSays("Kernel only: the spec and the properties", check(0, "--kernel-only"));
+    home.replace("spec/models/manifest.json", hash, "00");
+    assertSays("the graph's hash: " + hash + ", the manifest says 00", check(1, "--kernel-only"));
+  }
+}

@@ -1,0 +1,24 @@
+package tern.checker.conform;
+
+import java.util.Optional;
+import tern.checker.engine.StateGraph;
+
+/// Hashes of everything that a [Conformance] compares, 128 bits each, in hexadecimal.
+///
+/// @param graphHash covers the initial states and all steps, as in a [Certificate]
+/// @param truthHash covers the names of the state predicates, and their values in every state
+public record GraphDigest(String graphHash, String truthHash) {
+
+  /// Hashes a complete graph without TLC. The result is empty if `progress` cancels the work.
+  public static <S, E> Optional<GraphDigest> of(
+      StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
+    var kernel = new KernelSide<>(graph, translation);
+    for (int state = 0; state < graph.size(); state++) {
+      kernel.addToHash(state);
+      if (!progress.at(state + 1, graph.size())) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(kernel.digest());
+  }
+}
