@@ -1,182 +1,131 @@
 package tern.checker.spec;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vavr.collection.Vector;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AfterContainer;
+import net.jqwik.api.lifecycle.BeforeContainer;
+import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.model.ModelFile;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TraceStep;
-import tern.checker.value.Diff;
-import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
-import tern.kernel.cluster.Model;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
 import tern.words.codec.ModelCodec;
 
-/// Random behaviours of the spec are behaviours of the kernel, and the other way round.
+/// Replays random traces of TLC on the kernel, and random traces of the kernel on the spec. A
+/// failure shrinks to a short trace and prints as a sequence diagram.
+///
+/// Run them alone with `mvn -Preplay -Dquick test`.
+@PropertyDefaults(shrinking = ShrinkingMode.FULL)
 class TraceReplayProperties {
-  private static final int LENGTH = 120;
-  private static final Map<String, SpecService> SERVICES = new HashMap<>();
-  private static final ClusterCodec CLUSTERS = new ClusterCodec();
-  private static final EventCodec EVENTS = new EventCodec();
+  private static final Set<String> ACTIONS = new EventCodec().names().keySet();
+  private static final Map<String, Replays> REPLAYS = new ConcurrentHashMap<>();
 
-  /// Every action is in one of them. `checker/tern check` compares them and all others, in every
-  /// state.
-  private static final List<ModelFile> MODELS = Specs.reaching(EVENTS.names().keySet());
+  /// Every action occurs in one of these models.
+  private static final List<ModelFile> MODELS = Specs.reaching(ACTIONS);
+
+  @BeforeContainer
+  static void startTlc() {
+    MODELS.parallelStream().forEach(file -> REPLAYS.put(file.name(), new Replays(file)));
+  }
 
   @AfterContainer
   static void closeAll() {
-    SERVICES.values().forEach(SpecService::close);
-    SERVICES.clear();
+    REPLAYS.values().forEach(Replays::close);
+    REPLAYS.clear();
   }
 
   @Provide
-  Arbitrary<ModelFile> models() {
-    return Arbitraries.of(MODELS);
+  Arbitrary<Trace> tlcTraces() {
+    return Arbitraries.fromGenerator(random -> anyModel(random).tlcTrace(random));
   }
 
-  @Property(tries = 100, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
-  void whatTheSpecDoesTheKernelDoes(@ForAll("models") ModelFile file, @ForAll long seed) {
-    replay(file, service(file).simulate(1, LENGTH, seed).getFirst());
+  @Provide
+  Arbitrary<Trace> kernelTraces() {
+    return Arbitraries.fromGenerator(random -> anyModel(random).kernelTrace(random));
   }
 
-  @Property(tries = 40, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
-  void whatTheKernelDoesTheSpecAllows(@ForAll("models") ModelFile file, @ForAll long seed) {
-    allowed(file, walk(model(file), new Random(seed)));
+  @Property(tries = 300)
+  void theKernelReplaysEveryTraceOfTlc(@ForAll("tlcTraces") Trace trace) {
+    replays(trace.model()).onKernel(trace);
   }
 
-  /// The actions of a walk of the kernel, each of which the spec must allow.
-  private static Set<String> allowed(ModelFile file, List<TraceStep> walk) {
-    var allowed = service(file).validate(walk.stream().map(TraceStep::state).toList());
-    var taken = new TreeSet<String>();
-    for (int i = 0; i < walk.size(); i++) {
-      var call = walk.get(i).action();
-      assertTrue(allowed.get(i).contains(call), "step " + i + ", " + call + ": " + allowed.get(i));
-      taken.add(call.name());
-    }
-    taken.remove(ActionCall.INIT.name());
-    return taken;
+  @Property(tries = 40)
+  void theSpecAllowsEveryTraceOfTheKernel(@ForAll("kernelTraces") Trace trace) {
+    replays(trace.model()).onSpec(trace);
   }
 
-  /// Random behaviours may miss what is rare: the kernel has a shortest walk with each action.
+  /// Random traces may miss a rare action, so the kernel searches a shortest trace with each.
   @Example
-  void theSpecAllowsAWalkWithEachAction() {
-    var missing = new TreeSet<>(EVENTS.names().keySet());
+  void theSpecAllowsATraceWithEachAction() {
+    var missing = new TreeSet<>(ACTIONS);
     for (var file : MODELS) {
-      // The longest have most of the others in them.
-      for (var walk : shortest(model(file), missing).reversed()) {
-        if (missing.contains(walk.getLast().action().name())) {
-          missing.removeAll(allowed(file, walk));
+      // The longest traces contain most of the other actions.
+      for (var trace : shortest(file, missing).reversed()) {
+        if (missing.contains(trace.actions().getLast().name())) {
+          replays(file).onSpec(trace);
+          trace.actions().forEach(action -> missing.remove(action.name()));
         }
       }
     }
     assertEquals(Set.of(), missing);
   }
 
-  /// A shortest walk with each of some actions that the model has.
-  private static List<List<TraceStep>> shortest(Model model, Set<String> actions) {
-    var graph =
-        new Explorer(1)
-            .explore(new ClusterSystem(model), List.of(), Limits.NONE, (_, _, _, _) -> {});
+  /// A shortest trace for each of the actions that occurs in a model.
+  private static List<Trace> shortest(ModelFile file, Set<String> actions) {
+    var system = new ClusterSystem(ModelCodec.decode(file.config().constants()));
+    var graph = new Explorer(1).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);
     var left = new TreeSet<>(actions);
-    var walks = new ArrayList<List<TraceStep>>();
+    var traces = new ArrayList<Trace>();
     for (int number = 0; number < graph.size() && !left.isEmpty(); number++) {
       int from = number;
       graph.forEachStep(
           from,
           (event, to) -> {
             if (left.remove(event.getClass().getSimpleName())) {
-              walks.add(walk(graph.path(from), event, graph.state(to)));
+              traces.add(trace(file, graph.path(from), event, graph.state(to)));
             }
           });
     }
-    return walks;
+    return traces;
   }
 
-  private static List<TraceStep> walk(Path<Cluster, Event> path, Event event, Cluster end) {
-    var walk = new ArrayList<TraceStep>();
-    walk.add(new TraceStep(ActionCall.INIT, state(path.initial())));
-    path.steps()
-        .forEach(step -> walk.add(new TraceStep(EVENTS.encode(step.event()), state(step.next()))));
-    walk.add(new TraceStep(EVENTS.encode(event), state(end)));
-    return walk;
+  private static Trace trace(ModelFile file, Path<Cluster, Event> path, Event last, Cluster end) {
+    var replays = replays(file);
+    var steps = new ArrayList<TraceStep>();
+    steps.add(new TraceStep(ActionCall.INIT, new ClusterCodec().encode(path.initial())));
+    path.steps().forEach(step -> steps.add(replays.step(step.event(), step.next())));
+    steps.add(replays.step(last, end));
+    return new Trace(file, steps);
   }
 
-  private static void replay(ModelFile file, List<TraceStep> trace) {
-    var model = model(file);
-    var cluster = Cluster.initial(model);
-    assertEquals(trace.getFirst().state(), CLUSTERS.encode(cluster));
-    for (var step : trace.subList(1, trace.size())) {
-      cluster = apply(model, cluster, EVENTS.decode(step.action()));
-      assertEquals(List.of(), Diff.between(step.state(), CLUSTERS.encode(cluster)), step::toString);
-    }
+  private static Replays anyModel(Random random) {
+    return replays(MODELS.get(random.nextInt(MODELS.size())));
   }
 
-  private static List<TraceStep> walk(Model model, Random random) {
-    var cluster = Cluster.initial(model);
-    var walk = new ArrayList<TraceStep>();
-    walk.add(new TraceStep(ActionCall.INIT, state(cluster)));
-    for (var events = cluster.enabled(model);
-        !events.isEmpty() && walk.size() < LENGTH;
-        events = cluster.enabled(model)) {
-      var event = next(events, random);
-      cluster = apply(model, cluster, event);
-      walk.add(new TraceStep(EVENTS.encode(event), state(cluster)));
-    }
-    return walk;
-  }
-
-  /// Ranks die now and then only: else hardly a walk would get as far as the journals.
-  private static Event next(Vector<Event> events, Random random) {
-    var living = events.reject(event -> event instanceof Event.Failing);
-    var choice = living.isEmpty() || random.nextInt(20) == 0 ? events : living;
-    return choice.get(random.nextInt(choice.size()));
-  }
-
-  private static Cluster apply(Model model, Cluster cluster, Event event) {
-    return switch (cluster.apply(model, event)) {
-      case Cluster.Outcome.Happened(var next) -> next;
-      case Cluster.Outcome.Disabled(var guard) ->
-          throw new AssertionError(event + " is held back by " + guard);
-    };
-  }
-
-  private static Value state(Cluster cluster) {
-    return CLUSTERS.encode(cluster);
-  }
-
-  private static Model model(ModelFile file) {
-    return ModelCodec.decode(file.config().constants());
-  }
-
-  private static SpecService service(ModelFile file) {
-    return SERVICES.computeIfAbsent(
-        file.name(),
-        _ -> SpecService.open(TlcJar.bundled(), Specs.spec("Migration", file.config()), 1));
+  private static Replays replays(ModelFile file) {
+    return requireNonNull(REPLAYS.get(file.name()));
   }
 }

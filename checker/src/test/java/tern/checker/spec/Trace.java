@@ -1,0 +1,86 @@
+package tern.checker.spec;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import net.jqwik.api.Shrinkable;
+import net.jqwik.api.ShrinkingDistance;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.model.ModelFile;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Value;
+import tern.harness.Paper;
+import tern.tla.trace.Behaviour;
+import tern.words.Actions;
+import tern.words.Diagram;
+import tern.words.Ending;
+import tern.words.Story;
+
+/// A behaviour of the spec or of the kernel, as a sample for jqwik.
+///
+/// @param steps the first one holds the initial state
+record Trace(ModelFile model, List<TraceStep> steps) {
+
+  /// A sample that shrinks by dropping runs of steps. The remaining actions are taken again by the
+  /// side that produced the trace, so every candidate is a behaviour of that side.
+  ///
+  /// @param successors the steps of that side from a state
+  record Sample(Trace value, Function<Value, List<TraceStep>> successors)
+      implements Shrinkable<Trace> {
+
+    @Override
+    public Stream<Shrinkable<Trace>> shrink() {
+      var actions = value.actions();
+      return Stream.iterate(actions.size(), size -> size > 0, size -> size / 2)
+          .flatMap(size ->
+              Stream.iterate(actions.size(), end -> end > 0, end -> end - size)
+                  .map(end -> Shrinker.without(actions, end, size)))
+          .map(rest -> new Sample(follow(rest), successors));
+    }
+
+    /// Takes each of the actions that is enabled when its turn comes.
+    private Trace follow(List<ActionCall> actions) {
+      var steps = new ArrayList<>(List.of(value.steps().getFirst()));
+      for (var action : actions) {
+        successors.apply(steps.getLast().state()).stream()
+            .filter(step -> step.action().equals(action))
+            .findFirst()
+            .ifPresent(steps::add);
+      }
+      return new Trace(value.model(), steps);
+    }
+
+    @Override
+    public ShrinkingDistance distance() {
+      return ShrinkingDistance.of(value.steps().size());
+    }
+  }
+
+  List<ActionCall> actions() {
+    return steps.stream().skip(1).map(TraceStep::action).toList();
+  }
+
+  /// A failure that draws the first `count` steps as a sequence diagram, with `problem` below it.
+  AssertionError failure(int count, String problem, List<?> details) {
+    var moves =
+        steps.subList(1, count + 1).stream()
+            .map(step ->
+                new Behaviour.Move(
+                    Actions.call(step.action().name(), step.action().parameters()), step.state()))
+            .toList();
+    var story = Story.of(new Behaviour(steps.getFirst().state(), moves));
+    var ending =
+        new Ending(true, "✗ " + problem).with(details.stream().map(String::valueOf).toList());
+    return new AssertionError(
+        "\n" + Diagram.of(story, List.of("Model " + model.name()), ending, Paper.PLAIN));
+  }
+
+  @Override
+  public String toString() {
+    return actions().stream().map(Actions::text).collect(joining(", ", model.name() + ": [", "]"));
+  }
+}
