@@ -24,7 +24,6 @@
     <module>checker/tla</module>
     <module>checker/words</module>
     <module>checker</module>
-    <module>checker/page</module>
     <module>checker/examples</module>
   </modules>
 
@@ -36,6 +35,12 @@
     <lombok.version>1.18.48</lombok.version>
     <!-- `-Dmaven.javadoc.skip=false` adds a Javadoc jar beside each jar, as .ci/run does. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- Tests with this tag run only in the profile of the same name. -->
+    <excludedGroups>exhaustive</excludedGroups>
+    <!-- The tests of most modules end before the optimising compiler pays off. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <!-- Whether the test classes of a module run concurrently. -->
+    <tests.classes>same_thread</tests.classes>
   </properties>
 
   <dependencyManagement>
@@ -171,52 +176,13 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <fork>true</fork>
           <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <!-- One argument: NullAway over all that is @NullMarked, picocli sets some fields, and no kernel result may be dropped. -->
-            <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec -XepOpt:CheckReturnValue:Packages=tern.kernel</arg>
             <!-- javac ends before the optimising compiler has earned its time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <!-- Bugs found at compile time. -->
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <!-- No null where the types say so; a check of Error Prone. -->
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-            <!-- The copies of records that are annotated with @With. -->
-            <path>
-              <groupId>org.projectlombok</groupId>
-              <artifactId>lombok</artifactId>
-              <version>${lombok.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <!-- Sources and Javadoc beside each jar, for whoever programs against it. -->
@@ -253,19 +219,20 @@
             <include>**/*Properties.java</include>
           </includes>
           <failIfNoTests>true</failIfNoTests>
-          <!-- InlineSmallCode for the reason that checker/tern gives. One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
-          <argLine>-Xmx4g -XX:+UseParallelGC -XX:InlineSmallCode=1000</argLine>
+          <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
+          <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
           <systemPropertyVariables>
             <tern.home>${maven.multiModuleProjectDirectory}</tern.home>
-            <!-- Tests start TLC for models that end before the second compiler has earned its time. -->
-            <tern.tlc.options>-XX:CompileThresholdScaling=1 -XX:TieredStopAtLevel=1</tern.tlc.options>
+            <!-- Tests start TLC for small models. It then needs no optimising compiler, and sizes its tables by a smaller heap. -->
+            <tern.tlc.options>-XX:CompileThresholdScaling=1 -XX:TieredStopAtLevel=1 -XX:MaxRAM=2g</tern.tlc.options>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
-          <!-- Only methods with @Execution(CONCURRENT) run beside each other, and no other class beside them. -->
+          <!-- Methods run concurrently only with @Execution(CONCURRENT). -->
           <properties>
             <configurationParameters>
               jqwik.database = target/jqwik-database
               junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = ${tests.classes}
               junit.jupiter.execution.parallel.config.strategy = dynamic
               junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
             </configurationParameters>
@@ -276,6 +243,119 @@
   </build>
 
   <profiles>
+    <!-- `-Dquick` builds only the libraries and the commands: no tests, no lint, no page. The class files are the same. -->
+    <profile>
+      <id>quick</id>
+      <activation><property><name>quick</name></property></activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- The plugin creates this directory before it compiles; the profile `relint` looks for it. -->
+              <generatedSourcesDirectory>${project.build.directory}/unlinted</generatedSourcesDirectory>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The browser page and the distribution. -->
+    <profile>
+      <id>page</id>
+      <activation><property><name>!quick</name></property></activation>
+      <modules>
+        <module>checker/page</module>
+      </modules>
+    </profile>
+    <!-- javac's warnings, Error Prone and NullAway, on sources and tests. -->
+    <profile>
+      <id>lint</id>
+      <activation><property><name>!quick</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <showWarnings>true</showWarnings>
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <!-- One argument: NullAway over all that is @NullMarked, picocli sets some fields, and no kernel result may be dropped. -->
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec -XepOpt:CheckReturnValue:Packages=tern.kernel</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <!-- Bugs found at compile time. -->
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <!-- No null where the types say so; a check of Error Prone. -->
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Deletes the classes of a quick build. Maven would take them for up to date, and skip the lint. -->
+    <profile>
+      <id>relint</id>
+      <activation>
+        <property><name>!quick</name></property>
+        <file><exists>${basedir}/target/unlinted</exists></file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>relint</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset><directory>${project.build.outputDirectory}</directory></fileset>
+                    <fileset><directory>${project.build.testOutputDirectory}</directory></fileset>
+                    <fileset><directory>${project.build.directory}/unlinted</directory></fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `mvn verify -Pexhaustive` adds the tests that explore every model, for the coverage tables and the generated docs. -->
+    <profile>
+      <id>exhaustive</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- Runs inside Maven's own JVM, so on a JDK 25: `JAVA_HOME=... mvn -Pformat spotless:check` (or spotless:apply). -->
     <profile>
       <id>format</id>
@@ -300,6 +380,23 @@
       <id>mutants</id>
       <properties>
         <test>MutationAnalysis</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><failIfNoTests>false</failIfNoTests></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `mvn -Preplay -Dquick test` runs only the jqwik properties that replay TLC's traces on the kernel. -->
+    <profile>
+      <id>replay</id>
+      <properties>
+        <test>TraceReplayProperties</test>
+        <maven.test.skip>false</maven.test.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
       <build>

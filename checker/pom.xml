@@ -11,6 +11,12 @@
   <artifactId>checker</artifactId>
   <name>Tern checker</name>
 
+  <properties>
+    <!-- These tests run for minutes, and no other module can be built meanwhile. For InlineSmallCode, see checker/tern. -->
+    <tests.compiler>-XX:InlineSmallCode=1000</tests.compiler>
+    <tests.classes>concurrent</tests.classes>
+  </properties>
+
   <dependencies>
     <!-- The processes of `tern run`. -->
     <dependency>

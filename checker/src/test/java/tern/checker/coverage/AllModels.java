@@ -11,7 +11,8 @@ public final class AllModels {
 
   private AllModels() {}
 
-  /// What they reach.
+  /// What they reach. It takes two million states, so a test that calls this has the tag
+  /// `exhaustive`.
   public static Coverage coverage() {
     return Explored.COVERAGE;
   }

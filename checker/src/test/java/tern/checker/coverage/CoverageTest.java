@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
+@Tag("exhaustive")
 final class CoverageTest {
   private static final Coverage COVERAGE = AllModels.coverage();
   private static final Matrix MATRIX =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
 import tern.tla.UserError;
@@ -26,6 +27,7 @@ final class ReadmeTest {
           """);
 
   @Test
+  @Tag("exhaustive")
   void noGeneratedPartIsStale() {
     for (var document : Documents.of(AllModels.HOME, AllModels.coverage())) {
       assertEquals(List.of(), document.stale(), "run checker/tern readme --write");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
 import tern.checker.rows.Row.Proof;
@@ -15,6 +16,7 @@ final class RowsTest {
   private static final Reasons REASONS = Reasons.read(AllModels.HOME.resolve("spec/rows.json"));
 
   @Test
+  @Tag("exhaustive")
   void everyRowIsTakenOrHasAReasonAndNoneHasBoth() {
     assertEquals(List.of(), RowReport.of(AllModels.coverage(), REASONS).problems());
   }

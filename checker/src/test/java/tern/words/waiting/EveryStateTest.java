@@ -11,6 +11,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.coverage.Machine;
@@ -29,6 +31,7 @@ import tern.words.waiting.Chain.Root;
 import tern.words.waiting.WaitingReport.Verdict;
 
 /// What is said in every state of some models.
+@Execution(ExecutionMode.CONCURRENT)
 final class EveryStateTest {
   /// What a text for a reader has not: records, collections and objects as Java writes them.
   private static final Pattern DUMP =

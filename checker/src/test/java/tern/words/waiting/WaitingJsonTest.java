@@ -15,9 +15,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A report as JSON says what its text says.
 final class WaitingJsonTest {
+  private static final List<Witness> WITNESSES =
+      Witness.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));
+
   private static JsonNode json(String finding, int before) {
     var witness =
-        Witness.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC)).stream()
+        WITNESSES.stream()
             .filter(it -> it.finding().name().equals(finding))
             .findFirst()
             .orElseThrow();

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.teavm.tooling.TeaVMToolException;
+import tern.checker.check.Jobs;
 import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
@@ -37,16 +39,15 @@ public final class PageBuild {
 
   /// Takes the top of the clone and the directory of the build, where the page goes to `page`.
   public static void main(String[] args) throws IOException, TeaVMToolException {
-    write(
-        Path.of(args[0]),
-        KernelScript.compile(Path.of(args[1], "kernel")),
-        Path.of(args[1], "page"));
+    var home = Path.of(args[0]);
+    var data = CompletableFuture.supplyAsync(() -> PageData.of(home).toString());
+    var kernel = KernelScript.compile(Path.of(args[1], "kernel"));
+    write(home, kernel, Jobs.await(data), Path.of(args[1], "page"));
   }
 
   /// The single file comes last: the launcher takes it as the sign of a whole build.
-  private static void write(Path home, String kernel, Path out) throws IOException {
+  private static void write(Path home, String kernel, String data, Path out) throws IOException {
     var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel);
-    var data = PageData.of(home).toString();
     build.site(Files.createDirectories(out.resolve(BuiltPage.SITE)), data);
     OutputFile.write(out.resolve(BuiltPage.FILE), build.single(data));
   }
