@@ -160,7 +160,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Maven may run on Java 17: this finds an installed JDK for the compiler and the tests. Its id is what the error shows. -->
+      <!-- Maven may run on Java 17: this finds an installed JDK for the compiler and the tests. Its id is what the error shows.
+           It is not marked thread-safe, but the root module discovers the JDKs before the others start; .mvn/maven.config hides that warning. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.2.0</version>
