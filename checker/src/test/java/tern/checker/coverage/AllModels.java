@@ -11,8 +11,8 @@ public final class AllModels {
 
   private AllModels() {}
 
-  /// What they reach. It takes two million states, so a test that calls this has the tag
-  /// `exhaustive`.
+  /// The coverage of these models. Computing it explores two million states, so a test that calls
+  /// this method has the tag `exhaustive`.
   public static Coverage coverage() {
     return Explored.COVERAGE;
   }

@@ -60,14 +60,16 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
       arguments.add("-XX:CompileThresholdScaling=4");
       arguments.add("-XX:InlineSmallCode=1000");
     }
-    // What survives one collection is the parsed spec or a state: it is copied once only.
+    // Objects that survive a collection belong to the spec or to a state, so promote them at once.
     arguments.add("-XX:MaxTenuringThreshold=0");
     arguments.add("--sun-misc-unsafe-memory-access=allow");
     if (megabytes > 0) {
-      arguments.addAll(List.of("-Xms" + megabytes + "m", "-Xmx" + megabytes + "m"));
+      // A caller's limit may exceed the machine's memory, so the heap does not start at the limit.
+      arguments.add("-Xms" + Math.min(megabytes, HEAP_MEGABYTES) + "m");
+      arguments.add("-Xmx" + megabytes + "m");
     }
     // Nearly every value is garbage at once. For one thread, a young generation that fits into the
-    // processor's cache is fastest. Several threads need fewer pauses.
+    // processor's cache works well. Several threads need fewer pauses.
     if (threads == 1) {
       arguments.addAll(List.of("-Xmn16m", "-XX:SurvivorRatio=64"));
     } else if (megabytes == 0) {

@@ -14,7 +14,7 @@ public record Int(int number) implements Value {
     return number >= 0 && number < SMALL.length ? SMALL[number] : new Int(number);
   }
 
-  // Written out for the same reason as in Str.
+  // The equals and hashCode methods are explicit for speed, as in Str.
   @Override
   public boolean equals(Object other) {
     return other instanceof Int that && number == that.number;

@@ -29,7 +29,7 @@ public record Str(String text) implements Value {
     return letter && !text.startsWith("WF_") && !text.startsWith("SF_") && !RESERVED.contains(text);
   }
 
-  // Written out: the generated methods are several times slower until they are fully optimised.
+  // A record's generated equals and hashCode are slow without the optimising compiler.
   @Override
   public boolean equals(Object other) {
     return other instanceof Str that && text.equals(that.text);

@@ -1,6 +1,7 @@
 package tern.checker.tlc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +24,15 @@ final class TlcPoolTest {
       ====
       """;
 
-  /// A small heap forces full collections. With finalizers, TLC's later runs then corrupt their
-  /// files.
+  /// With finalizers, a reused JVM corrupts TLC's files only occasionally, so this test pins the
+  /// option itself.
+  @Test
+  void tlcRunsWithoutFinalizers() {
+    assertTrue(new JvmOptions(1, 512, true).arguments().contains("--finalization=disabled"));
+    assertTrue(new JvmOptions(2, 0, false).arguments().contains("--finalization=disabled"));
+  }
+
+  /// A small heap forces full collections between the runs.
   @Test
   void aJvmChecksLivenessRepeatedlyAcrossFullCollections(@TempDir Path directory)
       throws IOException {
