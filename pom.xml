@@ -23,7 +23,9 @@
     <module>checker/jqwik</module>
     <module>checker/tla</module>
     <module>checker/words</module>
-    <module>checker</module>
+    <module>checker/ceph</module>
+    <module>checker/cli</module>
+    <module>checker/tools</module>
     <module>checker/examples</module>
   </modules>
 

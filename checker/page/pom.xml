@@ -21,7 +21,7 @@
     <!-- The kernel and its words, and the tools that make the page's data. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
-      <artifactId>checker</artifactId>
+      <artifactId>tools</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- Java in a browser: the JDK's classes, calls from and to JavaScript, classes that stand in for others. -->

@@ -57,7 +57,7 @@ test('an old address opens, and a wrong one says what is wrong', () => visit(bro
 }));
 
 test('a dropped trace opens, and a damaged one leaves the run alone', () => visit(browser, FILE, async page => {
-  await drop(page, Buffer.from('\uFEFF' + text('checker/src/test/resources/released/cancel.tlc.txt'), 'utf16le'));
+  await drop(page, Buffer.from('\uFEFF' + text('checker/cli/src/test/resources/released/cancel.tlc.txt'), 'utf16le'));
   await says(page, '.scene', 'Give up handing over /a');
   await drop(page, '{"tern": 1}\n{"action" "A"}');
   await says(page, '.notice', 'trace:2: what begins here is not JSON');
@@ -70,7 +70,7 @@ test('a dropped trace opens, and a damaged one leaves the run alone', () => visi
 }));
 
 test('a trace that a later repair forbids opens whole', () => visit(browser, FILE, async page => {
-  await drop(page, text('checker/src/test/resources/released/client-back.ndjson'));
+  await drop(page, text('checker/cli/src/test/resources/released/client-back.ndjson'));
   await page.waitForURL(/at=26$/);
 }));
 

@@ -22,7 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class SameWordsTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path SPEC = Clone.HOME.resolve("spec");
-  private static final Path FILES = Clone.HOME.resolve("checker/src/test/resources");
+  private static final Path RELEASED =
+      Clone.HOME.resolve("checker/cli/src/test/resources/released");
+  private static final Path TRACES = Clone.HOME.resolve("checker/ceph/src/test/resources/traces");
   private static final List<List<Object>> ASKED = new ArrayList<>();
 
   private static JsonNode ask(String name, Object... arguments) throws Exception {
@@ -95,7 +97,7 @@ final class SameWordsTest {
   @Test
   void releasedTracesOpenAsRunsInEveryFormat() throws Exception {
     for (var name : List.of("cancel.ndjson", "cancel.itf.json", "cancel.tlc.txt")) {
-      var trace = read(FILES.resolve("released").resolve(name));
+      var trace = read(RELEASED.resolve(name));
       assertEquals("cancel", trace.path("model").asString(), name);
       assertEquals("FindStaleExportFreeze(r0, /a)", trace.at("/steps/2").asString(), name);
     }
@@ -103,7 +105,7 @@ final class SameWordsTest {
 
   @Test
   void aTraceAsPeopleSaveItIsTheSame() throws Exception {
-    var text = Files.readString(FILES.resolve("released/cancel.ndjson"));
+    var text = Files.readString(RELEASED.resolve("cancel.ndjson"));
     for (var saved :
         List.of(
             "\uFEFF" + text.replace("\n", "\r\n"),
@@ -124,12 +126,12 @@ final class SameWordsTest {
   @Test
   void whatIsWrongWithATraceIsSaidWithItsLine() throws Exception {
     assertTrue(
-        read(FILES.resolve("traces/cut-off.ndjson"))
+        read(TRACES.resolve("cut-off.ndjson"))
             .get("problem")
             .asString()
             .matches("cut-off.ndjson:\\d: .*"));
     assertTrue(
-        read(FILES.resolve("traces/not-enabled.ndjson"))
+        read(TRACES.resolve("not-enabled.ndjson"))
             .get("headline")
             .asString()
             .contains("cannot be taken"));

@@ -25,7 +25,7 @@ final class StrangeNamesTest {
     var trace =
         TraceFile.read(
             SmallModel.SPEC.resolveSibling(
-                "checker/src/test/resources/traces/declined-prep.ndjson"));
+                "checker/ceph/src/test/resources/traces/declined-prep.ndjson"));
     var model = SmallModel.of("one").with("Exports", 1).with("Locks", 1).with("Waiters", 1);
     var replay = Replay.run(trace, new KernelMachine(model.with("Stops", 1).model()));
     var behaviour = replay.behaviour();

@@ -12,7 +12,7 @@ import tern.words.codec.SmallModel;
 /// The paragraph that says why, of traces that end in different ways.
 final class WhyTest {
   private static final Path TRACES =
-      SmallModel.SPEC.resolveSibling("checker/src/test/resources/traces");
+      SmallModel.SPEC.resolveSibling("checker/ceph/src/test/resources/traces");
 
   private static void assertWhy(String expected, String file, SmallModel bounds) {
     var model = bounds.model();

@@ -1,0 +1,59 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>tern</groupId>
+    <artifactId>tern</artifactId>
+    <version>1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>ceph</artifactId>
+  <name>Tern Ceph model</name>
+  <description>The model of Ceph's protocol as the commands use it: model files, checks, searches, fuzzing and findings</description>
+
+  <properties>
+    <!-- These tests run long enough for the optimising compiler. For InlineSmallCode, see checker/tern. -->
+    <tests.compiler>-XX:InlineSmallCode=1000</tests.compiler>
+    <tests.classes>concurrent</tests.classes>
+  </properties>
+
+  <dependencies>
+    <!-- The processes of `tern run`. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>runtime</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- Explanations of traces; brings the kernel, the engine and TLC. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>words</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The manifest, the findings and JSON reports. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Test fixtures of the modules below this one. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <id>shared</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>../engine/src/test/shared</source><source>../words/src/test/shared</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

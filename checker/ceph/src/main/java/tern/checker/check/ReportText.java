@@ -1,0 +1,183 @@
+package tern.checker.check;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.conform.MismatchStory;
+import tern.checker.model.Installation;
+import tern.harness.Plain;
+import tern.words.Actions;
+
+/// What is said of all reports below their table: what is violated, then what is not as it should
+/// be, then a summary.
+public final class ReportText {
+  private static final String NOT_COMPARED =
+      "Not compared with the manifest: unknown models, other bounds or repairs.";
+
+  private final List<Report> reports;
+  private final List<String> lines = new ArrayList<>();
+
+  private ReportText(List<Report> reports) {
+    this.reports = reports;
+  }
+
+  /// The text, line by line.
+  public static List<String> of(List<Report> reports) {
+    var text = new ReportText(reports);
+    text.violations();
+    text.undecided();
+    text.differences();
+    text.summary();
+    return text.lines.stream().map(Plain::of).toList();
+  }
+
+  private void violations() {
+    var found = new ArrayList<String>();
+    for (var report : reports) {
+      if (!report.violations().isEmpty()) {
+        found.add("  " + report.work());
+        found.addAll(violations(report));
+      }
+    }
+    section("Violations", found);
+    reports.stream()
+        .filter(report -> !report.violations().isEmpty())
+        .map(ReportText::hint)
+        .flatMap(Optional::stream)
+        .findFirst()
+        .ifPresent(command -> lines.addAll(List.of("To see one:", command)));
+    for (var report : reports) {
+      report.violations().stream()
+          .filter(violation -> report.work().properties().has(violation.property()))
+          .forEach(violation ->
+              section(
+                  report.work() + ": " + violation.lines().getFirst(),
+                  violation.lines().subList(1, violation.steps() + 1)));
+    }
+  }
+
+  private static List<String> violations(Report report) {
+    var table = new TextTable(0);
+    for (var violation : report.violations()) {
+      var repair = report.repair(violation);
+      table.add(
+          "    " + violation.property(),
+          count(violation.steps(), "step"),
+          repair.isEmpty() ? "" : "repair " + repair);
+    }
+    return table.lines();
+  }
+
+  /// How to see the first violation that the kernel knows.
+  private static Optional<String> hint(Report report) {
+    return report.violations().stream()
+        .filter(violation -> !report.work().properties().has(violation.property()))
+        .findFirst()
+        .flatMap(Violation::situation)
+        .map(it -> "  %s find %s '%s'".formatted(Installation.COMMAND, report.work().words(), it));
+  }
+
+  /// What there was no time for.
+  private void undecided() {
+    var found = new ArrayList<String>();
+    for (var report : reports) {
+      if (report.verdict() == Verdict.UNFINISHED) {
+        var all = report.properties();
+        long open = all.stream().filter(property -> !property.decided()).count();
+        found.add(
+            "  %s: %s"
+                .formatted(
+                    report.work(),
+                    open == 0
+                        ? "spec and kernel are not compared to the end"
+                        : "%d of %d properties are not decided".formatted(open, all.size())));
+      }
+    }
+    section("Out of time", found);
+  }
+
+  private void differences() {
+    var found = new ArrayList<String>();
+    for (var report : reports) {
+      for (var difference : report.differences()) {
+        found.add("  " + report.work() + ": " + difference);
+      }
+      if (report.mismatch() != null) {
+        MismatchStory.tell(report.mismatch(), "kernel", Actions::text)
+            .forEach(line -> found.add("    " + line));
+      }
+    }
+    section("Not as it should be", found);
+    if (reports.stream().anyMatch(report -> report.work().expected() == null)) {
+      section("", List.of(NOT_COMPARED));
+    }
+  }
+
+  private void section(String title, List<String> content) {
+    if (!content.isEmpty()) {
+      lines.add("");
+      if (!title.isEmpty()) {
+        lines.add(title);
+      }
+      lines.addAll(content);
+    }
+  }
+
+  private void summary() {
+    var verdicts =
+        Arrays.stream(Verdict.values())
+            .filter(verdict -> of(verdict).findAny().isPresent())
+            .map(verdict -> of(verdict).count() + " " + verdict + known(verdict))
+            .collect(Collectors.joining(", "));
+    section("", List.of(verdicts));
+    goals();
+    withoutTlc();
+  }
+
+  /// Says for which cases TLC did not run although it could have.
+  private void withoutTlc() {
+    long cached = reports.stream().filter(Report::cached).count();
+    if (cached > 0) {
+      lines.add(
+          "%d of %d used TLC's cached result; --fresh runs TLC again"
+              .formatted(cached, reports.size()));
+    }
+    if (reports.stream().anyMatch(Report::kernelOnly)) {
+      lines.add("Kernel only: the spec and the properties that need TLC were not checked");
+    }
+  }
+
+  /// The violations that the manifest expects, if that is why all is as expected.
+  private String known(Verdict verdict) {
+    int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
+    return verdict == Verdict.AS_EXPECTED && known > 0
+        ? " (" + count(known, "known violation") + ")"
+        : "";
+  }
+
+  /// How many of the situations are found that some model must reach.
+  private void goals() {
+    var goals =
+        reports.stream()
+            .flatMap(report -> report.properties().stream())
+            .filter(PropertyReport::isReach)
+            .collect(
+                Collectors.toMap(PropertyReport::name, PropertyReport::holds, Boolean::logicalOr));
+    long reached = goals.values().stream().filter(it -> it).count();
+    if (!goals.isEmpty()) {
+      lines.add("%d of %s reached".formatted(reached, count(goals.size(), "goal")));
+    }
+  }
+
+  private Stream<Report> of(Verdict verdict) {
+    return reports.stream().filter(report -> report.verdict() == verdict);
+  }
+
+  /// So many of something.
+  static String count(int number, String what) {
+    return "%,d %s%s".formatted(number, what, number == 1 ? "" : "s");
+  }
+}

@@ -1,0 +1,228 @@
+package tern.checker.model;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.Manifest.Size;
+import tern.checker.value.SetOf;
+import tern.checker.value.Value;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Model;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+import tern.tla.config.Config;
+import tern.tla.config.ConfigParser;
+import tern.tla.config.Excerpt;
+import tern.tla.config.Nearest;
+import tern.words.codec.CodecException;
+import tern.words.codec.ModelCodec;
+
+/// A model: a TLC configuration in a file `NAME.cfg`.
+///
+/// @param config the spec's own behaviours with the constants of the file, and the defaults of
+///   those that it leaves out; it names no properties, since every model is checked for all that
+///   the kernel knows
+/// @param properties what the file names beyond that
+/// @param lines on which line of the file each constant is
+/// @param purpose what the comment at the head of the file says, without its decoration
+public record ModelFile(
+    String name,
+    Path path,
+    Config config,
+    SpecProperties properties,
+    Map<String, Integer> lines,
+    String purpose) {
+  private static final String SUFFIX = ".cfg";
+  private static final String MANIFEST = "manifest.json";
+  private static final String REPAIRS = "Repairs";
+
+  public ModelFile {
+    lines = Map.copyOf(lines);
+  }
+
+  /// Reads a model; a [UserError] says `file:line:` what is wrong.
+  ///
+  /// @param spec the directory of the spec that it is a model of
+  public static ModelFile read(Path path, Path spec) {
+    String text = ModelText.read(path);
+    String file = String.valueOf(path.getFileName());
+    String name = isConfig(file) ? file.substring(0, file.length() - SUFFIX.length()) : file;
+    IntFunction<String> place = line -> path + (line == 0 ? "" : ":" + line);
+    ModelNames names = new ModelNames(spec, path.resolveSibling(name + ".tla"), place);
+    ConfigParser parser = new ConfigParser(place, text, names::value);
+    Config config = parser.parse();
+    SpecProperties properties = names.of(parser);
+    return new ModelFile(
+        name,
+        path,
+        config
+            .over(SpecProperties.NONE.behaviours())
+            .checking(List.of(), List.of())
+            .withDefaults(ModelCodec.DEFAULTS),
+        properties,
+        parser.lines(),
+        Purpose.of(text));
+  }
+
+  /// The configuration with other values for constants, `NAME=VALUE`, and with more repairs.
+  public Config changed(Collection<String> assignments, Collection<String> repairs) {
+    Config changed = config;
+    for (String assignment : assignments) {
+      changed = changed.set(assignment);
+    }
+    Value configured = changed.constant(REPAIRS);
+    if (!(configured instanceof SetOf set)) {
+      throw new UserError(place(REPAIRS) + ": " + REPAIRS + " must be a set of names, such as {}");
+    }
+    if (!ModelCodec.areRepairs(set)) {
+      throw new UserError(
+          place(REPAIRS, changed) + ": " + REPAIRS + ": " + ModelCodec.noRepairs(configured));
+    }
+    List<Value> names = new ArrayList<>(set.elements());
+    repairs.forEach(repair -> names.add(Value.of(repair)));
+    return changed.with(REPAIRS, Value.set(names));
+  }
+
+  /// The kernel's model with the repairs of `protocol` added.
+  public Model model(Protocol protocol) {
+    var repairs =
+        switch (protocol) {
+          case SEED -> List.<String>of();
+          case SOUND -> Arrays.stream(Repair.values()).map(Repair::name).toList();
+        };
+    return model(changed(List.of(), repairs));
+  }
+
+  /// The model of the kernel, with the configuration changed; a [UserError] says where what is
+  /// wrong.
+  public Model model(Config changed) {
+    try {
+      return ModelCodec.decode(changed.constants());
+    } catch (CodecException e) {
+      throw new UserError(
+          changed.constants().containsKey(e.first())
+              ? place(e.first(), changed) + ": " + e.getMessage()
+              : missing(e.first()),
+          e);
+    }
+  }
+
+  /// Where a constant of a changed configuration has its value from: `file:line` or `NAME=VALUE`.
+  String place(String constant, Config changed) {
+    Value value = changed.constants().get(constant);
+    return value == null || value.equals(config.constants().get(constant))
+        ? place(constant)
+        : constant + "=" + Excerpt.of(value.toString());
+  }
+
+  private String place(String constant) {
+    Integer line = lines.get(constant);
+    return line == null ? path.toString() : path + ":" + line;
+  }
+
+  /// What is said of a constant that the file must have: `file:line` of where it could be.
+  private String missing(String constant) {
+    String what = constant + ": the constant is missing";
+    return lines.isEmpty()
+        ? path + ": " + what
+        : "%s:%d: %s; the last of the others is in this line"
+            .formatted(path, Collections.max(lines.values()), what);
+  }
+
+  /// The manifest's models up to a size, sorted by name.
+  public static List<ModelFile> upTo(Path directory, Size largest) {
+    return Manifest.read(directory.resolve("manifest.json")).models().stream()
+        .filter(entry -> entry.size().compareTo(largest) <= 0)
+        .map(entry -> find(directory, entry.name()))
+        .sorted(Comparator.comparing(ModelFile::name))
+        .toList();
+  }
+
+  /// All models in a directory, by name.
+  public static List<ModelFile> all(Path directory) {
+    return files(directory).stream().map(file -> read(file, spec(directory))).toList();
+  }
+
+  /// The spec that has its models in this directory.
+  private static Path spec(Path directory) {
+    return directory.resolveSibling("");
+  }
+
+  private static boolean isConfig(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
+  }
+
+  /// Whether a name is that of a file: a plain word is a model's name.
+  private static boolean isPath(String name) {
+    return isConfig(name) || name.contains("/") || name.contains(File.separator);
+  }
+
+  /// Whether there is a file to find.
+  public static boolean isThere(Path directory, String name) {
+    return locate(directory, name).isPresent();
+  }
+
+  /// The model with this name in the directory, or in this file.
+  public static ModelFile find(Path directory, String name) {
+    return read(
+        locate(directory, name).orElseThrow(() -> missing(directory, name)), spec(directory));
+  }
+
+  /// A file that is named just so comes first. It may be a pipe.
+  private static Optional<Path> locate(Path directory, String name) {
+    try {
+      Stream<Path> named = isPath(name) ? Stream.of(Path.of(name)) : Stream.of();
+      Stream<Path> model = Stream.of(directory.resolve(name + SUFFIX), directory.resolve(name));
+      return Stream.concat(named, model.filter(path -> isConfig(path.toString())))
+          .filter(path -> Files.exists(path) && !Files.isDirectory(path))
+          .findFirst();
+    } catch (InvalidPathException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static UserError missing(Path directory, String name) {
+    if (isPath(name)) {
+      boolean there = name.indexOf('\0') < 0 && Files.isDirectory(Path.of(name));
+      return new UserError(there ? name + " is a directory" : "no such file: " + Excerpt.of(name));
+    }
+    if (!name.isEmpty() && name.indexOf('\0') < 0 && Files.isRegularFile(Path.of(name))) {
+      return new UserError("no model %s; the file of that name is ./%1$s".formatted(name));
+    }
+    List<String> names =
+        files(directory).stream()
+            .map(path -> path.getFileName().toString().replace(SUFFIX, ""))
+            .toList();
+    return new UserError(
+        "no model "
+            + Excerpt.of(name)
+            + Nearest.hint(name, names, directory.resolve(MANIFEST) + " has"));
+  }
+
+  /// Without what belongs to a root module for TLC, such as MCMigration.
+  private static List<Path> files(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(path -> path.toString().endsWith(SUFFIX))
+          .filter(path -> !String.valueOf(path.getFileName()).startsWith("MC"))
+          .sorted()
+          .toList();
+    } catch (IOException failure) {
+      throw new UserError("cannot list " + directory + ": " + TextFiles.reason(failure), failure);
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package tern.checker.model;
+
+import java.util.Locale;
+import tern.kernel.invariant.Property;
+
+/// What a property means, also where the kernel leaves that to its name.
+public final class PropertySentence {
+  private static final String GOAL = "Reach";
+
+  private PropertySentence() {}
+
+  /// The sentence of a property.
+  public static String of(Property property) {
+    return property.sentence().isEmpty()
+        ? ofGoal(property.name().substring(GOAL.length()))
+        : property.sentence();
+  }
+
+  /// The sentence of a goal whose name says it all: `ExportLocking`, `Rejoin`.
+  private static String ofGoal(String name) {
+    return switch (name) {
+      case "ExportQueued" -> "An export waits in a queue.";
+      case "ExportSplit" -> "An export is split into several.";
+      case "Recovered" -> "A rank has recovered.";
+      case "AmbiguousImport" -> "A rank does not know whether its import has succeeded.";
+      case "SessionStale" -> "A session is stale.";
+      default ->
+          name.startsWith("Export") || name.startsWith("Import")
+              ? "An %s is in %s."
+                  .formatted(
+                      name.substring(0, 6).toLowerCase(Locale.ROOT),
+                      name.substring(6).toUpperCase(Locale.ROOT))
+              : "A rank is in " + name.toLowerCase(Locale.ROOT) + ".";
+    };
+  }
+}

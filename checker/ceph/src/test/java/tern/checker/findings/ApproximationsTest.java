@@ -1,0 +1,110 @@
+package tern.checker.findings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.explore.ClusterSystem;
+import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.ModelFile;
+import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Discovery;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.Replay;
+import tern.words.KernelMachine;
+import tern.words.TraceFile;
+import tern.words.codec.SmallModel;
+
+/// The events that stand for a laggy spell or a changed path distort no result: see `scope.md`.
+final class ApproximationsTest {
+  private static Model model(String name, Protocol protocol) {
+    return ModelFile.find(SmallModel.SPEC.resolve("models"), name).model(protocol);
+  }
+
+  private static List<Cluster> states(Model model) {
+    var graph =
+        new Explorer(1)
+            .explore(new ClusterSystem(model), List.of(), Limits.NONE, ExploreProgress.NONE);
+    return IntStream.range(0, graph.size()).mapToObj(graph::state).toList();
+  }
+
+  private static boolean isApproximate(Cluster.Step step) {
+    return step.event() instanceof Event.AdvanceQueues
+        || step.event() instanceof Event.FailExportDiscover
+        || step.event() instanceof Event.HandleAckAfterSplit;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"laggy", "renamed", "renamed-stops"})
+  void theyAddNoStateButAnAbort(String name) {
+    for (var protocol : Protocol.values()) {
+      var model = model(name, protocol);
+      int taken = 0;
+      for (var state : states(model)) {
+        var steps = state.steps(model).partition(ApproximationsTest::isApproximate);
+        var ordinary = steps._2.map(Cluster.Step::next);
+        assertTrue(steps._1.forAll(it -> !it.next().isAlive() || ordinary.contains(it.next())));
+        taken += steps._1.size();
+      }
+      assertTrue(taken > 0);
+    }
+  }
+
+  @Test
+  void theExpireOfTheFindingIsInFlightBeforeItsReceiverSeesTheFailure() {
+    var spec = SmallModel.SPEC;
+    var finding =
+        Findings.of(spec).all().stream()
+            .filter(it -> it.name().equals("laggy-expire"))
+            .findFirst()
+            .orElseThrow();
+    var witness = Witness.read(spec.resolve("findings"), finding, Witness.model(spec, finding));
+    var steps = KernelMachine.path(witness.behaviour()).steps();
+    var last = (Event.AdvanceQueues) steps.getLast().event();
+    assertEquals(new Event.HandleMdsMap(last.r(), 1), steps.get(steps.size() - 2).event());
+    var before = steps.get(steps.size() - 3).next();
+    assertTrue(before.mds().get(last.r()).get().map().isUp(last.p()));
+    assertTrue(
+        before.net().get(last.p()).get().get(last.r()).get().head()
+            instanceof Message.MCacheExpire);
+  }
+
+  /// Ceph asserts that it does not happen.
+  @Test
+  void theRepairedProtocolAnswersNoRejoinTwice() {
+    var trace = TraceFile.read(Path.of("src/test/resources/traces/answered-twice.ndjson"));
+    var machine = new KernelMachine(model("client-recovers-again", Protocol.SOUND));
+    var divergence = assertInstanceOf(Replay.Divergence.class, Replay.run(trace, machine));
+    assertEquals(trace.steps().size(), divergence.step(), "the second answer is the last step");
+  }
+
+  @Test
+  void anImporterKnowsWhoOwnsTheNextDirectoryOnThePath() {
+    var model = model("renamed", Protocol.SEED);
+    var asked =
+        states(model).stream()
+            .flatMap(state -> state.mds().values().toJavaStream())
+            .flatMap(m ->
+                m.imports()
+                    .keySet()
+                    .toJavaStream()
+                    .filter(d -> !m.inodes().containsKey(d))
+                    .map(d -> Discovery.gapAuthority(model.rules().tree(), m, d)))
+            .distinct()
+            .toList();
+    assertEquals(List.of(DirAuth.sole(Rank.ROOT)), asked);
+  }
+}

@@ -1,0 +1,80 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>tern</groupId>
+    <artifactId>tern</artifactId>
+    <version>1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>checker</artifactId>
+  <name>Tern checker</name>
+  <description>The commands, for the model of Ceph and for protocols written in Java</description>
+
+  <properties>
+    <!-- These tests run long enough for the optimising compiler. For InlineSmallCode, see checker/tern. -->
+    <tests.compiler>-XX:InlineSmallCode=1000</tests.compiler>
+    <tests.classes>concurrent</tests.classes>
+  </properties>
+
+  <dependencies>
+    <!-- The model of Ceph's protocol; brings the other libraries. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>ceph</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The command line. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Test fixtures of the modules below this one. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <id>shared</id>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>../words/src/test/shared</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The class path of `checker/tern`: checker/target/lib beside the classes of the modules. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.9.0</version>
+        <executions>
+          <execution>
+            <id>lib</id>
+            <phase>compile</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.basedir}/../target/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>${project.groupId}</excludeGroupIds>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- `mvn clean` also deletes checker/target, which holds the launcher's libraries and the distribution. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-clean</id>
+            <configuration><filesets><fileset><directory>../target</directory></fileset></filesets></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

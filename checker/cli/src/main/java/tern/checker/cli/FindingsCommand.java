@@ -1,0 +1,221 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Findings.Need;
+import tern.checker.findings.FindingsText;
+import tern.checker.findings.Witness;
+import tern.checker.model.Installation;
+import tern.checker.search.Finder;
+import tern.harness.Paper;
+import tern.kernel.Repair;
+import tern.tla.OutputFile;
+import tern.tla.Progress;
+import tern.tla.UserError;
+import tern.tla.config.Nearest;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.TraceHead;
+import tern.words.Account;
+import tern.words.Endings;
+import tern.words.Situation;
+import tern.words.TraceFormat;
+import tern.words.Vocabulary;
+
+/// `tern findings`: what the seed gets wrong.
+@Command(
+    name = "findings",
+    description = {
+      "Lists what Nautilus does wrong, the likeliest first: the component of Ceph, what an operator sees, and whether "
+          + "today's Ceph does it, too. Then it replays the traces, and shows that each repair is necessary.",
+      "With a name: how it happens, step by step, what it takes, and how likely that is.",
+      "Exit code: 0 as spec/findings.json says, 1 a repair is not needed as it says, 2 bad input.",
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  tern findings                    all of them",
+      "  tern findings unknown-cancel     one of them as a sequence diagram",
+      "  tern findings --write            search the models for the shortest traces, and write them",
+    })
+final class FindingsCommand implements Callable<Integer> {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "One finding: a sequence diagram, and what there is to know.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--write",
+      description =
+          "Search the models for the shortest traces, and write spec/findings/NAME.ndjson and NAME.txt.")
+  private boolean write;
+
+  @Option(names = "--json", description = "Print one JSON object a line for each finding.")
+  private boolean json;
+
+  @Mixin private FormatOptions formats = new FormatOptions();
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    formats.check();
+    if (name == null || write) {
+      formats.checkTable("name a finding, without --write");
+    }
+    var findings = Findings.of(ModelOptions.spec());
+    var directory = ModelOptions.spec().resolve("findings");
+    if (write) {
+      var chosen = chosen(findings);
+      for (var finding : chosen) {
+        if (finding.changes().isEmpty()) {
+          OutputFile.check(Witness.trace(directory, finding));
+        }
+        OutputFile.check(Witness.text(directory, finding));
+      }
+      chosen.forEach(finding -> write(directory, finding));
+      return Main.HOLDS;
+    }
+    if (name != null) {
+      var finding = chosen(findings).getFirst();
+      var model = choose(finding);
+      formats.print(
+          account(model, Witness.read(directory, finding, model.model())),
+          spec.commandLine().getOut());
+      return Main.HOLDS;
+    }
+    return list(findings);
+  }
+
+  private List<Finding> chosen(Findings findings) {
+    if (name == null) {
+      return findings.all();
+    }
+    var wanted = name;
+    var one = findings.all().stream().filter(f -> f.name().equals(wanted)).toList();
+    if (one.isEmpty()) {
+      var names = findings.all().stream().map(Finding::name).toList();
+      throw new UserError(
+          "no finding " + wanted + Nearest.hint(wanted, names, "tern findings lists"));
+    }
+    return one;
+  }
+
+  private int list(Findings findings) {
+    if (!json) {
+      print(FindingsText.list(findings));
+      print(
+          List.of(
+              "",
+              "What one takes, and how it happens: %s findings NAME"
+                  .formatted(Installation.COMMAND),
+              "Now each trace is replayed, and each repair left out in turn: a minute or more."));
+    }
+    var witnesses = Witness.all(ModelOptions.spec(), findings);
+    if (json) {
+      print(witnesses.stream().map(FindingsText::json).toList());
+    }
+    var unneeded =
+        findings.needs().stream()
+            .filter(need -> witnesses.stream().noneMatch(w -> w.shows(need)) && !isNeeded(need))
+            .toList();
+    unneeded.forEach(need ->
+        spec.commandLine()
+            .getErr()
+            .println(
+                "tern: with all repairs but %s, %s is not violated in %d steps in %s"
+                    .formatted(need.repair(), need.property(), need.steps(), need.model())));
+    if (!json) {
+      print(List.of("%d findings, %d repairs".formatted(witnesses.size(), Repair.values().length)));
+    }
+    return unneeded.isEmpty() ? Main.HOLDS : Main.VIOLATED;
+  }
+
+  private static ChosenModel choose(Finding finding) {
+    return new ModelOptions().choose(finding.model(), finding.head());
+  }
+
+  private static boolean isNeeded(Need need) {
+    var head =
+        new TraceHead(
+            need.model(),
+            "seed",
+            Finding.allBut(need.repair()),
+            TraceHead.UNKNOWN.set(),
+            need.property());
+    var found = search(new ModelOptions().choose(need.model(), head), need.situation());
+    return found.way().stream().anyMatch(way -> way.moves().size() == need.steps());
+  }
+
+  private static Finder.Result search(ChosenModel chosen, String situation) {
+    var model = chosen.model();
+    int threads = Runtime.getRuntime().availableProcessors();
+    try (var progress = new Progress()) {
+      return Finder.find(
+          model,
+          Situation.parse(situation, Vocabulary.of(model)),
+          threads,
+          (states, waiting, _, depth) ->
+              progress.show(() ->
+                  "%s: %,d states, %,d to look at, %d steps away"
+                      .formatted(chosen.head().words(), states, waiting, depth - 1)));
+    }
+  }
+
+  private void write(Path directory, Finding finding) {
+    var chosen = choose(finding);
+    var way =
+        finding.changes().isEmpty()
+            ? shortest(finding, chosen)
+            : Witness.read(directory, finding, chosen.model()).behaviour();
+    var witness = Witness.of(finding, way, chosen.model());
+    var files = new TreeMap<Path, String>();
+    files.put(Witness.text(directory, finding), text(chosen, witness));
+    if (finding.changes().isEmpty()) {
+      files.put(Witness.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
+    }
+    OutputFile.write(files);
+    print(List.of("%s: %d steps".formatted(finding.name(), way.moves().size())));
+  }
+
+  private static Behaviour shortest(Finding finding, ChosenModel chosen) {
+    return search(chosen, finding.situation())
+        .way()
+        .orElseThrow(() ->
+            new UserError(
+                "%s: %s is not reachable in %s"
+                    .formatted(finding.name(), finding.situation(), finding.model())));
+  }
+
+  /// A finding as a sequence diagram in a file.
+  static String text(ChosenModel chosen, Witness witness) {
+    return TraceFormat.TERMINAL.text(account(chosen, witness), "", Paper.PLAIN);
+  }
+
+  private static Account account(ChosenModel chosen, Witness witness) {
+    var finding = witness.finding();
+    var behaviour = witness.behaviour();
+    Endings.Repairs repairs =
+        violated ->
+            Optional.of(finding.repair().toString())
+                .filter(_ -> violated.equals(finding.property()));
+    var ending = Endings.of(chosen.model(), behaviour, repairs, finding.consequence());
+    return chosen.account(behaviour, ending.with(FindingsText.notes(finding)));
+  }
+
+  private void print(List<String> lines) {
+    lines.forEach(spec.commandLine().getOut()::println);
+    spec.commandLine().getOut().flush();
+  }
+}

@@ -1,0 +1,253 @@
+package tern.checker.cli;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.ServiceLoader;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
+import tern.checker.model.Manifest.Protocol;
+import tern.checker.own.OwnCommands;
+import tern.harness.OneLine;
+import tern.harness.Plain;
+import tern.kernel.Repair;
+import tern.tla.Cleanup;
+import tern.tla.FilesInUse;
+import tern.tla.Output;
+import tern.tla.Progress;
+import tern.tla.UserError;
+import tern.tla.config.Nearest;
+
+/// `checker/tern`: finds the command, and turns every failure into one line.
+///
+/// A command is a `Callable<Integer>` in this package with a line in `subcommands`. It returns
+/// [#HOLDS] or [#VIOLATED], and throws [UserError] for what the user can put right.
+@Command(
+    name = "tern",
+    version = "tern " + Main.VERSION,
+    description = "Checks the subtree-migration protocol of the Ceph metadata server.",
+    subcommands = {
+      CheckCommand.class,
+      ExploreCommand.class,
+      FindCommand.class,
+      FuzzCommand.class,
+      ConformCommand.class,
+      LivenessCommand.class,
+      DiffCommand.class,
+      FindingsCommand.class,
+      KillpointsCommand.class,
+      ReplayCommand.class,
+      ValidateCommand.class,
+      ExplainCommand.class,
+      RunCommand.class,
+      PageCommand.class,
+      ServeCommand.class,
+      ModelsCommand.class,
+      PropertiesCommand.class,
+      RepairsCommand.class,
+      AssertionsCommand.class,
+      CompletionCommand.class,
+      HelpCommand.class,
+      VersionCommand.class,
+    },
+    synopsisSubcommandLabel = "COMMAND",
+    optionListHeading = "%nOptions:%n",
+    commandListHeading = "%nCommands (without one: check):%n",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  tern               check every small model",
+      "  tern help COMMAND  what a command does, with an example",
+    })
+public final class Main {
+  /// All is as expected.
+  public static final int HOLDS = 0;
+
+  /// A violation or a difference was found.
+  public static final int VIOLATED = 1;
+
+  /// The input is bad or the environment broken.
+  public static final int BROKEN = 2;
+
+  static final String VERSION = "1.0";
+
+  private static final String DEFAULT_COMMAND = "check";
+
+  /// Options of `tern` itself that are answered without a command.
+  private static final Set<String> ANSWERED = Set.of("-h", "--help", "-V", "--version");
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Show this help.")
+  @SuppressWarnings("unused") // picocli acts on it
+  private boolean help;
+
+  @Option(
+      names = {"-V", "--version"},
+      versionHelp = true,
+      description = "Show the version.")
+  @SuppressWarnings("unused") // picocli acts on it
+  private boolean version;
+
+  @Option(
+      names = "--debug",
+      scope = ScopeType.INHERIT,
+      description = "Show the stack trace of an error.")
+  private boolean debug;
+
+  public static void main(String[] args) {
+    Cleanup.install();
+    try {
+      run(args);
+    } catch (OutOfMemoryError _) {
+      System.err.println("tern: out of memory: set TERN_OPTS=-Xmx... to more");
+      Cleanup.exit(BROKEN);
+    }
+  }
+
+  private static void run(String[] args) {
+    var output = Output.install();
+    var tern = commandLine();
+    int status = execute(tern, args);
+    tern.getOut().flush();
+    System.out.flush();
+    var lost = output.failure();
+    Cleanup.exit(lost == null ? status : fail(tern, "cannot write the output: " + lost));
+  }
+
+  /// The command line, with its error handling in place.
+  static CommandLine commandLine() {
+    var main = new Main();
+    var tern = new CommandLine(main);
+    ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
+    tern.setUsageHelpAutoWidth(true)
+        .registerConverter(Duration.class, new Durations())
+        .registerConverter(Protocol.class, Main::protocol)
+        .registerConverter(Repair.class, Main::repair)
+        .registerConverter(Path.class, Main::path)
+        .registerConverter(int.class, Main::number)
+        .registerConverter(Integer.class, Main::number)
+        .registerConverter(Long.class, Main::largeNumber)
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e)))
+        .setExecutionExceptionHandler((e, command, _) -> main.failure(command, e));
+    return OwnCommands.addTo(tern);
+  }
+
+  /// Runs a command, [#DEFAULT_COMMAND] when `args` name none; returns the exit code.
+  static int execute(CommandLine tern, String... args) {
+    try {
+      var words = namesCommand(tern, args) ? args : prepend(DEFAULT_COMMAND, args);
+      return FilesInUse.during(() -> tern.execute(words));
+    } catch (OutOfMemoryError _) {
+      return fail(tern, "out of memory: set TERN_OPTS=-Xmx... to more, or take a smaller model");
+    } catch (StackOverflowError e) {
+      return ((Main) tern.getCommand()).failure(tern, e);
+    }
+  }
+
+  private static boolean namesCommand(CommandLine tern, String[] args) {
+    return (args.length > 0 && !args[0].startsWith("-"))
+        || Arrays.stream(args)
+            .anyMatch(arg -> ANSWERED.contains(arg) || tern.getSubcommands().containsKey(arg));
+  }
+
+  private static String[] prepend(String first, String[] rest) {
+    var all = new String[rest.length + 1];
+    all[0] = first;
+    System.arraycopy(rest, 0, all, 1, rest.length);
+    return all;
+  }
+
+  private int failure(CommandLine command, Throwable e) {
+    if (debug) {
+      var trace = new StringWriter();
+      e.printStackTrace(new PrintWriter(trace));
+      command.getErr().print(Plain.of(trace.toString(), "\t\r\n"));
+    }
+    return fail(
+        command,
+        switch (e) {
+          case UserError _ -> String.valueOf(e.getMessage());
+          case StackOverflowError _ ->
+              "the input is nested too deep: make it flatter, or set TERN_OPTS=-Xss... to more";
+          default -> "internal error: " + e + (debug ? "" : " (run with --debug for details)");
+        });
+  }
+
+  private static Protocol protocol(String word) {
+    try {
+      return Protocol.of(word);
+    } catch (UserError e) {
+      throw new TypeConversionException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Repair repair(String word) {
+    var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
+    return Arrays.stream(Repair.values())
+        .filter(repair -> repair.toString().equalsIgnoreCase(word))
+        .findFirst()
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "no repair " + word + Nearest.hint(word, names, "tern repairs lists")));
+  }
+
+  private static Path path(String word) {
+    if (word.isEmpty()) {
+      throw new TypeConversionException("a file has a name");
+    }
+    return Path.of(word);
+  }
+
+  private static int number(String word) {
+    try {
+      return Integer.parseInt(word);
+    } catch (NumberFormatException _) {
+      throw new TypeConversionException(
+          "'%s' is no whole number up to %,d".formatted(word, Integer.MAX_VALUE));
+    }
+  }
+
+  private static long largeNumber(String word) {
+    try {
+      return Long.parseLong(word);
+    } catch (NumberFormatException _) {
+      throw new TypeConversionException(
+          "'%s' is no whole number of up to 18 digits".formatted(word));
+    }
+  }
+
+  private static String usageError(ParameterException e) {
+    var command = e.getCommandLine();
+    var message = e.getMessage();
+    if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
+      message = unmatched(command, unmatched.getUnmatched().getFirst());
+    }
+    return message + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
+  }
+
+  /// What is wrong with a word that a command does not expect.
+  static String unmatched(CommandLine command, String word) {
+    var near = Nearest.to(word, command.getSubcommands().keySet());
+    return (command.getSubcommands().isEmpty() ? "one argument too many: " : "no such command: ")
+        + word
+        + (near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?");
+  }
+
+  private static int fail(CommandLine command, String message) {
+    if (!Cleanup.interrupted()) {
+      command.getErr().println(Progress.CLEAR + "tern: " + OneLine.of(message));
+    }
+    return BROKEN;
+  }
+}

@@ -1,0 +1,196 @@
+package tern.checker.cli;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
+import tern.checker.large.Size;
+import tern.checker.model.Manifest;
+import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.ModelFile;
+import tern.harness.Plain;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Model;
+import tern.tla.FilesInUse;
+import tern.tla.UserError;
+import tern.tla.trace.Replay;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceHead;
+import tern.words.InForce;
+import tern.words.KernelMachine;
+
+/// Under which protocol and within which bounds: the options of every command that takes a model.
+public final class ModelOptions {
+  @Option(
+      names = "--protocol",
+      paramLabel = "PROTOCOL",
+      description = "seed: Nautilus (the default); sound: repaired, with all repairs.")
+  private @Nullable Protocol protocol;
+
+  @Option(
+      names = "--repair",
+      paramLabel = "NAME",
+      description = "One more repair in force; tern repairs lists them.")
+  private List<Repair> repairs = new ArrayList<>();
+
+  @Mixin private SetOption set = new SetOption();
+
+  @Spec(Target.MIXEE)
+  private @Nullable CommandSpec command;
+
+  private boolean told;
+
+  /// Where the spec is.
+  public static Path spec() {
+    return Path.of(System.getProperty("tern.home", "."), "spec");
+  }
+
+  /// Where the models are.
+  public static Path directory() {
+    return spec().resolve("models");
+  }
+
+  /// The names of the models that are taken when none is named.
+  static List<String> smallModels() {
+    return Manifest.read(directory().resolve("manifest.json")).models().stream()
+        .filter(entry -> entry.size() == Manifest.Size.DEFAULT)
+        .map(Manifest.Entry::name)
+        .toList();
+  }
+
+  /// The model with this name, or in this file, with what the options say.
+  ChosenModel choose(String name) {
+    return choose(name, TraceHead.UNKNOWN);
+  }
+
+  /// The model of a trace; what the options say comes on top of what the trace says.
+  ChosenModel choose(String name, Trace trace) {
+    if (!name.equals(trace.head().model()) || ModelFile.isThere(directory(), name)) {
+      choose(name); // what is wrong with it, or on the command line, is not the trace's fault
+    }
+    try {
+      return choose(name, trace.head());
+    } catch (UserError e) {
+      throw new UserError(trace.place() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// The same for a trace that an earlier Tern may have written, when `sound` had fewer repairs. If
+  /// only such a protocol has its steps, and the options ask for none, that is taken, with a note.
+  ChosenModel chooseAsWritten(String name, Trace trace) {
+    var chosen = choose(name, trace);
+    chosen.requireNames(trace);
+    var head = trace.head();
+    if (protocol != null || protocol(head) != Protocol.SOUND || agrees(chosen, trace)) {
+      return chosen;
+    }
+    for (var fewer : InForce.formerlySound()) {
+      var former =
+          choose(
+              name,
+              new TraceHead(name, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
+      if (agrees(former, trace)) {
+        note(
+            Plain.of(
+                "%s is a trace of an earlier sound: read as %s"
+                    .formatted(trace.file(), former.protocol())));
+        return former;
+      }
+    }
+    return chosen;
+  }
+
+  private static boolean agrees(ChosenModel chosen, Trace trace) {
+    return Replay.run(trace, new KernelMachine(chosen.model())) instanceof Replay.Agreement;
+  }
+
+  /// The model with what the options say on top of what the head of a trace says, for a command in
+  /// which only the kernel runs. What it cannot check is said once.
+  ChosenModel choose(String name, TraceHead trace) {
+    var chosen = chooseForSpec(name, trace);
+    var left = chosen.file().properties().all();
+    if (!left.isEmpty() && !told) {
+      told = true;
+      note(
+          "%s: not checked here, only TLC can check %s: see tern check %s"
+              .formatted(
+                  left.getFirst().place(), chosen.file().properties().names(), quoted(name)));
+    }
+    return chosen;
+  }
+
+  private void note(String text) {
+    var err =
+        command == null
+            ? new PrintWriter(System.err, true, System.err.charset())
+            : command.commandLine().getErr();
+    err.println("tern: " + text);
+    err.flush();
+  }
+
+  private static String quoted(String name) {
+    return TraceHead.quoted(unlikeOption(name));
+  }
+
+  /// A file whose name looks like an option, as it can stand anywhere on a command line.
+  private static String unlikeOption(String name) {
+    return name.startsWith("-") ? "./" + name : name;
+  }
+
+  /// The same for a command in which TLC runs, too.
+  ChosenModel chooseForSpec(String name, TraceHead trace) {
+    FilesInUse.reading(directory().resolve("manifest.json")); // for what is known of the model
+    var file = ModelFile.find(directory(), name);
+    var protocol = this.protocol == null ? protocol(trace) : this.protocol;
+    var changes = new TreeMap<>(trace.set());
+    set.addTo(changes);
+    var extra = new TreeSet<>(trace.repairs());
+    repairs.forEach(repair -> extra.add(repair.toString()));
+    var config =
+        file.changed(
+            changes.entrySet().stream().map(Object::toString).toList(),
+            protocol == Protocol.SOUND ? allRepairs() : extra);
+    var head =
+        new TraceHead(
+            unlikeOption(name), protocol.toString(), List.copyOf(extra), changes, trace.violates());
+    return new ChosenModel(file, config, file.model(config), head);
+  }
+
+  /// A generated cluster, which has no file: its constants are read as those of the smallest model.
+  ChosenModel generate(Size size, TraceHead trace) {
+    var small = chooseForSpec("handover", trace);
+    var head = small.head();
+    if (head.set().containsKey("Shape")) {
+      throw new UserError(size + " is generated: it takes no other Shape");
+    }
+    var bounds = Size.budgets();
+    for (var kind : Budget.Kind.values()) {
+      if (head.set().keySet().stream().anyMatch(("Max" + kind)::equalsIgnoreCase)) {
+        bounds = bounds.with(kind, small.model().bounds().left(kind));
+      }
+    }
+    return new ChosenModel(
+        small.file(),
+        small.config(),
+        Model.of(size.shape(), small.model().kills(), bounds, small.model().repairs()),
+        new TraceHead(size.toString(), head.protocol(), head.repairs(), head.set(), null));
+  }
+
+  private static Protocol protocol(TraceHead trace) {
+    return trace.protocol() == null ? Protocol.SEED : Protocol.of(trace.protocol());
+  }
+
+  private static List<String> allRepairs() {
+    return Arrays.stream(Repair.values()).map(Repair::toString).toList();
+  }
+}

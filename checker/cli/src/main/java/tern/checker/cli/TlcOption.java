@@ -1,0 +1,25 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tern.checker.tlc.TlcJar;
+import tern.tla.FilesInUse;
+
+/// Which TLC runs: the option of every command that needs it.
+public final class TlcOption {
+  @Option(
+      names = "--tlc",
+      paramLabel = "JAR",
+      description = "Another tla2tools.jar than the one that comes with Tern.")
+  private @Nullable Path path;
+
+  public TlcJar jar() {
+    if (path == null) {
+      return TlcJar.bundled();
+    }
+    var jar = TlcJar.at(path);
+    FilesInUse.reading(path);
+    return jar;
+  }
+}

@@ -1,0 +1,108 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Commands with what they print, in files that a person can read:
+/// `src/test/resources/transcripts`.
+///
+/// A line that begins with `$ tern` is a command, what follows it its output. `mvn test
+/// -Dtest=TranscriptTest -Drewrite=true` writes the output anew, for review as a diff. `TMP` stands
+/// for a directory of the test, `TRACES` for `src/test/resources/traces`, `FINDINGS` for
+/// `spec/findings`.
+final class TranscriptTest {
+  private static final Path HOME = Path.of(System.getProperty("tern.home", ".."));
+  private static final Path TRANSCRIPTS =
+      HOME.resolve("checker/cli/src/test/resources/transcripts");
+  private static final Path TRACES = HOME.resolve("checker/ceph/src/test/resources/traces");
+  private static final Path FINDINGS = HOME.resolve("spec/findings");
+  private static final boolean REWRITE = Boolean.getBoolean("rewrite");
+  private static final String PROMPT = "$ tern ";
+  private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+
+  @TempDir private Path directory = Path.of("");
+
+  @TestFactory
+  Stream<DynamicTest> transcripts() throws Exception {
+    List<Path> files;
+    try (Stream<Path> all = Files.list(TRANSCRIPTS)) {
+      files = all.sorted().toList();
+    }
+    return files.stream()
+        .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> check(file)));
+  }
+
+  private void check(Path file) throws Exception {
+    String expected = Files.readString(file);
+    String actual = replay(expected);
+    if (REWRITE) {
+      Files.writeString(file, actual);
+    } else {
+      assertEquals(expected, actual, () -> file + " (rewrite with -Drewrite=true)");
+    }
+  }
+
+  private String replay(String transcript) {
+    StringBuilder replayed = new StringBuilder();
+    boolean comment = true;
+    for (String line : transcript.lines().toList()) {
+      if (line.startsWith(PROMPT)) {
+        comment = false;
+        replayed.append(line).append('\n').append(run(line.substring(PROMPT.length())));
+      } else if (comment) {
+        replayed.append(line).append('\n');
+      }
+    }
+    return replayed.toString();
+  }
+
+  private String run(String command) {
+    return run(words(command))
+        .replace(directory.toString(), "TMP")
+        .replace(TRACES.toString(), "TRACES")
+        .replace(FINDINGS.toString(), "FINDINGS");
+  }
+
+  private List<String> words(String command) {
+    return split(command).stream()
+        .map(word ->
+            word.replace("TMP", directory.toString())
+                .replace("TRACES", TRACES.toString())
+                .replace("FINDINGS", FINDINGS.toString()))
+        .toList();
+  }
+
+  /// Runs a command; its output, with the exit code if that is not 0.
+  static String run(List<String> words) {
+    StringWriter output = new StringWriter();
+    var tern = Main.commandLine();
+    tern.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
+    int status = Main.execute(tern, words.toArray(new String[0]));
+    return output + (status == 0 ? "" : "[exit " + status + "]\n");
+  }
+
+  /// The words of a command line, with what is in quotes as one.
+  static List<String> split(String command) {
+    return WORD.matcher(command)
+        .results()
+        .map(word ->
+            IntStream.rangeClosed(1, 3)
+                .mapToObj(word::group)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow())
+        .toList();
+  }
+}

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>tern</groupId>
+    <artifactId>tern</artifactId>
+    <version>1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>tools</artifactId>
+  <name>Tern tools</name>
+  <description>For Tern's maintainers: coverage, mutation analysis, benchmarks and generated docs</description>
+
+  <properties>
+    <!-- These tests run long enough for the optimising compiler. For InlineSmallCode, see checker/tern. -->
+    <tests.compiler>-XX:InlineSmallCode=1000</tests.compiler>
+    <tests.classes>concurrent</tests.classes>
+  </properties>
+
+  <dependencies>
+    <!-- The command line that these commands join. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>checker</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>

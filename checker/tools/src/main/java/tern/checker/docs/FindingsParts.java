@@ -1,0 +1,117 @@
+package tern.checker.docs;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Arrays;
+import java.util.List;
+import tern.checker.findings.Component;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Likelihood;
+import tern.checker.findings.Today;
+import tern.checker.findings.Witness;
+
+/// The findings: a table of all, and a section for each.
+final class FindingsParts {
+  private static final String PAGE = "each-finding.md";
+
+  private FindingsParts() {}
+
+  /// How likely a finding may be, and how many are.
+  static String scale(Findings findings) {
+    return Tables.head(List.of("in production", "what it takes", "findings"))
+        + Arrays.stream(Likelihood.values())
+            .map(it -> Tables.row(List.of(it.toString(), it.sentence(), "" + count(findings, it))))
+            .collect(joining());
+  }
+
+  private static long count(Findings findings, Likelihood likelihood) {
+    return findings.all().stream()
+        .filter(finding -> finding.production().likelihood() == likelihood)
+        .count();
+  }
+
+  /// A row for each, the likeliest first.
+  static String table(Findings findings) {
+    return Tables.head(
+            List.of("finding", "what an operator sees", "component", "in production", "today"))
+        + Arrays.stream(Likelihood.values())
+            .flatMap(likelihood ->
+                findings.all().stream()
+                    .filter(finding -> finding.production().likelihood() == likelihood))
+            .map(FindingsParts::row)
+            .collect(joining());
+  }
+
+  private static String row(Finding finding) {
+    var today = finding.source().today();
+    return Tables.row(
+        List.of(
+            "[%s](%s#%s)".formatted(finding.name(), PAGE, finding.name()),
+            finding.summary().replaceFirst("^abort: (.*)", "abort: `$1`"),
+            finding.source().component().toString(),
+            finding.production().likelihood().toString(),
+            today == Today.THERE ? "" : today.toString()));
+  }
+
+  /// With which of today's sources they were compared.
+  static String compared(Findings findings) {
+    var sources = findings.compared();
+    return Character.toUpperCase(sources.charAt(0)) + sources.substring(1) + ".\n";
+  }
+
+  /// The components that have findings.
+  static String components(Findings findings) {
+    return Arrays.stream(Component.values())
+        .filter(it -> findings.all().stream().anyMatch(f -> f.source().component() == it))
+        .map(it -> "- *%s*: %s%n".formatted(it, it.sentence()))
+        .collect(joining());
+  }
+
+  /// A section for each, in the order of the file.
+  static String sections(List<Witness> witnesses) {
+    return witnesses.stream().map(FindingsParts::section).collect(joining("\n"));
+  }
+
+  private static String section(Witness witness) {
+    var finding = witness.finding();
+    var production = finding.production();
+    return """
+    ### %s
+
+    %s
+
+    - An operator sees: %s
+    - In production: *%s*. %s
+    - Component: %s. Nautilus: %s
+    - Today's Ceph: %s
+    - %s: [%d steps](spec/findings/%s.txt) of `%s`%s, with %s. `%s` %s in `%s`; %s. Repair: `%s`
+    """
+        .formatted(
+            finding.name(),
+            finding.consequence(),
+            finding.seen(),
+            production.likelihood(),
+            production.circumstances(),
+            finding.source().component(),
+            finding.seedLines(),
+            finding.today(),
+            finding.changes().isEmpty() ? "Shortest trace" : "A trace",
+            witness.length(),
+            finding.name(),
+            finding.model(),
+            conditions(finding),
+            witness.takes(),
+            finding.property(),
+            finding.situation().endsWith("fails") ? "fails" : "is reached",
+            witness.handler(),
+            witness.phases(),
+            finding.repair());
+  }
+
+  private static String conditions(Finding finding) {
+    var changes = finding.changes().stream().map(change -> ", `" + change + "`").toList();
+    return String.join("", changes)
+        + (finding.head().repairs().isEmpty() ? "" : " and the other repairs");
+  }
+}

@@ -1,0 +1,43 @@
+package tern.checker.docs;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import tern.checker.mutation.Noticed;
+import tern.checker.mutation.StateReport;
+import tern.checker.mutation.Unnoticed;
+
+/// Which properties notice a wrong value of each component, and why none does.
+final class StateTable {
+  private StateTable() {}
+
+  /// From `spec/coverage/noticed.json` and `spec/coverage/unnoticed.json`.
+  static String of(Path spec) {
+    var reasons = Unnoticed.read(spec.resolve("coverage/unnoticed.json"));
+    var report = StateReport.of(Noticed.read(spec.resolve("coverage/noticed.json")), reasons);
+    var text =
+        new StringBuilder(
+            "<details>\n<summary>Every component, with what notices a wrong value</summary>\n\n");
+    text.append(Tables.head(List.of("component", "noticed by")));
+    for (var line : report.lines()) {
+      if (!line.noticedBy().isEmpty()) {
+        text.append(
+            Tables.row(List.of("`" + line.component() + "`", String.join(", ", line.noticedBy()))));
+      }
+    }
+    return text.append("\n</details>\n\n").append(reasons(reasons)).toString();
+  }
+
+  private static String reasons(Unnoticed reasons) {
+    var text = new StringBuilder("What no property notices, and why:\n\n");
+    for (var why : new TreeSet<>(reasons.why().values())) {
+      var components =
+          reasons.why().entrySet().stream()
+              .filter(entry -> entry.getValue().equals(why))
+              .map(entry -> "`" + entry.getKey() + "`")
+              .toList();
+      text.append("- ").append(String.join(", ", components)).append(": ").append(why).append('\n');
+    }
+    return text.toString();
+  }
+}

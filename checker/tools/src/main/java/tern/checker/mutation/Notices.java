@@ -1,0 +1,136 @@
+package tern.checker.mutation;
+
+import static java.util.stream.Collectors.toMap;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.ModelFile;
+import tern.kernel.Assertion;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+import tern.words.causality.Breach;
+
+/// Which properties and assertions notice a wrong value, at once or later.
+///
+/// Under all repairs every property holds, so whatever fails has noticed.
+public final class Notices {
+  /// Small models in which every component occurs.
+  public static final List<String> MODELS =
+      List.of(
+          "back-recovers",
+          "bystander",
+          "client-back",
+          "client-blacklisted",
+          "client-dies",
+          "client-far-recovers",
+          "client-gather-recovers",
+          "client-gone",
+          "client-unmounts",
+          "client-near-recovers",
+          "client-recovers",
+          "client-replica",
+          "client-stops",
+          "clients-gather",
+          "empty-stops",
+          "exporter-dies",
+          "exporter-recovers",
+          "handover",
+          "importer-dies",
+          "killpoints",
+          "lookup",
+          "queue-cleared",
+          "readonly",
+          "remote-pin",
+          "remote-pin-fails",
+          "remote-pin-stops",
+          "restarts-twice",
+          "session-race",
+          "split-drained",
+          "split-resized");
+
+  /// How many findings make a table.
+  public static final int ENOUGH = 3;
+
+  private static final int TRIES = 400;
+  private static final int CALM = 5;
+  private static final int WILD = 25;
+  private static final int LENGTH = 150;
+
+  private final List<Samples> samples;
+
+  private Notices(List<Samples> samples) {
+    this.samples = samples;
+  }
+
+  /// Takes samples of models; the same each time.
+  public static Notices in(List<ModelFile> models) {
+    return new Notices(
+        models.parallelStream().map(file -> Samples.of(file.model(Protocol.SOUND))).toList());
+  }
+
+  /// For each component what notices it, as far as some tries show.
+  ///
+  /// @param enough after how many mutants to stop that something new has noticed
+  public Map<String, SortedSet<String>> of(SortedSet<String> components, int enough) {
+    return of(components, enough, TRIES);
+  }
+
+  /// The same with another number of tries for each component.
+  Map<String, SortedSet<String>> of(SortedSet<String> components, int enough, int tries) {
+    return components.parallelStream()
+        .collect(toMap(it -> it, it -> of(it, enough, tries), (one, _) -> one, TreeMap::new));
+  }
+
+  private SortedSet<String> of(String component, int enough, int tries) {
+    var noticed = new TreeSet<String>();
+    var mutants = new Mutants(component, samples);
+    var random = new Random(component.hashCode());
+    int times = 0;
+    for (int number = 0; number < tries && times < enough; number++) {
+      var mutant = mutants.draw(random);
+      if (mutant != null && noticed.addAll(noticed(random, mutant.model(), mutant.cluster()))) {
+        times++;
+      }
+    }
+    return noticed;
+  }
+
+  private static List<String> noticed(Random random, Model model, Cluster mutant) {
+    try {
+      int wild = random.nextBoolean() ? CALM : WILD;
+      var cluster = mutant;
+      for (int number = 0; number < LENGTH; number++) {
+        var wrong = number == 0 ? violated(model, cluster) : wrong(model, cluster);
+        if (!wrong.isEmpty()) {
+          return wrong;
+        }
+        var step = Draw.step(random, wild, model, cluster);
+        if (step == null) {
+          return List.of();
+        }
+        cluster = step.next();
+      }
+      return List.of();
+    } catch (RuntimeException _) {
+      return List.of(); // such a value makes no sense there
+    }
+  }
+
+  private static List<String> violated(Model model, Cluster cluster) {
+    return Invariants.violated(model, cluster).map(Property::name).toJavaList();
+  }
+
+  private static List<String> wrong(Model model, Cluster cluster) {
+    if (cluster.isAlive()) {
+      return violated(model, cluster);
+    }
+    return Breach.deaths(cluster).stream().map(Assertion::toString).toList();
+  }
+}

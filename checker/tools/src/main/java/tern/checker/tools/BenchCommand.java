@@ -1,0 +1,73 @@
+package tern.checker.tools;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import tern.checker.bench.Bench;
+import tern.checker.bench.FuzzBench;
+import tern.checker.bench.Results;
+import tern.checker.bench.ResultsText;
+import tern.checker.cli.Main;
+import tern.checker.cli.ModelOptions;
+import tern.checker.cli.TlcOption;
+import tern.checker.cli.ToolCommand;
+import tern.checker.tlc.TlcPool;
+import tern.tla.FilesInUse;
+import tern.tla.OutputFile;
+import tern.tla.Progress;
+
+/// `tern bench`: how fast everything is.
+@Command(
+    name = "bench",
+    description = {
+      "Measures TLC and the explorer on the same models, and how cost grows with a bound.",
+      "It takes half an hour; nothing else should be running.",
+      "Exit code: 0 measured, 2 bad input or different counts.",
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  tern bench --json checker/tools/bench.json")
+public final class BenchCommand implements ToolCommand {
+  @Option(names = "--json", paramLabel = "FILE", description = "Write the figures to a file, too.")
+  private @Nullable Path file;
+
+  @Option(
+      names = "--fuzz",
+      description = "Measure fuzz and validate instead; it takes a few minutes.")
+  private boolean fuzz;
+
+  @Mixin private TlcOption tlc = new TlcOption();
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    OutputFile.checkAny(file);
+    FilesInUse.reading(ModelOptions.spec(), ".tla");
+    var out = spec.commandLine().getOut();
+    if (fuzz) {
+      write(FuzzBench.run(ModelOptions.spec(), tlc.jar(), out::println));
+      return Main.HOLDS;
+    }
+    var results = measure();
+    write(ResultsText.json(results));
+    ResultsText.lines(results).forEach(out::println);
+    out.flush();
+    return Main.HOLDS;
+  }
+
+  private void write(String json) {
+    if (file != null) {
+      OutputFile.write(file, json + "\n");
+    }
+  }
+
+  private Results measure() {
+    try (var progress = new Progress();
+        var pool = new TlcPool(tlc.jar())) {
+      return new Bench(ModelOptions.spec(), pool, line -> progress.show(() -> line)).run();
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package tern.checker.mutants;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tern.checker.coverage.AllModels;
+import tern.checker.mutants.Outcome.Result;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The mutants that are known to alter a graph without violating a property.
+record Survivors(List<Reason> reasons) {
+  static final Path FILE =
+      AllModels.HOME.resolve("checker/tools/src/test/resources/surviving-mutants.json");
+
+  /// Why some mutants survive.
+  record Reason(Map<String, Result> mutants, String why) {}
+
+  static Survivors read() {
+    return new JsonMapper().readValue(FILE, Survivors.class);
+  }
+
+  /// The result of each by its name. Throws if one is listed twice.
+  Map<String, Result> results() {
+    return reasons.stream()
+        .flatMap(reason -> reason.mutants().entrySet().stream())
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /// Where a run disagrees with this list, among the mutants whose names have a prefix.
+  List<String> differences(Map<Mutant, Outcome> outcomes, String prefix) {
+    var listed = new TreeMap<>(results());
+    var differences = new ArrayList<String>();
+    outcomes.forEach((mutant, outcome) -> {
+      var expected = listed.remove(mutant.name());
+      var found = outcome.altersGraph() && !outcome.isCaught() ? outcome.result() : null;
+      if (found != expected) {
+        differences.add(
+            "%s is %s, but %s"
+                .formatted(
+                    mutant.name(),
+                    outcome.result(),
+                    expected == null ? "has no reason" : "listed as " + expected));
+      }
+    });
+    listed.keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .forEach(name -> differences.add(name + " is listed, but not drawn"));
+    return differences;
+  }
+}
