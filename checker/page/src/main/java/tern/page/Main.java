@@ -11,8 +11,8 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExport;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
-import tern.words.Completion;
-import tern.words.Vocabulary;
+import tern.words.situation.Completion;
+import tern.words.situation.Vocabulary;
 
 /// The functions that JavaScript can call. Each answers with JSON; `{"problem": ...}` says in one
 /// sentence what is wrong.

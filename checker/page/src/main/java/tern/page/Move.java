@@ -3,8 +3,8 @@ package tern.page;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.Call;
-import tern.words.Actions;
 import tern.words.codec.EventCodec;
+import tern.words.story.Actions;
 
 /// A step that can be taken, or was.
 ///

@@ -14,12 +14,12 @@ import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
-import tern.words.Actions;
-import tern.words.Ending;
-import tern.words.InForce;
-import tern.words.KernelMachine;
-import tern.words.TraceFile;
 import tern.words.codec.ConstantLines;
+import tern.words.format.InForce;
+import tern.words.format.TraceFile;
+import tern.words.story.Actions;
+import tern.words.story.KernelMachine;
+import tern.words.why.Ending;
 
 /// Turns the text of a trace into what the page shows: a run of the kernel where the model can be
 /// found, else a plain list of steps.

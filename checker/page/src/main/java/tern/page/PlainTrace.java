@@ -11,9 +11,9 @@ import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Trace;
-import tern.words.Endings;
-import tern.words.Node;
-import tern.words.Story;
+import tern.words.story.Node;
+import tern.words.story.Story;
+import tern.words.why.Endings;
 
 /// A trace that the kernel cannot run, as a list of steps with what each has changed.
 final class PlainTrace {

@@ -16,12 +16,12 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.trace.Behaviour;
-import tern.words.Beliefs;
-import tern.words.Endings;
-import tern.words.InFlight;
 import tern.words.causality.Breach;
 import tern.words.codec.Names;
+import tern.words.story.Beliefs;
+import tern.words.story.InFlight;
 import tern.words.waiting.WaitingReport;
+import tern.words.why.Endings;
 
 /// A run that the page shows: every question that it can ask of it, answered as maps and lists for
 /// [Json].

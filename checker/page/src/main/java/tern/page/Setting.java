@@ -10,11 +10,11 @@ import tern.checker.value.Value;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.Situation;
-import tern.words.Vocabulary;
 import tern.words.causality.Breach;
 import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
+import tern.words.situation.Situation;
+import tern.words.situation.Vocabulary;
 
 /// What a run is a run of: a model with some repairs in force, and some rules taken away.
 record Setting(Model model, Set<Rule> broken) {

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.tla.trace.Behaviour;
-import tern.words.Captions;
-import tern.words.Commentary;
-import tern.words.InFlight;
-import tern.words.Node;
-import tern.words.Scene;
 import tern.words.codec.ClusterCodec;
+import tern.words.story.Captions;
+import tern.words.story.Commentary;
+import tern.words.story.InFlight;
+import tern.words.story.Node;
+import tern.words.story.Scene;
 
 /// A run as it is told: its scenes, and what is in flight after each.
 final class Told {

@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Paper;
+import tern.words.format.Account;
+import tern.words.format.TraceFormat;
+import tern.words.format.TraceModule;
 
 /// TLC on the module of a trace, run as the module's header tells.
 public final class TraceRun {
@@ -19,7 +22,7 @@ public final class TraceRun {
   ///
   /// @param directory where the two files go
   /// @param spec the directory of the modules that the trace is one of
-  static String tlc(Account account, String name, Path directory, Path spec)
+  public static String tlc(Account account, String name, Path directory, Path spec)
       throws IOException, InterruptedException {
     String module = TraceFormat.TLA.text(account, name, Paper.PLAIN);
     Files.writeString(directory.resolve(name + ".tla"), module);

@@ -6,6 +6,8 @@ import java.util.Random;
 import tern.checker.value.Value;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
 
 /// A random walk of the kernel.
 public record Walk(KernelMachine machine, Behaviour behaviour) {

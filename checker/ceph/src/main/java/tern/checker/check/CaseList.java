@@ -18,7 +18,7 @@ import tern.kernel.Repair;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
-import tern.words.InForce;
+import tern.words.format.InForce;
 
 /// Makes cases from what the user asks for and what the manifest knows.
 public final class CaseList {

@@ -9,7 +9,7 @@ import tern.checker.conform.Outcome;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Plain;
 import tern.tla.Progress;
-import tern.words.Actions;
+import tern.words.story.Actions;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The comparison of both sides of one case alone, for a reader.

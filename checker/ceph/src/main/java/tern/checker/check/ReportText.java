@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import tern.checker.conform.MismatchStory;
 import tern.checker.model.Installation;
 import tern.harness.Plain;
-import tern.words.Actions;
+import tern.words.story.Actions;
 
 /// What is said of all reports below their table: what is violated, then what is not as it should
 /// be, then a summary.

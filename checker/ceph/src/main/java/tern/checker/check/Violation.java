@@ -8,7 +8,7 @@ import tern.checker.tlc.ActionCall;
 import tern.kernel.Assertion;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.words.Actions;
+import tern.words.story.Actions;
 
 /// Something that should hold and does not.
 ///

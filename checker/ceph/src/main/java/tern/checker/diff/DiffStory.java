@@ -10,10 +10,10 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
-import tern.words.Ending;
-import tern.words.Endings;
-import tern.words.KernelMachine;
-import tern.words.Story;
+import tern.words.story.KernelMachine;
+import tern.words.story.Story;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
 
 /// Tells the witness of a change.
 ///

@@ -16,9 +16,9 @@ import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
-import tern.words.KernelMachine;
-import tern.words.TraceFile;
 import tern.words.causality.Breach;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
 
 /// A finding with the trace that shows it, replayed on the kernel.
 public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, Event>> steps) {

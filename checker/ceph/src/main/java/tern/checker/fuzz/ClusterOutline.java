@@ -9,8 +9,8 @@ import tern.checker.explore.Member;
 import tern.kernel.Event;
 import tern.kernel.Input;
 import tern.tla.trace.Call;
-import tern.words.KernelMachine;
 import tern.words.codec.EventCodec;
+import tern.words.story.KernelMachine;
 
 /// What makes a state of a cluster novel: the state of each rank, the phase of each export and
 /// import, and the types of the messages in flight. Thread-safe.

@@ -17,8 +17,8 @@ import tern.kernel.Input;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
-import tern.words.InForce;
-import tern.words.KernelMachine;
+import tern.words.format.InForce;
+import tern.words.story.KernelMachine;
 
 /// A model as the spec has it.
 public final class ClusterTarget implements Target {

@@ -8,8 +8,8 @@ import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHead;
-import tern.words.KernelMachine;
 import tern.words.codec.EventCodec;
+import tern.words.story.KernelMachine;
 
 /// Events as a trace in Tern's own format, without their states.
 public final class EventLog {

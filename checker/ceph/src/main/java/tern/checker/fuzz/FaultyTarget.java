@@ -28,12 +28,12 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
-import tern.words.Commentary;
-import tern.words.Node;
-import tern.words.Scene;
-import tern.words.Story;
 import tern.words.causality.Breach;
 import tern.words.codec.ClusterCodec;
+import tern.words.story.Commentary;
+import tern.words.story.Node;
+import tern.words.story.Scene;
+import tern.words.story.Story;
 
 /// A model whose channels between ranks are [Unreliable].
 public final class FaultyTarget implements Target {

@@ -17,11 +17,11 @@ import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.Diagram;
-import tern.words.Endings;
-import tern.words.KernelMachine;
-import tern.words.Story;
 import tern.words.causality.Breach;
+import tern.words.format.Diagram;
+import tern.words.story.KernelMachine;
+import tern.words.story.Story;
+import tern.words.why.Endings;
 
 /// A walk of a large cluster that ends in a violation, and its reduction.
 public final class LargeTrace {

@@ -12,10 +12,10 @@ import tern.checker.engine.liveness.Task;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.Actions;
-import tern.words.Ending;
 import tern.words.causality.Breach;
 import tern.words.codec.EventCodec;
+import tern.words.story.Actions;
+import tern.words.why.Ending;
 
 /// The sentences of [TraceEnding].
 final class EndingWords {

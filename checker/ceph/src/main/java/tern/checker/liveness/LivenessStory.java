@@ -12,9 +12,9 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
-import tern.words.Ending;
-import tern.words.Endings;
-import tern.words.KernelMachine;
+import tern.words.story.KernelMachine;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
 
 /// Tells what does not come about in time.
 public final class LivenessStory {

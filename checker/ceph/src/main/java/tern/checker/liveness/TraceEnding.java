@@ -12,9 +12,9 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
-import tern.words.Ending;
-import tern.words.Endings;
-import tern.words.KernelMachine;
+import tern.words.story.KernelMachine;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
 
 /// How a behaviour ends, with what is said of it if its last steps are repeated for ever: which
 /// liveness properties that violates, or why none. `tern liveness` and `tern explain` both tell

@@ -9,8 +9,8 @@ import tern.runtime.wire.Wire;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHead;
-import tern.words.KernelMachine;
 import tern.words.codec.EventCodec;
+import tern.words.story.KernelMachine;
 
 /// Events as traces name them.
 final class Steps {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import tern.checker.engine.ExploreProgress;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
-import tern.words.KernelMachine;
-import tern.words.Situation;
+import tern.words.situation.Situation;
+import tern.words.story.KernelMachine;
 
 /// Looks for a way to a situation.
 public final class Finder {

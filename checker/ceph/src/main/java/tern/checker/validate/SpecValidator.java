@@ -8,9 +8,9 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.Actions;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
+import tern.words.story.Actions;
 
 /// Asks TLC whether the spec allows steps of the kernel.
 public final class SpecValidator {

@@ -18,11 +18,11 @@ import tern.tla.trace.BadTrace;
 import tern.tla.trace.Call;
 import tern.tla.trace.Step;
 import tern.tla.trace.Trace;
-import tern.words.KernelMachine;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 import tern.words.codec.Names;
+import tern.words.story.KernelMachine;
 
 /// Follows a trace on the kernel. A line that leaves out its action or parameters may be several
 /// steps, so all states that explain the trace so far are kept.

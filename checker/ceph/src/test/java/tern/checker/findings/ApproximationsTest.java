@@ -24,9 +24,9 @@ import tern.kernel.cache.Discovery;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Replay;
-import tern.words.KernelMachine;
-import tern.words.TraceFile;
 import tern.words.codec.SmallModel;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
 
 /// The events that stand for a laggy spell or a changed path distort no result: see `scope.md`.
 final class ApproximationsTest {

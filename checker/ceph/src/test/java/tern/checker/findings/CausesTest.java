@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import tern.words.Endings;
 import tern.words.codec.SmallModel;
+import tern.words.why.Endings;
 
 /// What is said of the cause of a finding, beyond its last step.
 final class CausesTest {

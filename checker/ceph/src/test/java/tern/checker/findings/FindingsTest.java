@@ -22,10 +22,10 @@ import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
 import tern.tla.UserError;
 import tern.tla.trace.Replay;
-import tern.words.KernelMachine;
-import tern.words.TraceFile;
 import tern.words.causality.Breach;
 import tern.words.codec.SmallModel;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
 
 final class FindingsTest {
   private static final Path SPEC = SmallModel.SPEC;

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.model.ModelFile;
 import tern.checker.validate.Validator;
 import tern.kernel.Repair;
-import tern.words.TraceFile;
 import tern.words.causality.Breach;
+import tern.words.format.TraceFile;
 
 /// What the repaired protocol still violates at larger bounds. Once one is repaired this fails:
 /// then it becomes a finding.

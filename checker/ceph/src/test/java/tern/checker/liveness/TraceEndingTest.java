@@ -22,13 +22,13 @@ import tern.tla.trace.Replay;
 import tern.tla.trace.Step;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
-import tern.words.Ending;
-import tern.words.Endings;
-import tern.words.KernelMachine;
-import tern.words.TraceFile;
 import tern.words.causality.Breach;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
 
 /// A trace that `tern liveness` has written is told as it was told there, and one that violates
 /// nothing says why.

@@ -25,9 +25,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
 import tern.tla.trace.Replay;
-import tern.words.KernelMachine;
-import tern.words.TraceFile;
 import tern.words.codec.SmallModel;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
 
 final class TestSourceTest {
   private static final Path CHECKER = SmallModel.SPEC.resolveSibling("checker/ceph");

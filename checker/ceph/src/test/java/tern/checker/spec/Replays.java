@@ -17,10 +17,10 @@ import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.Actions;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
 import tern.words.codec.ModelCodec;
+import tern.words.story.Actions;
 
 /// Draws random traces of one model from TLC or from the kernel, and replays them on the other
 /// side.

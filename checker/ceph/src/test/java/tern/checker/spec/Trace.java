@@ -15,10 +15,10 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.harness.Paper;
 import tern.tla.trace.Behaviour;
-import tern.words.Actions;
-import tern.words.Diagram;
-import tern.words.Ending;
-import tern.words.Story;
+import tern.words.format.Diagram;
+import tern.words.story.Actions;
+import tern.words.story.Story;
+import tern.words.why.Ending;
 
 /// A behaviour of the spec or of the kernel, as a sample for jqwik.
 ///

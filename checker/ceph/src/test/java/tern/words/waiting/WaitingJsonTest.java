@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
 import tern.checker.model.ModelFile;
-import tern.words.KernelMachine;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
+import tern.words.story.KernelMachine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -16,12 +16,12 @@ import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
-import tern.words.Account;
-import tern.words.Ending;
-import tern.words.Endings;
-import tern.words.InForce;
-import tern.words.Legend;
-import tern.words.TraceClaims;
+import tern.words.format.Account;
+import tern.words.format.InForce;
+import tern.words.format.Legend;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
+import tern.words.why.TraceClaims;
 
 /// A model as a command is to take it.
 ///

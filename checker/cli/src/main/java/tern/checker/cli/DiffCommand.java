@@ -23,7 +23,7 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.Progress;
 import tern.tla.UserError;
-import tern.words.KernelMachine;
+import tern.words.story.KernelMachine;
 
 /// `tern diff`: what a repair changes.
 @Command(

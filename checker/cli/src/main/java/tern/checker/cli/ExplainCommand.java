@@ -20,14 +20,14 @@ import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.words.Account;
-import tern.words.Ending;
-import tern.words.Endings;
-import tern.words.KernelMachine;
-import tern.words.Legend;
-import tern.words.Reduction;
-import tern.words.TraceFile;
 import tern.words.causality.Breach;
+import tern.words.format.Account;
+import tern.words.format.Legend;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
+import tern.words.why.Reduction;
 
 /// `tern explain`: a trace as a sequence diagram.
 @Command(

@@ -19,7 +19,7 @@ import tern.checker.page.PageHint;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 import tern.tla.UserError;
-import tern.words.Dot;
+import tern.words.format.Dot;
 
 /// `tern explore`: the explorer alone.
 @Command(

@@ -7,8 +7,8 @@ import tern.kernel.cluster.Cluster;
 import tern.tla.Progress;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
-import tern.words.KernelMachine;
 import tern.words.causality.Breach;
+import tern.words.story.KernelMachine;
 
 /// The fewest faults that what is wrong at the end of a behaviour takes.
 final class FaultSearch {

@@ -18,10 +18,10 @@ import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
-import tern.words.Account;
-import tern.words.Endings;
-import tern.words.Situation;
-import tern.words.Vocabulary;
+import tern.words.format.Account;
+import tern.words.situation.Situation;
+import tern.words.situation.Vocabulary;
+import tern.words.why.Endings;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `tern find`: the shortest way to a situation.

@@ -28,11 +28,11 @@ import tern.tla.config.Nearest;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHead;
-import tern.words.Account;
-import tern.words.Endings;
-import tern.words.Situation;
-import tern.words.TraceFormat;
-import tern.words.Vocabulary;
+import tern.words.format.Account;
+import tern.words.format.TraceFormat;
+import tern.words.situation.Situation;
+import tern.words.situation.Vocabulary;
+import tern.words.why.Endings;
 
 /// `tern findings`: what the seed gets wrong.
 @Command(

@@ -13,9 +13,9 @@ import tern.checker.page.PageHint;
 import tern.harness.Paper;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
-import tern.words.Account;
-import tern.words.TraceFormat;
-import tern.words.TraceModule;
+import tern.words.format.Account;
+import tern.words.format.TraceFormat;
+import tern.words.format.TraceModule;
 
 /// How a trace is told: the options of every command that tells one.
 final class FormatOptions {

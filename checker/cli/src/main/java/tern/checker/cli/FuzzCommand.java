@@ -23,9 +23,9 @@ import tern.checker.value.Value;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
-import tern.words.Situation;
-import tern.words.Vocabulary;
 import tern.words.codec.ModelCodec;
+import tern.words.situation.Situation;
+import tern.words.situation.Vocabulary;
 
 /// `tern fuzz`: message orders at random.
 @Command(

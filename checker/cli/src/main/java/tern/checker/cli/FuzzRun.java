@@ -38,8 +38,8 @@ import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.NdjsonTrace;
-import tern.words.Account;
-import tern.words.Situation;
+import tern.words.format.Account;
+import tern.words.situation.Situation;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

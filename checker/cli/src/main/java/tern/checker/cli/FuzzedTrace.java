@@ -12,13 +12,13 @@ import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.tla.OutputFile;
 import tern.tla.trace.TraceHead;
-import tern.words.Account;
-import tern.words.Diagram;
-import tern.words.Ending;
-import tern.words.Endings;
-import tern.words.Story;
-import tern.words.TraceFormat;
 import tern.words.causality.Breach;
+import tern.words.format.Account;
+import tern.words.format.Diagram;
+import tern.words.format.TraceFormat;
+import tern.words.story.Story;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
 
 /// A trace that `fuzz` has found, in all its forms.
 ///

@@ -26,8 +26,8 @@ import tern.tla.UserError;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
-import tern.words.InForce;
-import tern.words.KernelMachine;
+import tern.words.format.InForce;
+import tern.words.story.KernelMachine;
 
 /// Under which protocol and within which bounds: the options of every command that takes a model.
 public final class ModelOptions {

@@ -16,9 +16,9 @@ import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
-import tern.words.Account;
-import tern.words.Endings;
-import tern.words.KernelMachine;
+import tern.words.format.Account;
+import tern.words.story.KernelMachine;
+import tern.words.why.Endings;
 
 /// `tern page`: the page as one file.
 @Command(

@@ -23,11 +23,11 @@ import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.words.Account;
-import tern.words.Ending;
-import tern.words.KernelMachine;
-import tern.words.TraceFile;
 import tern.words.causality.Breach;
+import tern.words.format.Account;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
+import tern.words.why.Ending;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `tern replay`: traces against the kernel.

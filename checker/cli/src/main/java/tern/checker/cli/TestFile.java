@@ -10,7 +10,7 @@ import tern.checker.value.Str;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
-import tern.words.KernelMachine;
+import tern.words.story.KernelMachine;
 
 /// A file with a JUnit test, in the making.
 final class TestFile {

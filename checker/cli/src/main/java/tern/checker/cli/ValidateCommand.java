@@ -26,8 +26,8 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Trace;
-import tern.words.TraceFile;
 import tern.words.causality.Breach;
+import tern.words.format.TraceFile;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
-import tern.words.KernelMachine;
+import tern.words.story.KernelMachine;
 import tern.words.waiting.WaitingJson;
 import tern.words.waiting.WaitingReport;
 import tern.words.waiting.WaitingText;

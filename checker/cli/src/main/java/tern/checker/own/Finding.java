@@ -18,7 +18,7 @@ import tern.harness.Walk;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.NdjsonTrace;
-import tern.words.Ending;
+import tern.words.why.Ending;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `find`: the shortest trace to a state that a predicate is true of.

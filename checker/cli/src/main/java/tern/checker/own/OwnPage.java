@@ -10,8 +10,8 @@ import tern.harness.Walk;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
-import tern.words.Ending;
-import tern.words.TraceFormat;
+import tern.words.format.TraceFormat;
+import tern.words.why.Ending;
 
 /// `--format html` for a protocol that is a class.
 final class OwnPage {

@@ -16,7 +16,7 @@ import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
-import tern.words.Ending;
+import tern.words.why.Ending;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `replay` and `explain`: a trace that TLC or Tern has written, taken step by step.

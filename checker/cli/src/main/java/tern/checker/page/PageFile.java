@@ -7,11 +7,11 @@ import tern.harness.Happening;
 import tern.harness.Paper;
 import tern.harness.Walk;
 import tern.tla.TextFiles;
-import tern.words.Account;
-import tern.words.Ending;
-import tern.words.TraceFormat;
 import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
+import tern.words.format.Account;
+import tern.words.format.TraceFormat;
+import tern.words.why.Ending;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

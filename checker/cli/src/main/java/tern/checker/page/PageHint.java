@@ -10,7 +10,7 @@ import tern.checker.check.Violation;
 import tern.checker.model.Installation;
 import tern.harness.Plain;
 import tern.tla.trace.TraceHead;
-import tern.words.Actions;
+import tern.words.story.Actions;
 
 /// The command that opens a counterexample in a browser. It is printed on a terminal only.
 public final class PageHint {

@@ -10,9 +10,9 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
-import tern.words.Ending;
-import tern.words.KernelMachine;
-import tern.words.Reduction;
+import tern.words.story.KernelMachine;
+import tern.words.why.Ending;
+import tern.words.why.Reduction;
 
 /// What options do with steps that are repeated for ever: keep them, or say why not.
 final class LoopOptionsTest {

@@ -23,7 +23,7 @@ import tern.checker.validate.Validator;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.TraceHead;
-import tern.words.TraceFile;
+import tern.words.format.TraceFile;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The figures of `fuzz` and `validate`. Each is of one thread, by its processor time, so that

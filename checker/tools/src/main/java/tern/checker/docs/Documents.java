@@ -18,7 +18,7 @@ import tern.checker.model.Seconds;
 import tern.checker.phases.Role;
 import tern.checker.rows.Reasons;
 import tern.checker.rows.RowReport;
-import tern.words.Situation;
+import tern.words.situation.Situation;
 
 /// Which generated part is in which file.
 public final class Documents {

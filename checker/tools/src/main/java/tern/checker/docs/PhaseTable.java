@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import tern.checker.phases.Edge;
 import tern.checker.phases.Machine;
 import tern.checker.phases.Role;
-import tern.words.Actions;
+import tern.words.story.Actions;
 
 /// Where each action is: the phases that it leads to, the spec, the kernel, Ceph. Every action is
 /// in it, those that lead to no phase at the end.

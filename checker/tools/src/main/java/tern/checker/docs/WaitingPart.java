@@ -5,7 +5,7 @@ import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
 import tern.checker.model.ModelFile;
 import tern.harness.Paper;
-import tern.words.KernelMachine;
+import tern.words.story.KernelMachine;
 import tern.words.waiting.WaitingReport;
 import tern.words.waiting.WaitingText;
 

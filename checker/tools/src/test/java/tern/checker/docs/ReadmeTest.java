@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
 import tern.tla.UserError;
-import tern.words.Actions;
+import tern.words.story.Actions;
 
 final class ReadmeTest {
   private static final Parts TWO =

@@ -1,0 +1,45 @@
+package tern.words.why;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Witness;
+import tern.checker.model.ModelFile;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.Replay;
+import tern.tla.trace.Trace;
+import tern.words.codec.ClusterCodec;
+import tern.words.codec.Names;
+import tern.words.codec.SmallModel;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
+
+final class TraceClaimsTest {
+  private static Model model(Finding finding) {
+    ModelFile file = ModelFile.find(SmallModel.SPEC.resolve("models"), finding.model());
+    return file.model(file.changed(finding.changes(), finding.head().repairs()));
+  }
+
+  /// Failures, clients, stopped ranks: their states name nobody and nothing that is not there.
+  @Test
+  void whatIsFoundNamesOnlyWhatIsThereAndViolatesWhatItSays() {
+    for (Finding finding : Findings.of(SmallModel.SPEC).all()) {
+      Model model = model(finding);
+      Trace trace = TraceFile.read(Witness.trace(SmallModel.SPEC.resolve("findings"), finding));
+      assertEquals(finding.property(), trace.head().violates());
+      assertDoesNotThrow(() -> TraceClaims.requireNames(trace, model), finding.name());
+      Behaviour behaviour = Replay.run(trace, new KernelMachine(model)).behaviour();
+      assertDoesNotThrow(
+          () -> TraceClaims.requireViolation(trace, model, behaviour), finding.name());
+      ClusterCodec clusters = ClusterCodec.among(Names.of(model.shape()));
+      for (int i = 0; i <= behaviour.moves().size(); i++) {
+        var state = behaviour.state(i);
+        assertEquals(state, clusters.encode(clusters.decode(state)));
+      }
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package tern.words.format;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.harness.Plain;
+import tern.words.story.Node;
+import tern.words.story.Scene;
+import tern.words.story.Story;
+import tern.words.why.Ending;
+
+/// A story as a Mermaid `sequenceDiagram`, for Markdown. A message is drawn where it arrives.
+public final class Mermaid {
+  private static final String SPECIAL = ";#%<&";
+
+  private Mermaid() {}
+
+  public static String of(Story story, Ending ending) {
+    StringBuilder out = new StringBuilder("sequenceDiagram\n");
+    story.nodes().forEach(node -> line(out, "participant " + named(node)));
+    boolean loops = story.forEver().orElse(story.scenes().size()) < story.scenes().size();
+    for (Scene scene : story.scenes()) {
+      if (loops && scene.number() - 1 == story.forEver().getAsInt()) {
+        line(out, "loop for ever");
+      }
+      Scene.Arrival arrival = scene.arrival();
+      if (arrival != null) {
+        String arrow = scene.fate() == Scene.Fate.DIED ? "-x" : "->>";
+        String about = arrival.about().isEmpty() ? "" : " (" + arrival.about() + ")";
+        line(
+            out,
+            word(arrival.from())
+                + arrow
+                + word(scene.actor())
+                + ": "
+                + text(arrival.message() + about));
+      }
+      List<String> note = new ArrayList<>(List.of(scene.number() + " " + scene.title()));
+      note.addAll(scene.changes());
+      line(
+          out,
+          "Note over "
+              + word(scene.actor())
+              + ": "
+              + String.join("<br/>", note.stream().map(Mermaid::text).toList()));
+    }
+    if (loops) {
+      note(out, story, "∞ it is as " + place(story.forEver().getAsInt()) + " again");
+      line(out, "end");
+    } else if (story.forEver().isPresent()) {
+      note(out, story, "∞ from here on nothing happens any more");
+    }
+    if (ending.bad()) {
+      note(out, story, ending.headline());
+    }
+    return out.toString();
+  }
+
+  private static String place(int steps) {
+    return steps == 0 ? "at the start" : "after step " + steps;
+  }
+
+  /// A note over all nodes.
+  private static void note(StringBuilder out, Story story, String text) {
+    Node first = story.nodes().getFirst();
+    Node last = story.nodes().getLast();
+    String over = first.equals(last) ? word(first) : word(first) + "," + word(last);
+    line(out, "Note over " + over + ": " + text(text));
+  }
+
+  private static void line(StringBuilder out, String line) {
+    out.append("    ").append(line).append('\n');
+  }
+
+  /// Mermaid ends a text at `;`, reads `%%` as a comment or a directive, and the rest as HTML. Such
+  /// a character is written as its number, `#59;`.
+  private static String text(String text) {
+    StringBuilder escaped = new StringBuilder();
+    for (char c : Plain.of(text).toCharArray()) {
+      if (SPECIAL.indexOf(c) >= 0) {
+        escaped.append('#').append((int) c).append(';');
+      } else {
+        escaped.append(c);
+      }
+    }
+    return escaped.toString();
+  }
+
+  /// A node, with its name if that is no word.
+  private static String named(Node node) {
+    String name = node.toString();
+    return word(node).equals(name) ? name : word(node) + " as " + text(name);
+  }
+
+  /// A node's name where Mermaid wants one word.
+  private static String word(Node node) {
+    return node.toString().replaceAll("\\W", "_");
+  }
+}

@@ -1,0 +1,64 @@
+package tern.words.format;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tern.harness.Plain;
+import tern.tla.trace.Behaviour;
+import tern.words.causality.Causality;
+import tern.words.causality.Place;
+import tern.words.story.KernelMachine;
+import tern.words.story.Node;
+import tern.words.story.Scene;
+import tern.words.story.Story;
+
+/// A behaviour as a log for ShiViz, which draws who knew of what.
+///
+/// As ShiViz wants it, the first line is the regular expression that its parser is to take, the
+/// second separates several executions and is empty, and the log is the rest: two lines a step,
+/// with the step's vector clock on the second.
+final class ShiViz {
+  static final String PARSER =
+      "(?<step>\\d+) (?<event>.*)\\n(?<host>\\S+) (?<clock>\\{.*?\\}) (?<changes>.*)";
+
+  private ShiViz() {}
+
+  static String of(Behaviour behaviour) {
+    Story story = Story.of(behaviour);
+    Causality causality = Causality.of(KernelMachine.path(behaviour));
+    StringBuilder log = new StringBuilder(PARSER).append("\n\n");
+    for (Scene scene : story.scenes()) {
+      List<String> changes = new ArrayList<>(scene.changes());
+      changes.addAll(scene.sent());
+      forEver(story, scene.number()).ifPresent(changes::add);
+      log.append(scene.number()).append(' ').append(Plain.of(scene.title())).append('\n');
+      log.append(host(causality.at(scene.number()))).append(' ');
+      log.append(clock(causality, scene.number())).append(' ');
+      log.append(Plain.of(String.join("; ", changes))).append('\n');
+    }
+    return log.toString();
+  }
+
+  /// What the last step says of how it goes on.
+  private static Optional<String> forEver(Story story, int step) {
+    if (story.forEver().isEmpty() || step < story.scenes().size()) {
+      return Optional.empty();
+    }
+    int next = story.forEver().getAsInt() + 1;
+    return Optional.of(
+        next > step
+            ? "∞ from here on nothing happens any more"
+            : "∞ steps " + next + " to " + step + " are repeated for ever from here on");
+  }
+
+  private static String clock(Causality causality, int step) {
+    return causality.clock(step).entrySet().stream()
+        .map(entry -> "\"%s\":%d".formatted(host(entry.getKey()), entry.getValue()))
+        .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static String host(Place place) {
+    return new Node(place.rank().number(), place.client()).toString();
+  }
+}

@@ -1,0 +1,118 @@
+package tern.words.format;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import tern.checker.value.Value;
+import tern.tla.TextFiles;
+import tern.tla.trace.BadTrace;
+import tern.tla.trace.Call;
+import tern.tla.trace.Fields;
+import tern.tla.trace.Step;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceSpec;
+import tern.words.codec.ClusterCodec;
+import tern.words.codec.CodecException;
+import tern.words.story.Actions;
+
+/// Reads a trace of Tern's own spec, in any format, and checks that it is one.
+public final class TraceFile {
+  /// What the kernel's types and [Actions] say of the spec.
+  static final TraceSpec SPEC =
+      new TraceSpec(
+          new ClusterCodec().form().fields(),
+          name -> Actions.find(name).isPresent(),
+          Actions::parameters);
+
+  /// The variables of the spec.
+  public static final Set<String> VARIABLES =
+      Collections.unmodifiableSet(new TreeSet<>(SPEC.variables().keySet()));
+
+  private TraceFile() {}
+
+  /// Reads `file`; a [BadTrace] says why it is no trace.
+  public static Trace read(Path file) {
+    return parse(file.toString(), TextFiles.read(file));
+  }
+
+  /// Reads the text of `file`.
+  public static Trace parse(String file, String text) {
+    Trace trace = TraceReader.parse(file, text, SPEC);
+    trace.steps().forEach(step -> checkNames(trace, step, VARIABLES));
+    return trace;
+  }
+
+  /// The same where a step may have any part of a state.
+  public static Trace parsePartial(String file, String text) {
+    Trace trace = TraceReader.parseSteps(file, text, SPEC);
+    trace.steps().forEach(step -> checkNames(trace, step, Set.of()));
+    return trace;
+  }
+
+  private static void checkNames(Trace trace, Step step, Set<String> required) {
+    Call call = step.call();
+    if (call != null && !call.action().equals(Call.INIT) && Actions.find(call.action()).isEmpty()) {
+      throw new BadTrace(trace.file(), step.line(), Actions.unknown(call.action()));
+    }
+    if (call != null) {
+      checkParameters(trace, step, call);
+    }
+    if (step.state() != null) {
+      checkState(trace, step, step.state(), required);
+    }
+  }
+
+  private static void checkParameters(Trace trace, Step step, Call call) {
+    List<String> known = Actions.parameters(call.action());
+    for (String name : call.parameters().keySet()) {
+      if (!known.contains(name)) {
+        throw new BadTrace(
+            trace.file(),
+            step.line(),
+            call.action()
+                + " has no parameter "
+                + name
+                + (known.isEmpty() ? ", nor any other" : ", only " + String.join(", ", known)));
+      }
+    }
+  }
+
+  private static void checkState(Trace trace, Step step, Value state, Set<String> required) {
+    try {
+      Set<String> missing = new TreeSet<>(required);
+      missing.removeAll(Fields.names(state));
+      Set<String> foreign = Fields.names(state);
+      VARIABLES.forEach(foreign::remove);
+      if (!missing.isEmpty() || !foreign.isEmpty()) {
+        throw new BadTrace(
+            trace.file(),
+            step.line(),
+            "not a state of Migration: "
+                + (missing.isEmpty()
+                    ? "it has no variable " + String.join(", ", foreign)
+                    : "the variable " + String.join(", ", missing) + " is missing"));
+      }
+    } catch (Fields.Misshapen e) {
+      throw new BadTrace(trace.file(), step.line(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// The first step of a trace whose state is none that the kernel knows.
+  public static Optional<Step> misshapen(Trace trace) {
+    var codec = new ClusterCodec();
+    return trace.steps().stream().filter(step -> !isCluster(codec, step.state())).findFirst();
+  }
+
+  private static boolean isCluster(ClusterCodec codec, @Nullable Value state) {
+    try {
+      return state == null || codec.decode(state) != null;
+    } catch (CodecException _) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package tern.words.format;
+
+import java.util.List;
+import tern.kernel.Assertion;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+import tern.tla.trace.Behaviour;
+import tern.words.why.Ending;
+
+/// What TLC is to find when it takes a trace again.
+///
+/// @param extended the module of the spec that has what is checked
+/// @param goesOn how the trace goes on after its last step
+/// @param definitions what is checked, as far as the spec does not have it
+/// @param invariants the names of the invariants to check
+/// @param properties the names of the temporal properties to check
+/// @param options of TLC, beyond the usual ones
+/// @param report what it must say, and what it means if it says something else
+record TraceGoal(
+    String extended,
+    GoesOn goesOn,
+    String definitions,
+    List<String> invariants,
+    List<String> properties,
+    String options,
+    String report) {
+  private static final String NOT_ALLOWED =
+      "no error would mean that the spec does not allow the trace.";
+  private static final String TEMPORAL = "\"Temporal properties were violated\"";
+  private static final String DIES = "NoAssertionInv";
+  private static final String UNFINISHED = "TraceUnfinished";
+
+  /// What comes after the last step.
+  enum GoesOn {
+    /// Nothing.
+    ENDS,
+    /// The steps that are repeated, if there are any.
+    REPEATS,
+    /// Whatever the spec allows.
+    FREELY
+  }
+
+  TraceGoal {
+    invariants = List.copyOf(invariants);
+    properties = List.copyOf(properties);
+  }
+
+  /// What is wrong at the end of a behaviour, else that its end is reached.
+  static TraceGoal of(Account account) {
+    Ending ending = account.ending();
+    if (ending.violated().isEmpty()) {
+      return end(account.behaviour());
+    }
+    String first = ending.violated().getFirst();
+    boolean dies = List.of(Assertion.values()).stream().anyMatch(a -> a.toString().equals(first));
+    String name = dies ? DIES : first;
+    for (Property property : Invariants.all()) {
+      if (property.name().equals(name)) {
+        return of(property);
+      }
+    }
+    return account.behaviour().repeated().isPresent()
+        ? endless(account.behaviour(), name, ending.fair())
+        : restless(account.behaviour());
+  }
+
+  private static TraceGoal of(Property property) {
+    boolean ofSteps = property.kind() == Property.Kind.PROP;
+    List<String> name = List.of(property.name());
+    return new TraceGoal(
+        "Reachability",
+        GoesOn.ENDS,
+        "",
+        ofSteps ? List.of() : name,
+        ofSteps ? name : List.of(),
+        "",
+        "It must report \"%s %s is violated\";\n%s"
+            .formatted(ofSteps ? "Action property" : "Invariant", property.name(), NOT_ALLOWED));
+  }
+
+  private static TraceGoal end(Behaviour behaviour) {
+    return new TraceGoal(
+        "Reachability",
+        GoesOn.ENDS,
+        """
+        (* False at the end of the trace. *)
+        %s == traceStep < %d
+        """
+            .formatted(UNFINISHED, behaviour.moves().size()),
+        List.of(UNFINISHED),
+        List.of(),
+        "",
+        "It must report \"Invariant %s is violated\";\n%s".formatted(UNFINISHED, NOT_ALLOWED));
+  }
+
+  /// A liveness property is violated by what is repeated.
+  private static TraceGoal endless(Behaviour behaviour, String property, List<String> fair) {
+    int steps = behaviour.moves().size();
+    String whole =
+        behaviour.stem() == steps
+            ? "<>(traceStep = %d)".formatted(steps)
+            : "[]<>(traceStep = %d) /\\ []<>(traceStep = %d)"
+                .formatted(behaviour.stem(), steps - 1);
+    return new TraceGoal(
+        "Liveness",
+        GoesOn.REPEATS,
+        """
+        (* The trace is taken to its end, and %s. *)
+        TraceTaken == %s
+
+        (* The sources of steps that are taken for fair. *)
+        TraceFair == %s
+
+        TraceEnds == TraceTaken /\\ TraceFair => %s
+        """
+            .formatted(
+                behaviour.stem() == steps
+                    ? "nothing happens any more"
+                    : "its last %d steps again and again".formatted(steps - behaviour.stem()),
+                whole,
+                fair.isEmpty() ? "TRUE" : String.join(" /\\ ", fair),
+                property),
+        List.of(),
+        List.of("TraceEnds"),
+        "",
+        """
+        It must report %s: the trace
+        is fair, and %s does not hold of it. No error would mean that the spec does
+        not allow the trace, or that it is not fair.\
+        """
+            .formatted(TEMPORAL, property));
+  }
+
+  /// No way leads from the end of the trace to rest.
+  private static TraceGoal restless(Behaviour behaviour) {
+    int steps = behaviour.moves().size();
+    return new TraceGoal(
+        "Reachability",
+        GoesOn.FREELY,
+        """
+        (* After the trace no rank aborts, and there is never rest. *)
+        TraceRestless == traceStep = %d => Alive /\\ ~Quiet /\\ (Owes \\/ ~RestInv)
+
+        (* False if the trace can be taken to its end. *)
+        %s == <>[](traceStep < %d)
+        """
+            .formatted(steps, UNFINISHED, steps),
+        List.of("TraceRestless"),
+        List.of(UNFINISHED),
+        "-lncheck final ",
+        """
+        It must report %s: the trace
+        can be taken to its end, and no state after that is one of rest. "Invariant
+        TraceRestless is violated" would mean that rest can be reached, and no error
+        that the spec does not allow the trace.\
+        """
+            .formatted(TEMPORAL));
+  }
+}

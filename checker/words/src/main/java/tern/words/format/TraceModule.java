@@ -1,0 +1,104 @@
+package tern.words.format;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import tern.checker.value.Value;
+import tern.tla.config.Config;
+import tern.tla.config.Config.Behaviours.Specification;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.Call;
+import tern.tla.trace.TraceHead;
+import tern.words.codec.ModelCodec;
+
+/// A behaviour as a TLA+ module of which it is the only one: TLC checks it again, with nothing of
+/// the kernel in between.
+public final class TraceModule {
+  private static final int WIDTH = 77;
+
+  private TraceModule() {}
+
+  /// The module; its file must have the same name.
+  static String module(String name, Account account) {
+    TraceGoal goal = TraceGoal.of(account);
+    StringBuilder text = new StringBuilder();
+    text.append(rule(name)).append('\n').append(header(name, account, goal));
+    text.append("EXTENDS ").append(goal.extended()).append("\n\n");
+    Config config = account.config();
+    String definitions = config == null ? "" : config.definitions();
+    text.append(definitions).append(definitions.isEmpty() ? "" : "\n");
+    text.append("VARIABLE traceStep\n\n");
+    text.append("TraceInit == Init /\\ traceStep = 0\n\nTraceNext ==\n");
+    steps(text, account.behaviour(), goal.goesOn());
+    text.append("\nTraceSpec == TraceInit /\\ [][TraceNext]_<<vars, traceStep>>\n");
+    if (!goal.definitions().isEmpty()) {
+      text.append('\n').append(goal.definitions());
+    }
+    return text.append("=".repeat(WIDTH)).append('\n').toString();
+  }
+
+  private static void steps(StringBuilder text, Behaviour behaviour, TraceGoal.GoesOn goesOn) {
+    List<Behaviour.Move> moves = behaviour.moves();
+    for (int i = 0; i < moves.size(); i++) {
+      boolean closes = goesOn == TraceGoal.GoesOn.REPEATS && i == moves.size() - 1;
+      Call call = moves.get(i).call();
+      step(text, i, closes ? behaviour.stem() : i + 1, call == null ? "TRUE" : tla(call));
+    }
+    if (goesOn == TraceGoal.GoesOn.FREELY) {
+      step(text, moves.size(), moves.size(), "Next");
+    } else if (moves.isEmpty()) {
+      text.append("    FALSE /\\ UNCHANGED <<vars, traceStep>>\n");
+    }
+  }
+
+  private static void step(StringBuilder text, int from, int to, String action) {
+    text.append("    \\/ traceStep = %d /\\ traceStep' = %d /\\ %s\n".formatted(from, to, action));
+  }
+
+  /// What TLC is to check it with.
+  public static String configuration(Config config, Account account) {
+    TraceGoal goal = TraceGoal.of(account);
+    return config
+        .over(new Specification("TraceSpec"))
+        .checking(goal.invariants(), goal.properties())
+        .withoutDefaults(ModelCodec.DEFAULTS)
+        .text();
+  }
+
+  private static String rule(String name) {
+    String title = " MODULE " + name + " ";
+    int left = Math.max(4, (WIDTH - title.length()) / 2);
+    return "-".repeat(left) + title + "-".repeat(Math.max(4, WIDTH - title.length() - left));
+  }
+
+  private static String header(String name, Account account, TraceGoal goal) {
+    return """
+    (* %s: %d steps, and %s. TLC takes them again:
+
+           java -DTLA-Library=spec -cp tla2tools.jar tlc2.TLC -deadlock %s-config %s %s
+
+       where spec is the directory of Migration.tla. %s *)
+    """
+        .formatted(
+            comment(account.title()),
+            account.behaviour().moves().size(),
+            goal.goesOn() == TraceGoal.GoesOn.FREELY ? "all that can follow" : "nothing else",
+            goal.options(),
+            TraceHead.quoted(name + ".cfg"),
+            TraceHead.quoted(name + ".tla"),
+            goal.report().replace("\n", "\n   "));
+  }
+
+  /// A text inside a comment: it neither ends the comment nor begins another one.
+  private static String comment(String text) {
+    return text.replaceAll("\\p{Cntrl}+", " ").replaceAll("(?<=\\()(?=\\*)|(?<=\\*)(?=\\))", " ");
+  }
+
+  /// `HandleMdsMap(0, 1)`
+  private static String tla(Call call) {
+    return call.parameters().isEmpty()
+        ? call.action()
+        : call.parameters().values().stream()
+            .map(Value::toString)
+            .collect(Collectors.joining(", ", call.action() + "(", ")"));
+  }
+}

@@ -1,0 +1,63 @@
+package tern.words.situation;
+
+import java.util.function.Predicate;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.words.codec.ClusterCodec;
+
+/// A question about a state, put in the language of `tern find`.
+///
+/// @param text the question
+/// @param test its answer for a state
+public record Situation(String text, Predicate<View> test) {
+
+  /// The language, for `--help`.
+  public static final String GRAMMAR =
+      """
+      predicate = claim | ( predicate ) | not predicate
+                | predicate and predicate | predicate or predicate
+                  (not binds closest, then and, then or)
+      claim     = RANK [not] exporting DIR [to RANK] [is PHASE]
+                | RANK [not] importing DIR [from RANK] [is PHASE]
+                | RANK sees DIR as (0) | (0,1) | inherited | (?)
+                                               the authority; (?): unknown
+                | RANK holds DIR               it has the directory in its cache
+                | RANK owns DIR                it has the auth bit of the directory
+                | DIR is frozen | freezing at RANK
+                | RANK works in DIR            a client's request has a pin there
+                | RANK doubts DIR              its import of the directory is ambiguous
+                | RANK is starting | replay | resolve | reconnect | rejoin | active | stopping | stopped
+                | RANK is halted
+                | RANK aborted [on ASSERTION]    any: a client, too
+                | CLIENT aborted [on ASSERTION]
+                | CLIENT is gone
+                | message TYPE [saying yes | no] [about DIR] [from NODE] [to NODE]
+                                               such a message is in flight
+                | PROPERTY fails | holds
+      RANK      = r0 | r1 | ... | any          any: at least one rank;
+                                               any not: no rank
+      CLIENT    = c1 | c2 | ...                those that the model has
+      NODE      = RANK | CLIENT
+      """;
+
+  /// Reads `text`; a [BadSituation] says where it is wrong and what was expected there.
+  public static Situation parse(String text, Vocabulary vocabulary) {
+    return new Situation(text, new SituationParser(new SituationWords(text), vocabulary).parse());
+  }
+
+  /// The same question about the states of a model; for as many threads as there are.
+  public Predicate<Cluster> in(Model model) {
+    ThreadLocal<ClusterCodec> codec = ThreadLocal.withInitial(ClusterCodec::remembering);
+    return cluster -> test.test(new KernelView(model, cluster, codec::get));
+  }
+
+  /// The text is not in the language.
+  public static final class BadSituation extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /// @param before how many characters stand before the place
+    BadSituation(int before, String message) {
+      super("character " + (before + 1) + " of the predicate: " + message);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package tern.words.situation;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import tern.harness.OneLine;
+import tern.words.codec.Names;
+import tern.words.story.Node;
+
+/// Reads the names of who and what there is in a model, as the language of [Situation] has them.
+final class SituationNames {
+  private static final String ANY = "any";
+  private static final Pattern RANK = Pattern.compile("[rR]\\d{1,4}");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,4}");
+
+  private final SituationWords words;
+  private final Names names;
+  private final List<Node> ranks;
+  private final List<Node> clients;
+
+  SituationNames(SituationWords words, Names names) {
+    this.words = words;
+    this.names = names;
+    this.ranks = IntStream.range(0, names.ranks()).mapToObj(Node::new).toList();
+    this.clients = names.clients().stream().map(Node::ofClient).toList();
+  }
+
+  List<Node> allRanks() {
+    return ranks;
+  }
+
+  List<Node> clients() {
+    return clients;
+  }
+
+  /// What can stand where the next word is, as the beginning of a list.
+  String expected() {
+    return "a rank ("
+        + names.allRanks()
+        + ", any), "
+        + (clients.isEmpty() ? "" : "a client (" + clientNames() + "), ");
+  }
+
+  /// Notes that a rank may stand here.
+  void offerRanks() {
+    words.offer(ranks.stream().map(Node::toString).toList());
+    words.offer(List.of(ANY));
+  }
+
+  /// Notes that a directory may stand here.
+  void offerDirs() {
+    words.offer(names.dirs());
+  }
+
+  String dir() {
+    offerDirs();
+    SituationWords.Word word = words.peek();
+    if (!word.text().startsWith("/")) {
+      throw words.expected("a directory: " + String.join(", ", names.dirs()));
+    }
+    if (!names.dirs().contains(word.text())) {
+      throw words.wrong(word, names.noDir(OneLine.name(word.text())));
+    }
+    return words.take().text();
+  }
+
+  boolean isRank() {
+    offerRanks();
+    String text = words.peek().text();
+    return text.equalsIgnoreCase(ANY) || RANK.matcher(text).matches();
+  }
+
+  boolean isAny() {
+    return words.peek().text().equalsIgnoreCase(ANY);
+  }
+
+  /// The rank that is named, or all of them for `any`.
+  List<Node> ranks() {
+    if (!isRank()) {
+      throw words.expected("a rank: " + names.allRanks() + ", any");
+    }
+    return words.accept(ANY) ? ranks : List.of(ranks.get(existing(1)));
+  }
+
+  boolean isClient() {
+    return words.among(names.clients()).isPresent();
+  }
+
+  Node client() {
+    return Node.ofClient(words.oneOf(names.clients(), "a client:"));
+  }
+
+  /// Ranks, or a client.
+  List<Node> nodes() {
+    if (isClient()) {
+      return List.of(client());
+    }
+    if (!isRank() && !clients.isEmpty()) {
+      throw words.expected(
+          "a rank or a client: %s, any, %s".formatted(names.allRanks(), clientNames()));
+    }
+    return ranks();
+  }
+
+  /// A rank's number.
+  int number() {
+    if (!NUMBER.matcher(words.peek().text()).matches()) {
+      throw words.expected("a rank's number");
+    }
+    return existing(0);
+  }
+
+  /// Takes the next word, which names a rank by the number that begins at a place in it.
+  private int existing(int digits) {
+    SituationWords.Word word = words.peek();
+    int rank = Integer.parseInt(word.text().substring(digits));
+    if (rank >= names.ranks()) {
+      throw words.wrong(word, names.noRank(word.text()));
+    }
+    words.take();
+    return rank;
+  }
+
+  private String clientNames() {
+    return String.join(", ", names.clients());
+  }
+}

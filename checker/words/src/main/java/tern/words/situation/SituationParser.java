@@ -1,0 +1,69 @@
+package tern.words.situation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Reads the language of [Situation] by recursive descent: how claims are put together.
+final class SituationParser {
+  private static final int MAX_DEPTH = 200;
+  private static final int MAX_CLAIMS = 10_000;
+
+  private final SituationWords words;
+  private final SituationClaim claim;
+  private int depth;
+  private int claims;
+
+  SituationParser(SituationWords words, Vocabulary vocabulary) {
+    this.words = words;
+    this.claim = new SituationClaim(words, vocabulary);
+  }
+
+  Predicate<View> parse() {
+    Predicate<View> situation = disjunction();
+    if (!words.peek().text().isEmpty()) {
+      throw words.expected("and, or, or the end");
+    }
+    return situation;
+  }
+
+  private Predicate<View> disjunction() {
+    List<Predicate<View>> parts = new ArrayList<>();
+    do {
+      parts.add(conjunction());
+    } while (words.accept("or"));
+    return parts.size() == 1
+        ? parts.getFirst()
+        : view -> parts.stream().anyMatch(part -> part.test(view));
+  }
+
+  private Predicate<View> conjunction() {
+    List<Predicate<View>> parts = new ArrayList<>();
+    do {
+      parts.add(negation());
+    } while (words.accept("and"));
+    return parts.size() == 1
+        ? parts.getFirst()
+        : view -> parts.stream().allMatch(part -> part.test(view));
+  }
+
+  private Predicate<View> negation() {
+    if (++depth > MAX_DEPTH) {
+      throw words.wrong(words.peek(), "nested more than " + MAX_DEPTH + " deep");
+    }
+    Predicate<View> situation;
+    if (words.accept("not")) {
+      situation = negation().negate();
+    } else if (words.accept("(")) {
+      situation = disjunction();
+      words.expect(")");
+    } else {
+      if (++claims > MAX_CLAIMS) {
+        throw words.wrong(words.peek(), "more than %,d claims".formatted(MAX_CLAIMS));
+      }
+      situation = claim.parse();
+    }
+    depth--;
+    return situation;
+  }
+}

@@ -1,0 +1,48 @@
+package tern.words.why;
+
+import tern.kernel.cluster.Model;
+import tern.tla.trace.BadTrace;
+import tern.tla.trace.Behaviour;
+import tern.words.causality.Reducer;
+import tern.words.story.KernelMachine;
+
+/// A behaviour without what its violation does not need.
+///
+/// @param behaviour what is left
+/// @param sentence what was dropped
+public record Reduction(Behaviour behaviour, String sentence) {
+  private static final String WHOLE =
+      "Not reduced: steps are spared before a wrong state or step, and here only what is repeated"
+          + " for ever can be wrong.";
+
+  /// Reduces a behaviour of `model` to a state or a step that is wrong. What is repeated after that
+  /// is dropped, and a behaviour in which nothing else is wrong stays whole; a [BadTrace] if
+  /// nothing is repeated either.
+  public static Reduction of(Model model, Behaviour behaviour) {
+    return Reducer.reduce(model, KernelMachine.path(behaviour))
+        .map(reduced -> of(model, behaviour, reduced))
+        .orElseGet(() -> {
+          if (behaviour.repeated().isEmpty()) {
+            throw new BadTrace(
+                "no state and no step of this trace is wrong, so nothing can be left out");
+          }
+          return new Reduction(behaviour, WHOLE);
+        });
+  }
+
+  private static Reduction of(Model model, Behaviour behaviour, Reducer.Reduced reduced) {
+    int before = behaviour.moves().size();
+    int after = reduced.path().length();
+    String sentence =
+        before == after
+            ? "Nothing to reduce: without any one of the %d steps this does not happen."
+                .formatted(before)
+            : "Reduced from %d steps to %d: %d were outside the causal past, %d more are not needed. "
+                    .formatted(before, after, reduced.outside(), reduced.spared())
+                + "The rest was replayed on the kernel.";
+    Behaviour left = new KernelMachine(model).behaviour(reduced.path());
+    return behaviour.repeated().isEmpty()
+        ? new Reduction(left, sentence)
+        : new Reduction(left, sentence + " What is repeated for ever after that is left out.");
+  }
+}

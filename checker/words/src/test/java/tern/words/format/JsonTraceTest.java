@@ -1,0 +1,176 @@
+package tern.words.format;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.tla.trace.BadTrace;
+import tern.tla.trace.Step;
+import tern.tla.trace.Trace;
+
+/// Tern's own format as people save it, and with what they get wrong.
+final class JsonTraceTest {
+  private static final String HEAD =
+      "{\"tern\":1,\"model\":\"cancel\",\"protocol\":\"seed\",\"repairs\":[],\"set\":{}}";
+  private static final String EXPORT =
+      "{\"action\":\"ExportDir\",\"params\":{\"r\":0,\"d\":\"/a\",\"p\":1}}";
+  private static final String WAITER =
+      "{\"action\":\"RemoteWaiter\",\"params\":{\"r\":0,\"d\":\"/a\"}}";
+  private static final String PLAIN = HEAD + "\n" + EXPORT + "\n" + WAITER + "\n";
+
+  private static String refusal(String text) {
+    return String.valueOf(
+        assertThrows(BadTrace.class, () -> TraceFile.parse("t", text)).getMessage());
+  }
+
+  private static void assertSame(String text) {
+    Trace plain = TraceFile.parse("t", PLAIN);
+    Trace trace = TraceFile.parse("t", text);
+    assertEquals(plain.head(), trace.head());
+    assertEquals(
+        plain.steps().stream().map(Step::call).toList(),
+        trace.steps().stream().map(Step::call).toList());
+  }
+
+  @Test
+  void whereTheLinesBreakHasNoMeaning() {
+    assertSame("\n \n" + PLAIN);
+    assertSame(PLAIN.replace("\n", ""));
+    assertSame(PLAIN.replace("\n", "\r\n"));
+    assertSame(PLAIN.replace("{", "{\n  ").replace(",", ",\n  "));
+    Trace pretty = TraceFile.parse("t", "\n" + PLAIN.replace(",", ",\n  "));
+    assertEquals(2, pretty.line());
+    assertEquals(List.of(7, 11), pretty.steps().stream().map(Step::line).toList());
+  }
+
+  @Test
+  void whatToolsPutAroundATraceIsPassedOver() {
+    assertSame("\uFEFF" + PLAIN);
+    assertSame("```json\n" + PLAIN + "```\n");
+    assertSame("[" + HEAD + ",\n" + EXPORT + ",\n" + WAITER + "]");
+    assertSame(PLAIN.replace("{", "\u001b[1;39m{\u001b[0m"));
+    assertSame(PLAIN.replace("\"p\":1}", "\"p\":1,}"));
+  }
+
+  @Test
+  void aTraceWithoutItsStatesNeedsNoInit() {
+    assertSame(PLAIN.replaceFirst("\n", "\n{\"action\":\"Init\"}\n"));
+  }
+
+  @Test
+  void aProtocolIsKnownInLettersOfAnyCase() {
+    assertSame(PLAIN.replace("\"seed\"", "\"Seed\""));
+    assertEquals(
+        "t:1: no protocol best; there are seed, sound",
+        refusal(PLAIN.replace("\"seed\"", "\"best\"")));
+  }
+
+  @Test
+  void theOrderOfParametersIsThatOfTheAction() {
+    Trace trace =
+        TraceFile.parse(
+            "t", HEAD + "\n{\"params\":{\"d\":\"/a\",\"p\":1,\"r\":0},\"action\":\"ExportDir\"}\n");
+    assertEquals("ExportDir(r0, /a, r1)", String.valueOf(trace.steps().getFirst().call()));
+  }
+
+  @Test
+  void whatIsNoPartOfATraceIsToldWithItsLine() {
+    assertEquals(
+        "t:4: a second trace begins here: put it in a file of its own", refusal(PLAIN + PLAIN));
+    assertEquals(
+        "t:4: a second trace begins here: put it in a file of its own",
+        refusal(PLAIN + "{\"model\":\"cancel\",\"tern\":1}\n" + EXPORT));
+    assertEquals(
+        "t:1: a comma between two objects that are not in an array",
+        refusal(PLAIN.replace("}\n", "},\n")));
+    assertEquals(
+        "t:1: expected JSON, found 12:01 INFO", refusal(PLAIN.replaceAll("(?m)^", "12:01 INFO ")));
+    assertEquals("t:1: expected JSON, found building Tern", refusal("building Tern\n" + PLAIN));
+    assertTrue(
+        refusal(HEAD + "\n" + EXPORT + "\nWARNING\n").startsWith("t:3: not JSON, character 1"));
+    assertEquals(
+        "t:1: the head is missing: the first object of a trace has \"tern\": 1",
+        refusal(EXPORT + "\n" + WAITER));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {14, 20, 23, 31, 32, 40, 50})
+  void aStepThatIsCutOffIsToldWithItsOwnLine(int length) {
+    for (String rest : List.of("", "\n", "\n" + WAITER, "\n" + WAITER + "\n" + WAITER + "\n")) {
+      String message = refusal(HEAD + "\n" + EXPORT.substring(0, length) + rest);
+      assertTrue(message.startsWith("t:2: "), message);
+      assertTrue(message.contains("in the middle of"), message);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "repair":["MatchCancel"]      | the head has no key repair, did you mean repairs?
+          "bounds":{"MaxPins":2}        | the head has no key bounds, only tern, model, protocol, repairs, set, violates, repeated
+          "violates":"A","violates":"B" | "violates" is there twice
+          "violates":3                  | expected a string for violates, found 3
+          "violates":"\\u001b[31m"      | not a name for violates: ?[31m
+          "repeated":"2"                | repeated: expected a number from 0 to 2, found "2"
+          "repeated":3                  | repeated: expected a number from 0 to 2, found 3
+          "repeated":-1                 | repeated: expected a number from 0 to 2, found -1
+          """)
+  void aHeadSaysNothingThatIsNotUnderstood(String keys, String message) {
+    String head = HEAD.replace("{}}", "{},\n" + keys + "}");
+    assertEquals("t:2: " + message, refusal(head + "\n" + EXPORT + "\n" + WAITER));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "action":"RemoteWaiter","param":{"r":0}          | a step has no key param, did you mean params?
+          "action":"RemoteWaiter","params":{"r":0,"r":1}   | "r" is there twice
+          "action":"RemoteWaiter","params":[0]             | expected an object, found [0]
+          "action":"\\u001b[31mred"                        | no action is called ?[31mred
+          "action":"RemoteWaiter","params":{"r":99999999999} | an integer that has more than TLC's 32 bits: 99999999999
+          "params":{"r":0}                                 | parameters without an action
+          """)
+  void aStepSaysNothingThatIsNotUnderstood(String keys, String message) {
+    assertEquals("t:3: " + message, refusal(HEAD + "\n" + EXPORT + "\n{" + keys + "}\n"));
+  }
+
+  @Test
+  void whatIsBeyondALimitIsRefusedAtOnceAndBriefly() {
+    String brackets = "[".repeat(100_000);
+    String letters = "x".repeat(5_000_000);
+    List<String> texts = new ArrayList<>();
+    for (String value : List.of(brackets, "\"" + letters + "\"", "1".repeat(5_000_000))) {
+      texts.add(HEAD + "\n{\"action\":" + value + "}");
+      texts.add(HEAD + "\n{\"action\":\"ExportDir\",\"params\":{\"r\":" + value + "}}");
+      texts.add(HEAD + "\n{\"action\":\"ExportDir\",\"state\":" + value + "}");
+    }
+    texts.add(HEAD + "\n{\"" + letters + "\":1}");
+    texts.add(HEAD + "\n{\"action\":\"" + letters.substring(0, 9_000) + "\"}");
+    for (String text : texts) {
+      String message = Assertions.assertTimeout(Duration.ofSeconds(5), () -> refusal(text));
+      assertTrue(message.startsWith("t:2: ") && message.length() < 200, message);
+    }
+  }
+
+  @Test
+  void aTraceSaysWhichStepsAreRepeated() {
+    assertEquals(OptionalInt.empty(), TraceFile.parse("t", PLAIN).repeated());
+    for (int steps = 0; steps <= 2; steps++) {
+      String text = PLAIN.replace("\"set\":{}", "\"set\":{},\"repeated\":" + steps);
+      assertEquals(OptionalInt.of(steps), TraceFile.parse("t", text).repeated());
+    }
+  }
+}

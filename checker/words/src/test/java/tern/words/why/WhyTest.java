@@ -1,0 +1,110 @@
+package tern.words.why;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.Replay;
+import tern.words.causality.Breach;
+import tern.words.codec.SmallModel;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
+
+/// The paragraph that says why, of traces that end in different ways.
+final class WhyTest {
+  private static final Path TRACES =
+      SmallModel.SPEC.resolveSibling("checker/ceph/src/test/resources/traces");
+
+  private static void assertWhy(String expected, String file, SmallModel bounds) {
+    var model = bounds.model();
+    Behaviour behaviour =
+        Replay.run(TraceFile.read(TRACES.resolve(file)), new KernelMachine(model)).behaviour();
+    String why = Why.of(model, behaviour, Breach.at(model, KernelMachine.path(behaviour)));
+    assertEquals(expected.replace('\n', ' ').strip(), why);
+  }
+
+  @Test
+  void anEntryOfAnotherAttemptIsToldWithItsStepAndTheCancelThatHasNotCome() {
+    assertWhy(
+        """
+        r1 aborts in step 21 (HandleExportDiscover), when it receives MExportDirDiscover t1 (/a)
+        from r2, sent in step 20: there is an import of this dirfrag already. By then it has an
+        import of /a from r0 (t1), DISCOVERING since step 5 (HandleExportDiscover). r2 had sent the
+        MExportDirDiscover t1 in step 20 (ExportDir), after steps 15 (HandleExportDir), 16
+        (ImportLoggedStart) and 19 (HandleExportFinish): "The balancer starts the export of a
+        directory to another rank." r2 could not know of step 5 (HandleExportDiscover) of r1 then.
+        Still in flight: MExportDirCancel t1 of step 3 from r0 to r1.
+        """,
+        "second-discover.ndjson",
+        SmallModel.of("attempts").with("Exports", 3).with("Waiters", 2));
+  }
+
+  @Test
+  void whatIsGoneIsToldWithTheStepThatTookIt() {
+    assertWhy(
+        """
+        r1 aborts in step 20 (HandleExportDiscoverAck), when it receives MExportDirDiscoverAck t1
+        (/a: yes) from r2, sent in step 19: the dirfrag that the answer to a discover names is not
+        in the cache. By then it has no export of /a any more: it ended in step 14
+        (ExportLoggedFinish) and has not had /a in its cache since step 15 (TrimInode). r2 had sent
+        the MExportDirDiscoverAck t1 in step 19 (ResumeExportDiscover), after step 16
+        (HandleExportDiscover): "The look-up of the inode has made progress: check again, and answer
+        if it is found." r2 could not know of steps 13 (HandleExportAck), 14 (ExportLoggedFinish)
+        and 15 (TrimInode) of r1 then. Still in flight: MExportDirFinish t2 of step 14 from r1 to r0
+        and MExportDirCancel t1 of step 3 from r1 to r2.
+        """,
+        "late-ack.ndjson",
+        SmallModel.of("awayTwice").with("Exports", 2).with("Waiters", 1).with("Trims", 1));
+  }
+
+  @Test
+  void aClientIsToldWithTheRankThatItCannotReach() {
+    assertWhy(
+        """
+        c1 aborts in step 20 (ClientHandleCaps), when it receives CapExport (/a: cap 1 is cap 1 of
+        r1 now) from r0, sent in step 19: a client asks for the address of a rank that is down, to
+        open a session. r1 has been down since step 17 (PublishFailed). r0 had sent the CapExport in
+        step 19 (ExportLoggedFinish), after steps 12 (ExportSessionsFlushed), 13 (ExportGoSynced)
+        and 16 (HandleExportAck): "The journal entry is durable: notify the bystanders of the new
+        owner, and let the importer finish."
+        """,
+        "cap-at-dead-rank.ndjson",
+        SmallModel.of("client").with("Exports", 1).with("Failures", 1));
+  }
+
+  @Test
+  void anImportThatWaitsForARankThatHasStoppedIsToldWithWhatWasDropped() {
+    assertWhy(
+        """
+        No fair action is enabled any more, and yet a migration is in progress. r0 has an import of
+        /a from r1 (t1), ACKING since step 9 (ImportLoggedStart). It has waited for r1 since step 2
+        (HandleExportDiscover). r0 has known since step 18 (HandleMdsMap) that r1 is stopped. r1 has
+        no export of /a any more: it ended in step 11 (ExportLoggedFinish) and has known since step
+        22 (HandleMdsMap) that it is stopped. r0 dropped what r1 had sent: MExportDirFinish t1 of
+        step 11, in step 19. The last message that r1 received from r0 about /a was MExportDirAck t1
+        of step 9, in step 10.
+        """,
+        "unfinished-import.ndjson",
+        SmallModel.of("awayHome")
+            .with("Exports", 1)
+            .with("Waiters", 1)
+            .with("Stops", 1)
+            .with("Drains", 2));
+  }
+
+  @Test
+  void anExportThatWarnedARankThatHadStoppedIsToldWithBothSteps() {
+    assertWhy(
+        """
+        No fair action is enabled any more, and yet a migration is in progress. r0 has an export of
+        /a to r1 (t1), WARNING since step 19 (HandleExportPrepAck). It has waited for r2 since step
+        19 (HandleExportPrepAck). r0 has known since step 7 (HandleMdsMap) that r2 is stopped. r2
+        has known since step 20 (HandleMdsMap) that it is stopped. r0 has received nothing from r2
+        about /a. r2 has received nothing from r0 about /a. r1 has an import of /a from r0 (t1),
+        PREPPED since step 18 (HandleExportPrep). It waits for r0, which is waiting, too.
+        """,
+        "warned-stopped.ndjson",
+        SmallModel.of("bystander").with("Exports", 1).with("Stops", 1));
+  }
+}
