@@ -19,6 +19,12 @@ public sealed interface Event {
     Rank p();
   }
 
+  /// An event that runs the first [Context] in a rank's queue.
+  sealed interface RunsContext extends AtRank {}
+
+  /// An event in which a rank's oldest pending journal entry becomes durable.
+  sealed interface Completes extends AtRank {}
+
   /// What takes the head of what a client says.
   sealed interface Hearing extends AtRank {
     /// Which client.
@@ -57,7 +63,7 @@ public sealed interface Event {
   sealed interface Environment extends Event {}
 
   /// An export looks at its locks, again after each wait. Ceph: `Migrator::dispatch_export_dir`.
-  record DispatchExportDir(Rank r) implements AtRank {}
+  record DispatchExportDir(Rank r) implements RunsContext {}
 
   /// The request of another rank's export wants pins here. Ceph: `Server::handle_slave_auth_pin`.
   record HandleExportAuthPin(Rank r, Rank p) implements Delivery {}
@@ -73,13 +79,13 @@ public sealed interface Event {
   record HandleExportDiscover(Rank r, Rank p) implements Delivery {}
 
   /// The look-up of the inode has got further. Ceph: `Migrator::handle_export_discover`.
-  record ResumeExportDiscover(Rank r) implements AtRank {}
+  record ResumeExportDiscover(Rank r) implements RunsContext {}
 
   /// The importer has the inode, or declines. Ceph: `Migrator::handle_export_discover_ack`.
   record HandleExportDiscoverAck(Rank r, Rank p) implements Delivery {}
 
   /// The last pin is gone, so the tree is frozen. Ceph: `Migrator::export_frozen`.
-  record ExportFrozen(Rank r) implements AtRank {}
+  record ExportFrozen(Rank r) implements RunsContext {}
 
   /// The clients with caps below have acknowledged the flush. Ceph:
   /// `Migrator::export_sessions_flushed`.
@@ -89,7 +95,7 @@ public sealed interface Event {
   record HandleExportPrep(Rank r, Rank p) implements Delivery {}
 
   /// The bounds that were asked for are open. Ceph: `Migrator::handle_export_prep`.
-  record ResumeExportPrep(Rank r) implements AtRank {}
+  record ResumeExportPrep(Rank r) implements RunsContext {}
 
   /// The importer is ready, or turns back. Ceph: `Migrator::handle_export_prep_ack`.
   record HandleExportPrepAck(Rank r, Rank p) implements Delivery {}
@@ -101,28 +107,28 @@ public sealed interface Event {
   record HandleExportNotifyAck(Rank r, Rank p) implements Delivery {}
 
   /// Everybody is warned and the journal is safe. Ceph: `Migrator::export_go_synced`.
-  record ExportGoSynced(Rank r) implements AtRank {}
+  record ExportGoSynced(Rank r) implements Completes {}
 
   /// The tree has come. Ceph: `Migrator::handle_export_dir`.
   record HandleExportDir(Rank r, Rank p) implements Delivery {}
 
   /// A client has connected, for which the tree has waited. Ceph: `C_MDS_RetryMessage`.
-  record RetryExportDir(Rank r) implements AtRank {}
+  record RetryExportDir(Rank r) implements RunsContext {}
 
   /// That the tree has come is durable. Ceph: `Migrator::import_logged_start`.
-  record ImportLoggedStart(Rank r) implements AtRank {}
+  record ImportLoggedStart(Rank r) implements Completes {}
 
   /// The importer has the tree in its journal. Ceph: `Migrator::handle_export_ack`.
   record HandleExportAck(Rank r, Rank p) implements Delivery {}
 
   /// That the tree is gone is durable. Ceph: `Migrator::export_logged_finish`.
-  record ExportLoggedFinish(Rank r) implements AtRank {}
+  record ExportLoggedFinish(Rank r) implements Completes {}
 
   /// The exporter has let go. Ceph: `Migrator::handle_export_finish`.
   record HandleExportFinish(Rank r, Rank p) implements Delivery {}
 
   /// The end of an import is durable. Ceph: `MDLog::submit_entry`.
-  record JournalSafe(Rank r) implements AtRank {}
+  record JournalSafe(Rank r) implements Completes {}
 
   /// A freeze makes no progress and somebody waits for it. Ceph:
   /// `Migrator::find_stale_export_freeze`.
@@ -135,13 +141,13 @@ public sealed interface Event {
   record HandleDiscover(Rank r, Rank p) implements Delivery {}
 
   /// A request for replicas is looked at again. Ceph: `C_MDS_RetryMessage`.
-  record RetryDiscover(Rank r) implements AtRank {}
+  record RetryDiscover(Rank r) implements RunsContext {}
 
   /// Replicas have come, or a hint. Ceph: `MDCache::handle_discover_reply`.
   record HandleDiscoverReply(Rank r, Rank p) implements Delivery {}
 
   /// A dirfrag has a single authority that can be asked. Ceph: `C_MDC_RetryDiscoverPath2`.
-  record RetryDiscoverPath(Rank r) implements AtRank {}
+  record RetryDiscoverPath(Rank r) implements RunsContext {}
 
   /// Somebody has dropped a replica. Ceph: `MDCache::handle_cache_expire`.
   record HandleCacheExpire(Rank r, Rank p) implements Delivery {}
@@ -153,10 +159,10 @@ public sealed interface Event {
   record HandleSlaveAuthPin(Rank r, Rank p) implements Delivery {}
 
   /// The tree has thawed that it waited for. Ceph: `C_MDS_RetryRequest`.
-  record RetrySlaveAuthPin(Rank r) implements AtRank {}
+  record RetrySlaveAuthPin(Rank r) implements RunsContext {}
 
   /// A request that waited for a thaw with a pin goes on. Ceph: `C_MDS_RetryRequest`.
-  record RetryRequest(Rank r) implements AtRank {}
+  record RetryRequest(Rank r) implements RunsContext {}
 
   /// A request gets the pin that it wanted at another rank. Ceph:
   /// `Server::handle_slave_auth_pin_ack`.
@@ -245,7 +251,7 @@ public sealed interface Event {
   record ApplyBlacklist(Rank r, Client c) implements AtRank {}
 
   /// That a session opens or ends is durable. Ceph: `Server::_session_logged`.
-  record SessionLogged(Rank r) implements AtRank {}
+  record SessionLogged(Rank r) implements Completes {}
 
   /// The authority wants the caps that this rank has on a replica. Ceph:
   /// `Migrator::handle_gather_caps`.
@@ -256,11 +262,11 @@ public sealed interface Event {
 
   /// The sessions are open of the clients whose caps have come from a replica. Ceph:
   /// `Migrator::logged_import_caps`.
-  record LoggedImportCaps(Rank r) implements AtRank {}
+  record LoggedImportCaps(Rank r) implements Completes {}
 
   /// The sessions are open of the clients whose caps have come with rejoins. Ceph:
   /// `MDCache::rejoin_open_sessions_finish`.
-  record RejoinOpenSessionsFinish(Rank r) implements AtRank {}
+  record RejoinOpenSessionsFinish(Rank r) implements Completes {}
 
   /// The authority has caps that it cannot tell the clients of. Ceph:
   /// `Migrator::handle_export_caps_ack`.
@@ -270,7 +276,7 @@ public sealed interface Event {
   record HandleCapRelease(Rank r, Client c) implements Hearing {}
 
   /// The tree has thawed in which a client gives a cap back. Ceph: `C_Locker_RetryCapRelease`.
-  record RetryCapRelease(Rank r) implements AtRank {}
+  record RetryCapRelease(Rank r) implements RunsContext {}
 
   /// A client is back after a failure. Ceph: `Server::handle_client_reconnect`.
   record HandleClientReconnect(Rank r, Client c) implements Hearing {}
