@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tern.tla.config.Excerpt;
 import tern.tla.json.JacksonTokens;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonParser;
@@ -164,8 +165,7 @@ public final class ValueJson {
   }
 
   private static String brief(Object text) {
-    String all = text.toString();
-    return all.length() <= LONGEST ? all : all.substring(0, LONGEST) + "...";
+    return Excerpt.of(text.toString(), LONGEST);
   }
 
   /// A name that begins with `#` would be taken for one of ITF's.

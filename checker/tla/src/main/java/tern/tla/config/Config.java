@@ -64,13 +64,11 @@ public record Config(
   public Value constant(String name) {
     Value value = constants.get(name);
     if (value == null) {
-      List<String> near = Nearest.to(name, constants.keySet());
+      String near = Nearest.suggestion(name, constants.keySet());
       throw new UserError(
           "no constant "
               + Excerpt.of(name)
-              + (near.isEmpty()
-                  ? "; there are " + String.join(", ", constants.keySet())
-                  : ", did you mean " + String.join(" or ", near) + "?"));
+              + (near.isEmpty() ? "; there are " + String.join(", ", constants.keySet()) : near));
     }
     return value;
   }

@@ -51,8 +51,8 @@ final class Keywords {
 
   /// The end of a message about a word that may be a misspelt keyword: empty if it is none.
   static String hint(String word) {
-    List<String> near =
-        word.length() < SHORTEST ? List.of() : Nearest.to(word.toUpperCase(Locale.ROOT), SUPPORTED);
-    return near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?";
+    return word.length() < SHORTEST
+        ? ""
+        : Nearest.suggestion(word.toUpperCase(Locale.ROOT), SUPPORTED);
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tern.tla.config.Excerpt;
 import tern.tla.json.JsonTokens;
 
 /// The text of a trace in JSON. A [BadTrace] names the line of what is wrong in it.
@@ -79,7 +80,6 @@ final class JsonSource {
 
   /// The beginning of a text, on one line.
   static String brief(String text) {
-    String line = text.strip().replaceAll("\\p{Cntrl}", "?");
-    return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
+    return Excerpt.of(text.strip().replaceAll("\\p{Cntrl}", "?"), LONGEST);
   }
 }

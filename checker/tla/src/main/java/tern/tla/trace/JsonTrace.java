@@ -24,10 +24,6 @@ final class JsonTrace {
 
   private JsonTrace() {}
 
-  static boolean isOne(String text) {
-    return JsonSource.isOne(text);
-  }
-
   static Trace parse(String file, String text, TraceSpec spec) {
     JsonSource source = JsonSource.of(file, text);
     return switch (source.read(json -> format(file, json))) {

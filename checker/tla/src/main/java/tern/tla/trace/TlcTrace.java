@@ -62,7 +62,7 @@ final class TlcTrace {
   private void add(TlcLines.Place place, boolean last) {
     TlcHead head = place.head();
     if (repeated.isPresent() || (head.isFirst() && !steps.isEmpty())) {
-      throw bad(place, "a second trace begins here: put it in a file of its own");
+      throw bad(place, JsonTrace.SECOND);
     }
     switch (head.kind()) {
       case STATE -> {

@@ -80,10 +80,7 @@ public final class ModelCodec {
   private static void requireKnown(Set<String> names) {
     for (var name : names) {
       if (!CONSTANTS.contains(name)) {
-        var near = Nearest.to(name, CONSTANTS);
-        throw new CodecException(
-                "no such constant"
-                    + (near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?"))
+        throw new CodecException("no such constant" + Nearest.suggestion(name, CONSTANTS))
             .under(name);
       }
     }

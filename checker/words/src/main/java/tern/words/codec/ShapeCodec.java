@@ -16,6 +16,7 @@ import tern.kernel.Settings;
 import tern.kernel.cluster.Shape;
 import tern.kernel.cluster.Shape.Link;
 import tern.kernel.cluster.Shapes;
+import tern.tla.trace.Fields;
 
 /// Topologies as the spec writes them: records like the fields of `Shapes`.
 final class ShapeCodec {
@@ -47,22 +48,14 @@ final class ShapeCodec {
     return shape instanceof Fn topology
             && topology.get(key).orElse(null) instanceof Fn settings
             && SETTINGS.encode(Settings.NONE) instanceof Fn unset
-        ? over(topology, Map.of(key, over(unset, mappings(settings))))
+        ? over(topology, Map.of(key, over(unset, Fields.mappings(settings))))
         : shape;
   }
 
   private static Value over(Fn below, Map<Value, Value> above) {
-    var all = mappings(below);
+    var all = Fields.mappings(below);
     all.putAll(above);
     return Value.function(all);
-  }
-
-  private static Map<Value, Value> mappings(Fn function) {
-    var all = new TreeMap<Value, Value>();
-    for (int i = 0; i < function.size(); i++) {
-      all.put(function.keys().get(i), function.values().get(i));
-    }
-    return all;
   }
 
   /// The spec orders directories by name, and a directory precedes those in it.

@@ -64,11 +64,6 @@ final class LoadedSpec {
     return actions;
   }
 
-  /// The variables in the order of their names.
-  UniqueString[] variables() {
-    return variables;
-  }
-
   /// What TLC has made of the modules; its interface does not have it in all versions.
   static SpecProcessor processor(ITool tool) {
     return ((Tool) tool).getSpecProcessor();

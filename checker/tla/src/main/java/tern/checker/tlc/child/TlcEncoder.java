@@ -123,7 +123,7 @@ final class TlcEncoder {
     }
     switch (value) {
       case RecordValue record -> writeFunction(value, keys(record), null, record.values);
-      case TupleValue tuple -> writeElements(value, Tag.TUPLE, tuple.elems, tuple.elems.length);
+      case TupleValue tuple -> writeTuple(value, tuple.elems);
       case SetEnumValue set -> writeSet(value, set);
       case FcnRcdValue function -> {
         function.normalize();
@@ -180,13 +180,13 @@ final class TlcEncoder {
     remember(value, size);
   }
 
-  private void writeElements(Value value, int tag, Value[] elements, int size) {
-    out.writeByte(tag);
-    out.writeCount(size);
-    for (int i = 0; i < size; i++) {
-      write(elements[i]);
+  private void writeTuple(Value value, Value[] elements) {
+    out.writeByte(Tag.TUPLE);
+    out.writeCount(elements.length);
+    for (Value element : elements) {
+      write(element);
     }
-    remember(value, size);
+    remember(value, elements.length);
   }
 
   /// @param domain the keys, null if they are the names of a record
