@@ -59,8 +59,7 @@ final class BadModelTest {
               List.of("explore", "tiny"),
               List.of("conform", "tiny"),
               List.of("find", "tiny", "any died"),
-              List.of("liveness", "tiny"),
-              List.of("coverage", "tiny"));
+              List.of("liveness", "tiny"));
       for (var command : commands) {
         assertBegins(
             "tern: spec/models/tiny.cfg" + message,

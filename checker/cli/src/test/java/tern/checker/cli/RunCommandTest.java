@@ -69,7 +69,7 @@ class RunCommandTest {
 
   @Test
   void theLessonShowsWhatLeadingPrints() {
-    var lesson = TextFiles.read(Path.of("page/src/main/lessons/11-real.md"));
+    var lesson = TextFiles.read(Path.of("../page/src/main/lessons/11-real.md"));
     says(
         lesson.replaceAll("pid \\d+ +", ""),
         tern(0, "run --lead stopped-with-import").replaceAll("pid \\d+ +", ""));
