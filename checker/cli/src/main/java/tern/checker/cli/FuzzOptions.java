@@ -127,10 +127,23 @@ public final class FuzzOptions {
     return json;
   }
 
-  /// The part of the corpus for a model with these settings, created if it is missing.
-  public Optional<Path> corpus(String model, Object settings) {
-    var name = "%s-%08x".formatted(model, (settings.toString() + faults()).hashCode());
-    return Optional.ofNullable(corpus).map(all -> directory(directory(all).resolve(name)));
+  /// Returns the model's subdirectory of the corpus, which is named after a hash of its settings.
+  ///
+  /// @param keys the settings as each release has written them, latest first. The first whose
+  ///   directory exists is used; if there is none, the first one's is created.
+  public Optional<Path> corpus(String model, List<?> keys) {
+    if (corpus == null) {
+      return Optional.empty();
+    }
+    var all = directory(corpus);
+    var candidates =
+        keys.stream()
+            .map(key ->
+                all.resolve("%s-%08x".formatted(model, (key.toString() + faults()).hashCode())))
+            .toList();
+    return Optional.of(
+        directory(
+            candidates.stream().filter(Files::exists).findFirst().orElse(candidates.getFirst())));
   }
 
   /// Where violations go, created if it is missing.

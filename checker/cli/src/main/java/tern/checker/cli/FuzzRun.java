@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,7 @@ import tern.checker.engine.fuzz.Triage;
 import tern.checker.explore.Member;
 import tern.checker.findings.Findings;
 import tern.checker.fuzz.ClusterTarget;
+import tern.checker.fuzz.CorpusKeys;
 import tern.checker.fuzz.EventLog;
 import tern.checker.fuzz.FaultyTarget;
 import tern.checker.fuzz.Reach;
@@ -86,7 +86,7 @@ final class FuzzRun {
             : new FaultyTarget(model, questions, options.faults(), scale);
     var corpus =
         options
-            .corpus(chosen.file().name(), new TreeMap<>(chosen.config().constants()))
+            .corpus(chosen.file().name(), CorpusKeys.of(chosen.config().constants()))
             .map(CorpusDirectory::new)
             .orElse(null);
     this.campaign = new Campaign(target.subject(), plan, corpus);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.checker.explore.Code;
+import tern.checker.model.Manifest.Protocol;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
 import tern.tla.trace.TraceHead;
@@ -76,8 +77,17 @@ record SavedModel(ChosenModel chosen, boolean current) {
     var chosen = models.choose(name.isEmpty() ? String.valueOf(head.model()) : name, head);
     var before = map(lines(ModelCodec.DEFAULTS)); // for bounds that are newer than the checkpoint
     before.putAll(map(saved.getOrDefault(CONSTANTS, "")));
-    requireSame(path, before, map(lines(chosen.config().constants())));
-    return new SavedModel(chosen, Code.hash().equals(saved.get(CODE)));
+    var now = map(lines(chosen.config().constants()));
+    boolean current = Code.hash().equals(saved.get(CODE)) && before.equals(now);
+    if (isSound(head) && isSound(chosen.head())) {
+      now.remove("Repairs"); // `sound` means all repairs, and a release may add some
+    }
+    requireSame(path, before, now);
+    return new SavedModel(chosen, current);
+  }
+
+  private static boolean isSound(TraceHead head) {
+    return Protocol.SOUND.toString().equals(head.protocol());
   }
 
   private static void requireSame(

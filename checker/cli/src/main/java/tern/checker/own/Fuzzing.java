@@ -51,7 +51,7 @@ final class Fuzzing {
         .threads(plan.threads())
         .steps(plan.steps())
         .strategy(plan.strategy());
-    options.corpus(protocol.name(), protocol.set()).ifPresent(fuzz::corpus);
+    options.corpus(protocol.name(), List.of(protocol.set())).ifPresent(fuzz::corpus);
     FuzzResult<Object, E> result;
     try (var progress = new Progress()) {
       fuzz.progress(events ->

@@ -1,13 +1,19 @@
 package tern.checker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.trace.TraceHead;
+import tern.words.format.InForce;
 
 final class SavedModelTest {
   private static final ModelOptions MODELS = new ModelOptions();
@@ -24,5 +30,28 @@ final class SavedModelTest {
     saved.computeIfPresent("constants", (_, lines) -> lines.replace("MaxLocks=1\n", ""));
     var error = assertThrows(UserError.class, () -> choose(saved));
     assertEquals("a.ckpt is of another model: MaxLocks is 0 there, not 1", error.getMessage());
+  }
+
+  private static SortedMap<String, String> savedWith(String protocol, List<String> repairs) {
+    var head = new TraceHead(null, protocol, List.of(), new TreeMap<>(), null);
+    var saved = SavedModel.identity(MODELS.choose("cancel", head));
+    var names = Value.set(repairs.stream().map(Value::of).toList());
+    saved.computeIfPresent(
+        "constants", (_, lines) -> lines.replaceFirst("Repairs=.*", "Repairs=" + names));
+    return saved;
+  }
+
+  @Test
+  void aCheckpointOfEachEarlierSoundIsExploredAgainWithAllRepairs() {
+    for (var former : InForce.formerlySound()) {
+      var model = choose(savedWith("sound", former));
+      assertEquals("sound", model.chosen().protocol());
+      assertFalse(model.current());
+    }
+  }
+
+  @Test
+  void aCheckpointWithOtherRepairsIsRefusedUnlessItSaysSound() {
+    assertThrows(UserError.class, () -> choose(savedWith("seed", List.of("MatchCancel"))));
   }
 }

@@ -1,0 +1,54 @@
+package tern.checker.fuzz;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import tern.checker.value.Value;
+import tern.kernel.Repair;
+import tern.words.codec.ModelCodec;
+import tern.words.format.InForce;
+
+/// The constants of a model as each release of Tern has listed them.
+///
+/// A corpus directory is named after a hash of its model's constants. That hash changes when a
+/// release adds a bound, or adds a repair to `sound`, so an older corpus has another name.
+public final class CorpusKeys {
+  private static final String REPAIRS = "Repairs";
+
+  private CorpusKeys() {}
+
+  /// Returns `constants`, followed by each form that they had in an earlier release, latest first.
+  public static List<SortedMap<String, Value>> of(Map<String, Value> constants) {
+    var keys = new ArrayList<SortedMap<String, Value>>();
+    for (var repairs : repairSets(constants.getOrDefault(REPAIRS, Value.set()))) {
+      var key = new TreeMap<>(constants);
+      key.put(REPAIRS, repairs);
+      keys.add(new TreeMap<>(key));
+      // New bounds are appended, and an earlier release lacks them only if they are unused.
+      for (var bound : ModelCodec.DEFAULTS.reversed().entrySet()) {
+        if (bound.getKey().equals(REPAIRS)) {
+          continue;
+        }
+        if (!key.remove(bound.getKey(), bound.getValue())) {
+          break;
+        }
+        keys.add(new TreeMap<>(key));
+      }
+    }
+    return keys;
+  }
+
+  private static List<Value> repairSets(Value repairs) {
+    var sets = new ArrayList<>(List.of(repairs));
+    if (repairs.equals(names(List.of(Repair.values())))) {
+      InForce.formerlySound().forEach(former -> sets.add(names(former)));
+    }
+    return sets;
+  }
+
+  private static Value names(List<?> repairs) {
+    return Value.set(repairs.stream().map(repair -> Value.of(repair.toString())).toList());
+  }
+}
