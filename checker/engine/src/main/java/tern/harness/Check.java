@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
@@ -34,16 +35,10 @@ public final class Check<S, E> {
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
   private Paper paper = Paper.PLAIN;
 
-  /// A protocol, whose nodes and messages are of nobody's concern here.
-  private record Explored<S, N, M, E>(NodeSystem<S, N, M, E> system) {
-    StateGraph<S, E> explore(List<Property<S>> properties, Limits limits) {
-      var questions = new ArrayList<Question<S, N>>();
-      for (var property : properties) {
-        if (property.kind() != Kind.EVENTUALLY) {
-          var kind = property.kind() == Kind.ALWAYS ? Question.Kind.INVARIANT : Question.Kind.REACH;
-          questions.add(Question.ofState(property.name(), kind, property.test()));
-        }
-      }
+  /// A protocol with the questions to evaluate on it. Hides the types of nodes and messages.
+  private record Explored<S, N, M, E>(
+      NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
+    StateGraph<S, E> explore(Limits limits) {
       int threads = Runtime.getRuntime().availableProcessors();
       return new Explorer(threads).explore(system, questions, limits, ExploreProgress.NONE);
     }
@@ -65,8 +60,31 @@ public final class Check<S, E> {
   @SuppressWarnings("varargs") // they are only read
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, Property<S>... properties) {
+    return of(protocol, List.of(), properties);
+  }
+
+  /// Creates a check that also evaluates `questions`, and reports them after the properties.
+  ///
+  /// A [Property] is evaluated on every whole state. A [Question] can be limited to single nodes or
+  /// to views of them, and is then evaluated once for each distinct value, which is faster. A
+  /// question of kind `REACH` that no state satisfies is a violation, as a `sometimes` property is.
+  /// A check takes at most 64 questions and `always` or `sometimes` properties in all.
+  @SafeVarargs
+  @SuppressWarnings("varargs") // they are only read
+  public static <S, N, M, E> Check<S, E> of(
+      NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
     Purity.require(protocol);
-    return new Check<>(new Explored<>(protocol), all(protocol, List.of(properties)));
+    var all = all(protocol, List.of(properties));
+    var ofStates =
+        all.stream().filter(it -> it.kind() != Kind.EVENTUALLY).map(Check::<S, N>question);
+    return new Check<>(
+        new Explored<>(protocol, Stream.concat(ofStates, questions.stream()).toList()), all);
+  }
+
+  /// Converts an `always` or `sometimes` property to a question about whole states.
+  static <S, N> Question<S, N> question(Property<S> property) {
+    var kind = property.kind() == Kind.ALWAYS ? Question.Kind.INVARIANT : Question.Kind.REACH;
+    return Question.ofState(property.name(), kind, property.test());
   }
 
   @SuppressWarnings("unchecked") // a protocol makes promises about its own states
@@ -94,7 +112,7 @@ public final class Check<S, E> {
 
   /// Explores and judges.
   public Result<S, E> run() {
-    var graph = protocol.explore(properties, limits);
+    var graph = protocol.explore(limits);
     var violations = new ArrayList<Violation<S, E>>();
     graph.failures().forEach((name, state) -> violations.add(failure(graph, name, state)));
     int question = 0;
@@ -104,15 +122,18 @@ public final class Check<S, E> {
         eventually
             .flatMap(liveness -> lasso(liveness, property.name()))
             .ifPresent(lasso -> violations.add(violation(property.name(), lasso)));
-      } else if (!graph.verdicts().get(question++).holds()
-          && (graph.complete() || property.kind() == Kind.ALWAYS)) {
-        violations.add(violation(graph, property, question - 1));
+      } else {
+        violation(graph, question++).ifPresent(violations::add);
       }
+    }
+    int checked = properties.size() + graph.questions().size() - question;
+    while (question < graph.questions().size()) {
+      violation(graph, question++).ifPresent(violations::add);
     }
     if (!graph.complete() && violations.isEmpty()) {
       throw new UnboundedException(graph.expanded(), limits);
     }
-    return new Result<>(graph, properties.size(), violations);
+    return new Result<>(graph, checked, violations);
   }
 
   private Violation<S, E> failure(StateGraph<S, E> graph, String name, int state) {
@@ -121,16 +142,24 @@ public final class Check<S, E> {
 
   private static final int NONE_REPEATED = -1;
 
-  private Violation<S, E> violation(StateGraph<S, E> graph, Property<S> property, int question) {
-    if (property.kind() == Kind.SOMETIMES) {
-      var what =
-          "✗ %s is not reachable: %,d states, complete".formatted(property.name(), graph.size());
-      var nowhere = new Path<S, E>(graph.state(StateGraph.INITIAL), List.of());
-      return new Violation<>(property.name(), what, nowhere, List.of(), what + "\n");
+  /// Returns the violation of a question. Only a complete graph shows that a state is unreachable.
+  private Optional<Violation<S, E>> violation(StateGraph<S, E> graph, int question) {
+    var verdict = graph.verdicts().get(question);
+    var name = verdict.name();
+    if (verdict.kind() != Question.Kind.REACH) {
+      return graph
+          .witness(question)
+          .map(path -> {
+            var what = "✗ %s does not hold after %s".formatted(name, steps(path.length()));
+            return violation(name, what, path, List.of(), NONE_REPEATED);
+          });
     }
-    var path = graph.witness(question).orElseThrow();
-    var what = "✗ %s does not hold after %s".formatted(property.name(), steps(path.length()));
-    return violation(property.name(), what, path, List.of(), NONE_REPEATED);
+    if (verdict.holds() || !graph.complete()) {
+      return Optional.empty();
+    }
+    var what = "✗ %s is not reachable: %,d states, complete".formatted(name, graph.size());
+    var nowhere = new Path<S, E>(graph.state(StateGraph.INITIAL), List.of());
+    return Optional.of(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
   }
 
   private Violation<S, E> violation(String name, Lasso<S, E> lasso) {

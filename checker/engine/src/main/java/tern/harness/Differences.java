@@ -30,7 +30,19 @@ final class Differences {
     if (Objects.equals(before, after)) {
       return;
     }
-    if (before instanceof Record && after != null && before.getClass() == after.getClass()) {
+    var from = Containers.toJdk(before);
+    var to = Containers.toJdk(after);
+    if (Objects.equals(from, to)) { // such as two trees with the same elements
+      change(path, String.valueOf(before), String.valueOf(after));
+    } else {
+      addParts(path, from, to);
+    }
+  }
+
+  private void addParts(String path, @Nullable Object before, @Nullable Object after) {
+    if (before instanceof Containers.Single from && after instanceof Containers.Single to) {
+      add(path, from.value(), to.value());
+    } else if (before instanceof Record && after != null && before.getClass() == after.getClass()) {
       for (var component : before.getClass().getRecordComponents()) {
         add(
             under(path, component.getName()),
@@ -53,12 +65,12 @@ final class Differences {
       add(path, " gains ", to, from);
       add(path, " loses ", from, to);
     } else {
-      lines.add(
-          (path.isEmpty() ? "" : path + ": ")
-              + brief(Names.text(before))
-              + " → "
-              + brief(Names.text(after)));
+      change(path, Names.text(before), Names.text(after));
     }
+  }
+
+  private void change(String path, String before, String after) {
+    lines.add((path.isEmpty() ? "" : path + ": ") + brief(before) + " → " + brief(after));
   }
 
   private void add(String path, String how, Set<?> some, Set<?> others) {

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,18 +30,29 @@ final class Names {
     return (end < 0 ? text : text.substring(0, end)).strip();
   }
 
-  /// A value as text. What its type writes itself stays as it is; sets are sorted, since theirs is
-  /// no order.
+  /// Returns a value as text for a diagram. Collections of the JDK and of other libraries are
+  /// written as in TLA+, with sets and maps sorted. Any other type keeps its own `toString`.
   static String text(@Nullable Object value) {
+    return format(Containers.toJdk(value), Names::text);
+  }
+
+  /// Returns a value as [#text] does, except that only the JDK's collections are rewritten. Corpora
+  /// and calls of [Fuzz#replay] store this text, so it must never change.
+  static String stored(@Nullable Object value) {
+    return format(value, Names::stored);
+  }
+
+  private static String format(@Nullable Object value, Function<@Nullable Object, String> part) {
     return switch (value) {
       case null -> "nothing";
-      case Record record when isPlain(record) -> call(record);
-      case Set<?> set -> joined(set.stream().map(Names::text).sorted(), "{", "}");
-      case Collection<?> list -> joined(list.stream().map(Names::text), "<<", ">>");
+      case Containers.Single(var type, var element) -> type + "(" + part.apply(element) + ")";
+      case Record record when isPlain(record) -> call(record, part);
+      case Set<?> set -> joined(set.stream().map(part).sorted(), "{", "}");
+      case Collection<?> list -> joined(list.stream().map(part), "<<", ">>");
       case Map<?, ?> map ->
           joined(
               map.entrySet().stream()
-                  .map(it -> text(it.getKey()) + ": " + text(it.getValue()))
+                  .map(it -> part.apply(it.getKey()) + ": " + part.apply(it.getValue()))
                   .sorted(),
               "[",
               "]");
@@ -70,12 +82,12 @@ final class Names {
         : text(value);
   }
 
-  private static String call(Record record) {
+  private static String call(Record record, Function<@Nullable Object, String> part) {
     var components = record.getClass().getRecordComponents();
     var name = record.getClass().getSimpleName();
     return components.length == 0
         ? name
-        : joined(Arrays.stream(components).map(it -> text(get(it, record))), name + "(", ")");
+        : joined(Arrays.stream(components).map(it -> part.apply(get(it, record))), name + "(", ")");
   }
 
   /// The value of a component.

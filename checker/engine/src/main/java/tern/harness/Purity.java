@@ -30,7 +30,7 @@ final class Purity {
       }
       var step = steps.get(i % steps.size());
       walk.take(step);
-      place = "after " + Names.text(step.event());
+      place = "after " + Names.stored(step.event());
     }
   }
 

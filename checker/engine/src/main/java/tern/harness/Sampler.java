@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Outline;
-import tern.checker.engine.Question;
 import tern.checker.engine.Step;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
@@ -41,19 +40,15 @@ public final class Sampler<S, E> {
 
   static <S, N, M, E> Sampler<S, E> of(
       NodeSystem<S, N, M, E> system, List<Property<S>> invariants) {
-    var questions =
-        invariants.stream()
-            .map(it -> Question.<S, N>ofState(it.name(), Question.Kind.INVARIANT, it.test()))
-            .toList();
     var walker =
         new Walker<>(
             system,
-            questions,
+            invariants.stream().map(Check::<S, N>question).toList(),
             new Outline<N, M, E>(
                 Sampler::words,
                 _ -> "",
                 Sampler::words,
-                event -> Names.text(event).replaceAll("\\R", " ")),
+                event -> Names.stored(event).replaceAll("\\R", " ")),
             null);
     return new Sampler<>(
         walker,
@@ -73,7 +68,7 @@ public final class Sampler<S, E> {
   /// The outline of a value: its words without their order and without numbers, so how many of its
   /// parts are in which phase.
   private static String words(Object value) {
-    return WORD.matcher(Names.text(value))
+    return WORD.matcher(Names.stored(value))
         .results()
         .map(it -> it.group())
         .sorted()

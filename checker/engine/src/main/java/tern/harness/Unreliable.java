@@ -58,7 +58,7 @@ public final class Unreliable<S, N, M, E>
   public record OfProtocol<E>(E event, boolean overtakes) implements Act<E> {
     @Override
     public String toString() {
-      return Names.text(event);
+      return Names.stored(event);
     }
   }
 

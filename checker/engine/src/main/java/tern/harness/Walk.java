@@ -110,7 +110,7 @@ public final class Walk<S, N, M, E> {
     throw new IllegalStateException(
         "%s is not enabled%s"
             .formatted(
-                Names.text(step.event()),
+                Names.stored(step.event()),
                 happenings.isEmpty() ? " at first" : " after step " + happenings.size()));
   }
 
@@ -169,7 +169,7 @@ public final class Walk<S, N, M, E> {
       sent.add(take(effect, number));
     }
     return new Happening(
-        Names.text(move.event()),
+        Names.stored(move.event()),
         option.node(),
         received,
         Differences.between(before, move.next()),

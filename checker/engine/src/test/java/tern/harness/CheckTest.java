@@ -17,6 +17,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Question;
 import tern.checker.engine.Step;
 
 class CheckTest {
@@ -107,6 +108,30 @@ class CheckTest {
         3 states, 2 steps, depth 3: 1 violated\
         """,
         Check.of(new Lamp(), always("Dark", nodes -> !nodes.get(1))).run().toString());
+  }
+
+  @Test
+  void questionsAreReportedAfterProperties() {
+    var staysDark =
+        new Question.OfSteps<List<Boolean>, Boolean>(
+            new Question.View<>(on -> on, _ -> true), (_, after) -> after.get(1).equals(false));
+    List<Question<List<Boolean>, Boolean>> questions =
+        List.of(
+            new Question<>("AllOff", Question.Kind.INVARIANT, new Question.OfNode<>(on -> !on)),
+            new Question<>("SomeOn", Question.Kind.REACH, new Question.OfNode<>(on -> on)),
+            new Question<>("Never", Question.Kind.REACH, new Question.OfNode<>(_ -> false)),
+            new Question<>("StaysDark", Question.Kind.STEP, staysDark));
+    var result =
+        Check.of(
+                new Lamp(),
+                questions,
+                eventually("Lit", nodes -> nodes.get(1)),
+                always("Dark", nodes -> !nodes.get(1)))
+            .run();
+    assertEquals(6, result.properties());
+    assertEquals(
+        List.of("Dark 2", "AllOff 1", "Never 0", "StaysDark 2"),
+        result.violations().stream().map(it -> it.property() + " " + it.path().length()).toList());
   }
 
   @Test

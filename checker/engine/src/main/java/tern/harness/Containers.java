@@ -1,0 +1,84 @@
+package tern.harness;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the collections of other libraries, such as vavr, to the JDK's, so that diagrams can
+/// look inside them. The engine depends on the JDK alone, so it recognises them by their shape and
+/// by the simple names of their supertypes.
+final class Containers {
+  /// A container of exactly one value, such as vavr's `Some`.
+  record Single(String type, @Nullable Object value) {}
+
+  private Containers() {}
+
+  /// Returns a map, set, list or [Single] with the elements of `value`, which are not converted. A
+  /// tuple becomes a list. Any value that is not a foreign container is returned unchanged.
+  static @Nullable Object toJdk(@Nullable Object value) {
+    return switch (value) {
+      case null -> null;
+      case Record _, Collection<?> _, Map<?, ?> _, CharSequence _, Path _ -> value;
+      case Iterable<?> iterable -> ofIterable(iterable);
+      default -> is(value, "Tuple") ? components(value) : value;
+    };
+  }
+
+  private static Object ofIterable(Iterable<?> iterable) {
+    var elements = new ArrayList<@Nullable Object>();
+    iterable.forEach(elements::add);
+    if (is(iterable, "Value") && !is(iterable, "Traversable")) {
+      // Vavr's None and Left iterate over nothing, so only their own text describes them.
+      return elements.size() == 1
+          ? new Single(iterable.getClass().getSimpleName(), elements.getFirst())
+          : iterable;
+    }
+    if (is(iterable, "Set")) {
+      return new LinkedHashSet<>(elements);
+    }
+    return is(iterable, "Map") ? ofPairs(elements) : elements;
+  }
+
+  /// Returns the map with these entries or pairs, or `elements` if they are something else.
+  private static Object ofPairs(List<@Nullable Object> elements) {
+    var map = new LinkedHashMap<@Nullable Object, @Nullable Object>();
+    for (var element : elements) {
+      if (element instanceof Map.Entry<?, ?> entry) {
+        map.put(entry.getKey(), entry.getValue());
+      } else if (toJdk(element) instanceof List<?> pair && pair.size() == 2) {
+        map.put(pair.getFirst(), pair.getLast());
+      } else {
+        return elements;
+      }
+    }
+    return map;
+  }
+
+  /// Returns the values of the public fields `_1`, `_2` and so on, or `tuple` if it has none.
+  private static Object components(Object tuple) {
+    var values = new ArrayList<@Nullable Object>();
+    try {
+      while (true) {
+        values.add(tuple.getClass().getField("_" + (values.size() + 1)).get(tuple));
+      }
+    } catch (ReflectiveOperationException _) {
+      return values.isEmpty() ? tuple : values;
+    }
+  }
+
+  private static boolean is(Object value, String simpleName) {
+    return supertypes(value.getClass()).anyMatch(it -> it.getSimpleName().equals(simpleName));
+  }
+
+  private static Stream<Class<?>> supertypes(Class<?> type) {
+    var direct =
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+    return Stream.concat(Stream.of(type), direct.flatMap(Containers::supertypes));
+  }
+}
