@@ -15,10 +15,6 @@ final class Batch {
 
   int size;
 
-  boolean isFull() {
-    return size == MOST;
-  }
-
   /// Makes it these pairs.
   void set(long[] pairs, int from, int to) {
     size = to - from;

@@ -1,7 +1,5 @@
 package tern.checker.engine;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Looks at the states of a [StateGraph] again, one after the other; for one thread.
@@ -10,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// @param <E> what happens in a step
 public final class Cursor<S, E> {
   private final Expander<S, ?, ?, E> expander;
-  private final BooleanSupplier quiet;
-  private final BooleanSupplier settled;
-  private final IntFunction<E> events;
-  private final IntFunction<String> actions;
+  private final Memory<S, ?, ?, E> memory;
+  private final Judge<S, ?> judge;
   private final PairTable roots;
 
   /// Takes steps in turn.
@@ -27,30 +23,11 @@ public final class Cursor<S, E> {
     void step(int event, boolean owed, int successor);
   }
 
-  private Cursor(
-      Expander<S, ?, ?, E> expander,
-      BooleanSupplier quiet,
-      BooleanSupplier settled,
-      IntFunction<E> events,
-      IntFunction<String> actions,
-      PairTable roots) {
-    this.expander = expander;
-    this.quiet = quiet;
-    this.settled = settled;
-    this.events = events;
-    this.actions = actions;
-    this.roots = roots;
-  }
-
-  static <S, N, M, E> Cursor<S, E> of(Memory<S, N, M, E> memory, Judge<S, N> judge) {
-    var expander = new Expander<>(memory);
-    return new Cursor<>(
-        expander,
-        () -> judge.isQuiet(expander),
-        () -> judge.isSettled(expander),
-        memory::event,
-        memory::action,
-        memory.tree.root());
+  Cursor(Memory<S, ?, ?, E> memory, Judge<S, ?> judge) {
+    this.expander = new Expander<>(memory);
+    this.memory = memory;
+    this.judge = judge;
+    this.roots = memory.tree.root();
   }
 
   /// Goes to a state of the graph.
@@ -66,12 +43,12 @@ public final class Cursor<S, E> {
 
   /// Whether no node has anything under way and all links are empty.
   public boolean isQuiet() {
-    return quiet.getAsBoolean();
+    return judge.isQuiet(expander);
   }
 
   /// Whether some node is gone for good, and all that is under way at others waits for it.
   public boolean isSettled() {
-    return settled.getAsBoolean();
+    return judge.isSettled(expander);
   }
 
   /// What went wrong so badly that there are no steps from here.
@@ -86,11 +63,11 @@ public final class Cursor<S, E> {
 
   /// The name of the action that an event is an instance of.
   public String action(int event) {
-    return actions.apply(event);
+    return memory.action(event);
   }
 
   /// The event with a number that a [StepVisitor] was given.
   public E event(int number) {
-    return events.apply(number);
+    return memory.event(number);
   }
 }

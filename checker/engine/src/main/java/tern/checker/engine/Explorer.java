@@ -49,7 +49,7 @@ public final class Explorer {
     var memory = new Memory<>(system);
     memory.tree.requireSmall();
     var judge = new Judge<>(questions, memory);
-    var graph = new StateGraph<>(new Worker<>(memory, judge), questions);
+    var graph = new StateGraph<>(memory, judge, questions);
     boolean done = false;
     try {
       if (checkpoints != null) {

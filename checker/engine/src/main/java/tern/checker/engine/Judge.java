@@ -251,10 +251,10 @@ final class Judge<S, N> {
     int[] views = viewed.stream().mapToInt(each -> each.number(value)).toArray();
     return new Facts(
         truths,
-        memory.isQuiet(value),
-        memory.isDown(value),
-        memory.isSettled(value),
-        memory.isHeldUp(value),
+        memory.system.isQuiet(value),
+        memory.system.isDown(value),
+        memory.system.isSettled(value),
+        memory.system.isHeldUp(value),
         views);
   }
 

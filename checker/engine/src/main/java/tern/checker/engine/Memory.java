@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
@@ -17,7 +16,7 @@ final class Memory<S, N, M, E> {
   /// Stands for a message where a link is emptied.
   private static final int NO_MESSAGE = -1;
 
-  private final NodeSystem<S, N, M, E> system;
+  final NodeSystem<S, N, M, E> system;
   private final List<List<N>> starts;
   private final int nodeCount;
   private final List<Link> links;
@@ -115,10 +114,6 @@ final class Memory<S, N, M, E> {
     return values.get(node).value(number);
   }
 
-  boolean isQuiet(N value) {
-    return system.isQuiet(value);
-  }
-
   /// Whether no link has a message in it that may be taken.
   boolean linksAreEmpty(int[] cells) {
     for (int link = 0; link < links.size(); link++) {
@@ -132,18 +127,6 @@ final class Memory<S, N, M, E> {
   private boolean ignores(int link, int[] cells) {
     int node = links.get(link).to();
     return system.ignores(link, value(node, cells[node]));
-  }
-
-  boolean isDown(N value) {
-    return system.isDown(value);
-  }
-
-  boolean isSettled(N value) {
-    return system.isSettled(value);
-  }
-
-  boolean isHeldUp(N value) {
-    return system.isHeldUp(value);
   }
 
   E event(int number) {
@@ -329,16 +312,12 @@ final class Memory<S, N, M, E> {
 
   List<Footprint> footprints() {
     return List.of(
-        new Footprint("inner tables", innerPairs(), tree.innerBytes()),
+        new Footprint("inner tables", tree.innerPairs(), tree.innerBytes()),
         new Footprint("node values", size(values), bytes(values)),
         new Footprint("messages", messages.size(), messages.bytes()),
         new Footprint("contents of links", contents.size(), contents.bytes()),
         new Footprint("events", events.size(), events.bytes()),
         steps());
-  }
-
-  private long innerPairs() {
-    return Arrays.stream(tree.sizes()).skip(1).asLongStream().sum();
   }
 
   private static long size(List<? extends Interner<?>> interners) {

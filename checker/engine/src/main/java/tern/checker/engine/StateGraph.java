@@ -18,6 +18,8 @@ public final class StateGraph<S, E> {
   /// The number of the initial state; of the first, where there are several.
   public static final int INITIAL = 0;
 
+  private final Memory<S, ?, ?, E> memory;
+  private final Judge<S, ?> judge;
   private final Worker<S, ?, ?, E> again;
   private final List<? extends Question<S, ?>> questions;
   private final PairTable roots;
@@ -32,12 +34,13 @@ public final class StateGraph<S, E> {
   private int answeredState = -1;
   private long answers;
 
-  /// @param again finds steps again
-  StateGraph(Worker<S, ?, ?, E> again, List<? extends Question<S, ?>> questions) {
-    this.again = again;
+  <N> StateGraph(Memory<S, N, ?, E> memory, Judge<S, N> judge, List<Question<S, N>> questions) {
+    this.memory = memory;
+    this.judge = judge;
+    this.again = new Worker<>(memory, judge);
     this.questions = List.copyOf(questions);
-    this.roots = again.roots();
-    for (int start = 0; start < again.starts(); start++) {
+    this.roots = memory.tree.root();
+    for (int start = 0; start < memory.starts(); start++) {
       add(again.initial(start), start);
     }
   }
@@ -113,7 +116,7 @@ public final class StateGraph<S, E> {
 
   /// How many of them are initial ones: those with the lowest numbers.
   public int starts() {
-    return again.starts();
+    return memory.starts();
   }
 
   /// How many of them come from a checkpoint.
@@ -156,7 +159,7 @@ public final class StateGraph<S, E> {
     var counts = new TreeMap<String, Long>();
     for (int event = 0; event < totals.events.length; event++) {
       if (totals.events[event] > 0) {
-        counts.merge(again.action(event), totals.events[event], Long::sum);
+        counts.merge(memory.action(event), totals.events[event], Long::sum);
       }
     }
     return counts;
@@ -169,7 +172,8 @@ public final class StateGraph<S, E> {
     footprints.add(new Footprint("index", size, roots.indexBytes()));
     footprints.add(new Footprint("paths", size, parents.bytes()));
     footprints.add(new Footprint("sleep sets", (long) size - totals.expanded, sleepSets.bytes()));
-    footprints.addAll(again.footprints());
+    footprints.addAll(memory.footprints());
+    footprints.add(judge.footprint());
     return footprints;
   }
 
@@ -191,7 +195,7 @@ public final class StateGraph<S, E> {
           roots.add(root);
         });
     for (int i = 0; i < roots.size(); i++) {
-      visitor.visit(again.event(events.get(i)), number(roots.get(i)));
+      visitor.visit(memory.event(events.get(i)), number(roots.get(i)));
     }
   }
 
@@ -212,12 +216,12 @@ public final class StateGraph<S, E> {
 
   /// Looks at states again, without getting in anybody's way.
   public Cursor<S, E> cursor() {
-    return again.cursor();
+    return new Cursor<>(memory, judge);
   }
 
   /// The states and events of this graph in another one.
   public Counterparts counterparts(StateGraph<S, E> other) {
-    return again.counterparts(other.again);
+    return new Counterparts(memory, other.memory);
   }
 
   // What holds.

@@ -27,11 +27,6 @@ final class Tally {
     }
   }
 
-  void clear() {
-    used = 0;
-    latest = 0;
-  }
-
   private void add(long bits, long count, int first) {
     int at = latest < used && answers[latest] == bits ? latest : find(bits);
     if (at == used) {
@@ -73,7 +68,7 @@ final class Tally {
 
   /// Takes the place of what was counted before.
   void read(DataInputStream in) throws IOException {
-    clear();
+    used = 0;
     for (int i = in.readInt(); i > 0; i--) {
       add(in.readLong(), in.readLong(), in.readInt());
     }

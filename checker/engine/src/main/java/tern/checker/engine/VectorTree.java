@@ -134,13 +134,8 @@ final class VectorTree {
     return Arrays.stream(tables).mapToLong(table -> table.growth(more)).sum();
   }
 
-  /// How many pairs each table has, the root's first.
-  int[] sizes() {
-    return Arrays.stream(tables).mapToInt(PairTable::size).toArray();
-  }
-
-  @Override
-  public String toString() {
-    return "VectorTree" + Arrays.toString(sizes());
+  /// Returns the number of pairs in all tables below the root.
+  long innerPairs() {
+    return Arrays.stream(tables).skip(1).mapToLong(PairTable::size).sum();
   }
 }

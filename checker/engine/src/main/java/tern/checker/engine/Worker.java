@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -102,30 +101,6 @@ final class Worker<S, N, M, E> {
 
   // Looking again.
 
-  Cursor<S, E> cursor() {
-    return Cursor.of(memory, judge);
-  }
-
-  Counterparts counterparts(Worker<S, ?, ?, E> other) {
-    return new Counterparts(memory, other.memory);
-  }
-
-  PairTable roots() {
-    return roots;
-  }
-
-  /// What is remembered beside the states.
-  List<Footprint> footprints() {
-    var footprints = new ArrayList<>(memory.footprints());
-    footprints.add(judge.footprint());
-    return footprints;
-  }
-
-  /// How many initial states there are.
-  int starts() {
-    return memory.starts();
-  }
-
   /// The root of an initial state.
   long initial(int start) {
     return expander.loadInitial(start);
@@ -134,14 +109,6 @@ final class Worker<S, N, M, E> {
   S state(long root) {
     expander.load(root);
     return expander.state();
-  }
-
-  E event(int number) {
-    return memory.event(number);
-  }
-
-  String action(int event) {
-    return memory.action(event);
   }
 
   void forEachStep(long root, StepVisitor visitor) {

@@ -25,7 +25,7 @@ class PairTableTest {
   /// A full batch, or what is left for the last.
   private static Batch batch(int from, int end) {
     var batch = new Batch();
-    for (int i = from; i < end && !batch.isFull(); i++) {
+    for (int i = from; i < end && batch.size < Batch.MOST; i++) {
       batch.add(pair(i));
     }
     return batch;

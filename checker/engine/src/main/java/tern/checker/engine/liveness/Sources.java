@@ -3,6 +3,7 @@ package tern.checker.engine.liveness;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The fair sources of steps as bits, by the numbers of events.
@@ -10,17 +11,12 @@ final class Sources {
   private static final int MOST = 63;
   private static final long UNKNOWN = -1;
 
-  /// Tells the source of the event with a number, null if that is not fair.
-  @FunctionalInterface
-  interface Of {
-    @Nullable Object of(int event);
-  }
-
-  private final Of source;
+  private final IntFunction<@Nullable Object> source;
   private final Map<Object, Long> bits = new HashMap<>();
   private long[] known = new long[0];
 
-  Sources(Of source) {
+  /// @param source returns the source of the event with a given number, or null if it is not fair
+  Sources(IntFunction<@Nullable Object> source) {
     this.source = source;
   }
 
@@ -38,7 +34,7 @@ final class Sources {
   }
 
   private long firstBit(int event) {
-    var of = source.of(event);
+    var of = source.apply(event);
     if (of == null) {
       return 0;
     }
