@@ -112,7 +112,14 @@ public final class Check<S, E> {
 
   /// Explores and judges.
   public Result<S, E> run() {
-    var graph = protocol.explore(limits);
+    return evaluate(protocol.explore(limits));
+  }
+
+  /// Returns the result for a graph that the caller has explored. The graph's first questions must
+  /// be this check's `always` and `sometimes` properties, in their order.
+  ///
+  /// Internal: this method may change with any release.
+  public Result<S, E> evaluate(StateGraph<S, E> graph) {
     var violations = new ArrayList<Violation<S, E>>();
     graph.failures().forEach((name, state) -> violations.add(failure(graph, name, state)));
     int question = 0;

@@ -145,7 +145,7 @@ public final class Fuzz<S, E> {
             strategy);
     // A goal is reached where its negation is violated.
     var negated = ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), it.test().negate()));
-    var subject = protocol.apply(Stream.concat(ofKind(Kind.ALWAYS), negated).toList()).subject;
+    var subject = protocol.apply(Stream.concat(ofKind(Kind.ALWAYS), negated).toList()).subject();
     var goals = ofKind(Kind.SOMETIMES).map(Property::name).toList();
     var unreached = new ArrayList<>(goals);
     var directory = corpus == null ? null : new CorpusDirectory(corpus);

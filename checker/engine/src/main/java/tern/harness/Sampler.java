@@ -24,7 +24,7 @@ import tern.checker.engine.fuzz.Shrinker;
 public final class Sampler<S, E> {
   private static final Pattern WORD = Pattern.compile("\\p{L}+");
 
-  final Subject subject;
+  private final Subject subject;
   private final Function<List<String>, Schedule<S, E>> replay;
 
   private Sampler(Subject subject, Function<List<String>, Schedule<S, E>> replay) {
@@ -84,6 +84,13 @@ public final class Sampler<S, E> {
     } catch (RuntimeException | AssertionError e) {
       return diagram + Schedule.line(e);
     }
+  }
+
+  /// Returns the protocol as the fuzzer drives it.
+  ///
+  /// Internal: this method may change with any release.
+  public Subject subject() {
+    return subject;
   }
 
   Schedule<S, E> replay(List<String> steps) {
