@@ -45,8 +45,7 @@ public sealed interface Member {
         case Note.Stands(var now) -> new AtRank(mds, now, gone, blacklisted);
         case Note.Goes(var c) -> new AtRank(mds, standing, gone.add(c), blacklisted);
         case Note.IsBlacklisted(var c) -> new AtRank(mds, standing, gone, blacklisted.add(c));
-        case Note.AsksFor _, Note.Lives _, Note.Calls _, Note.IsUp _ ->
-            throw new IllegalStateException("not to a rank: " + note);
+        default -> throw new IllegalStateException("not to a rank: " + note);
       };
     }
   }
@@ -72,8 +71,7 @@ public sealed interface Member {
       return switch (note) {
         case Note.AsksFor(var r, var wanted) -> new AtMonitor(monitor.ask(r, wanted), instances);
         case Note.Lives(var r, var now) -> new AtMonitor(monitor, instances.put(r, now));
-        case Note.Stands _, Note.Goes _, Note.IsBlacklisted _, Note.Calls _, Note.IsUp _ ->
-            throw new IllegalStateException("not to the monitor: " + note);
+        default -> throw new IllegalStateException("not to the monitor: " + note);
       };
     }
   }
@@ -86,6 +84,11 @@ public sealed interface Member {
   record AtClient(
       Client client, ClientState state, TreeMap<Rank, Integer> called, TreeSet<Rank> down)
       implements Member {
+    /// Creates the node of a client that sees all ranks up.
+    public AtClient(Client client, ClientState state, TreeMap<Rank, Integer> called) {
+      this(client, state, called, TreeSet.empty());
+    }
+
     /// One that nobody calls, with all ranks up.
     static AtClient quiet(Client client, ClientState state) {
       return new AtClient(client, state, TreeMap.empty(), TreeSet.empty());
@@ -107,14 +110,15 @@ public sealed interface Member {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // Note.Dies is still accepted
     public Member told(Note note) {
       return switch (note) {
         case Note.Calls(var r) ->
             new AtClient(client, state, called.put(r, called.getOrElse(r, 0) + 1), down);
         case Note.IsUp(var r, var up) ->
             new AtClient(client, state, called, up ? down.remove(r) : down.add(r));
-        case Note.AsksFor _, Note.Lives _, Note.Stands _, Note.Goes _, Note.IsBlacklisted _ ->
-            throw new IllegalStateException("not to a client: " + note);
+        case Note.Dies _ -> this;
+        default -> throw new IllegalStateException("not to a client: " + note);
       };
     }
   }

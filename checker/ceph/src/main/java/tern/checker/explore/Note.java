@@ -1,5 +1,7 @@
 package tern.checker.explore;
 
+import io.vavr.collection.TreeMap;
+import tern.kernel.Dir;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Instance;
@@ -27,4 +29,10 @@ public sealed interface Note {
 
   /// To a client: another instance of the rank calls.
   record Calls(Rank rank) implements Note {}
+
+  /// Notifies a client that an incarnation that issued caps to it has failed.
+  ///
+  /// @deprecated No node sends this note, and a client ignores it. [IsUp] reports a failure.
+  @Deprecated
+  record Dies(Rank rank, TreeMap<Dir, Integer> issued) implements Note {}
 }
