@@ -31,6 +31,13 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <!-- ApiTest checks its signatures, too. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>jqwik</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

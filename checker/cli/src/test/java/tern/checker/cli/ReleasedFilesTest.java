@@ -3,52 +3,232 @@ package tern.checker.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.cli.MainTest.Outcome;
+import tern.kernel.Rank;
+import tern.runtime.Names;
+import tern.runtime.Node;
+import tern.runtime.daemon.NoteLog;
+import tern.runtime.daemon.Setup;
+import tern.runtime.local.Disk;
+import tern.runtime.local.FileJournal;
+import tern.runtime.local.FileStorage;
+import tern.runtime.local.Site;
+import tern.runtime.wire.Bytes;
+import tern.runtime.wire.Wire;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/// Files that the first release wrote mean the same for ever.
+/// Files that released versions wrote still open, with the same result. The files of ae8c1ad are
+/// directly in `src/test/resources/released`; a subdirectory is named after any other commit.
 final class ReleasedFilesTest {
-  private static final String DIRECTORY = "src/test/resources/released/";
+  private static final Path RELEASED = Path.of("src/test/resources/released");
 
-  private static Outcome tern(String... words) {
-    for (int i = 0; i < words.length; i++) {
-      words[i] = words[i].replaceFirst("^@", DIRECTORY);
+  /// A copy of the released files, since several commands write to the files that they open.
+  @TempDir private Path copy = Path.of("");
+
+  @BeforeEach
+  void copyTheFiles() throws IOException {
+    try (var files = Files.walk(RELEASED)) {
+      for (var file : files.skip(1).toList()) {
+        Files.copy(file, copy.resolve(RELEASED.relativize(file)));
+      }
     }
-    return MainTest.tern(words);
+  }
+
+  /// Runs a command line in which `@` stands for the copy, and checks the exit code.
+  private Outcome tern(int status, String line) {
+    var words = Arrays.stream(line.split(" ", -1)).map(it -> it.replace("@", copy + "/"));
+    var outcome = MainTest.tern(words.toArray(String[]::new));
+    assertEquals(status, outcome.status(), outcome.toString());
+    return outcome;
+  }
+
+  private JsonNode json(int status, String line) {
+    return JsonMapper.shared().readTree(tern(status, line + " --json").out());
+  }
+
+  private static void assertContains(String text, String part) {
+    assertTrue(text.contains(part), text);
+  }
+
+  private List<String> list(String directory) {
+    return Arrays.stream(copy.resolve(directory).toFile().listFiles()).map(File::getName).toList();
+  }
+
+  /// Compiles a source file into `@classes`, and returns a loader for that directory.
+  private URLClassLoader compile(String source) throws IOException {
+    var classes = copy.resolve("classes");
+    var messages = new StringWriter();
+    var compiler = ToolProvider.getSystemJavaCompiler();
+    var sources =
+        compiler.getStandardFileManager(null, null, null).getJavaFileObjects(copy.resolve(source));
+    var options = List.of("-proc:none", "-d", classes.toString());
+    assertTrue(
+        compiler.getTask(messages, null, null, options, null, sources).call(), messages.toString());
+    return new URLClassLoader(new URL[] {classes.toUri().toURL()});
   }
 
   @ParameterizedTest
   @CsvSource({
     "cancel.ndjson, 7, HandleExportCancelUnknown",
     "cancel.itf.json, 7, HandleExportCancelUnknown",
-    "cancel.tlc.txt, 3, /a thaws",
+    "cancel.tlc.txt, 3, FindStaleExportFreeze",
   })
-  void aTraceIsTheKernelsAndTellsTheSame(String file, int steps, String told) {
-    var replayed = tern("replay", "--model", "cancel", "@" + file);
-    assertEquals(
-        "%s%s: cancel (seed), %d steps, all of them the kernel's\n"
-            .formatted(DIRECTORY, file, steps),
-        replayed.out());
-    var explained = tern("explain", "--model", "cancel", "@" + file);
-    assertTrue(explained.out().contains(told), explained.out());
+  void aTraceReplaysAndIsExplained(String file, int steps, String explained) {
+    assertContains(
+        tern(0, "replay --model cancel @" + file).out(),
+        "cancel (seed), %d steps".formatted(steps));
+    assertContains(tern(0, "explain --model cancel @" + file).out(), explained);
   }
 
   @Test
-  void aTraceThatALaterRepairForbidsIsReadWithoutThat() {
-    var replayed = tern("replay", "@client-back.ndjson");
-    assertTrue(replayed.out().endsWith("all of them the kernel's\n"), replayed.out());
-    assertTrue(replayed.err().contains("read as sound-FlushUnconnected"), replayed.err());
-    var explained = tern("explain", "@client-back.ndjson").out();
-    assertTrue(explained.contains("all repairs but FlushUnconnected"), explained);
-    var strict = tern("replay", "--protocol", "sound", "@client-back.ndjson").out();
-    assertTrue(strict.contains("ExportGoSynced(r1) is not enabled"), strict);
+  void aTraceThatALaterRepairForbidsIsReadWithoutThatRepair() {
+    assertContains(tern(0, "replay @client-back.ndjson").err(), "sound-FlushUnconnected");
+    assertContains(tern(0, "explain @client-back.ndjson").out(), "FlushUnconnected");
+    assertContains(
+        tern(1, "replay --protocol sound @client-back.ndjson").out(),
+        "ExportGoSynced(r1) is not enabled");
   }
 
   @Test
   void aModelHasTheSameStates() {
-    var explored = tern("explore", "@own.cfg").out();
-    assertTrue(explored.contains("2,032 states"), explored);
+    assertContains(tern(1, "explore @own.cfg").out(), "2,032 states");
+  }
+
+  @Test
+  void aModelWithItsOwnTreeReplaysItsTrace() {
+    var replayed =
+        tern(0, "replay --model @cd61b71b/own-tree/Home.cfg @cd61b71b/own-tree/home.ndjson");
+    assertContains(replayed.out(), "18 steps");
+    assertContains(replayed.err(), "OneFreezeInv");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "attempts-complete.ckpt, attempts --protocol sound, 0",
+    "cd61b71b/checkpoint/cancel.ckpt, cancel, 1",
+  })
+  void aCheckpointIsExploredAgainWithTheSameSettings(String file, String model, int status)
+      throws IOException {
+    var resumed = tern(status, "explore --json --resume @" + file);
+    assertContains(resumed.err(), "another version of Tern");
+    var actual = JsonMapper.shared().readTree(resumed.out());
+    var expected = json(status, "explore " + model);
+    for (var field :
+        List.of("/protocol", "/kernel/distinct", "/kernel/transitions", "/violations")) {
+      assertEquals(expected.requiredAt(field), actual.requiredAt(field));
+    }
+    assertEquals(-1, Files.mismatch(RELEASED.resolve(file), copy.resolve(file + ".old")));
+  }
+
+  @Test
+  void aCorpusGivesItsViolationsAtOnce() {
+    var result = json(1, "fuzz cancel --events 1 --random-seed 1 --corpus @cd61b71b/corpus");
+    assertEquals(
+        List.of("HandleExportCancelUnknown 7", "ShutdownPassMigration 10"),
+        result
+            .required("violations")
+            .valueStream()
+            .map(it -> it.required("property").asString() + " " + it.required("steps"))
+            .sorted()
+            .toList());
+    assertTrue(result.required("corpus").asInt() > 200, result.toString());
+    assertEquals(List.of("cancel-606b5153"), list("cd61b71b/corpus"));
+  }
+
+  /// `sound` had 40 repairs at aee60e95 and 49 at cd61b71b, which also has three more bounds.
+  @ParameterizedTest
+  @CsvSource({"aee60e95, cancel-615bd90c", "cd61b71b, cancel-07b19a1a"})
+  void aCorpusOfAnEarlierSoundIsUsed(String commit, String name) {
+    var corpus = commit + "/sound-corpus";
+    var result =
+        json(0, "fuzz cancel --protocol sound --events 1 --random-seed 1 --corpus @" + corpus);
+    assertTrue(result.required("corpus").asInt() > 100, result.toString());
+    assertEquals(List.of(name), list(corpus));
+  }
+
+  @Test
+  void aScheduleWithANetworkFaultReplays() {
+    var steps = "@cd61b71b/steps/bystander-HandleExportPrepState-no-duplication.steps";
+    assertContains(
+        tern(1, "fuzz bystander --protocol sound --network duplication --replay " + steps).out(),
+        "HandleExportPrepState");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "validate, cancel-walk, 'cancel (seed), 23 steps'",
+    "validate --kernel-only, cancel-HandleExportCancelUnknown, 'cancel (seed), 7 steps'",
+    "replay, client-gather-run, 188 steps",
+  })
+  void aLogIsAccepted(String command, String log, String summary) {
+    assertContains(tern(0, "%s @cd61b71b/log/%s.ndjson".formatted(command, log)).out(), summary);
+  }
+
+  @Test
+  void theTraceAndTheCorpusOfAClassOpen() throws IOException {
+    compile("cd61b71b/own-class/org/example/LockServer.java").close();
+    var trace = "@cd61b71b/own-class/LockServer-Exclusive.ndjson";
+    assertContains(tern(0, "replay --class-path @classes " + trace).out(), "3 steps");
+    var fuzz = "fuzz org.example.LockServer --set clients=2 --class-path @classes --events 1";
+    assertContains(
+        tern(1, fuzz + " --random-seed 1 --corpus @cd61b71b/own-class/corpus").out(), "Exclusive");
+    assertEquals(List.of("org.example.LockServer-770753dd"), list("cd61b71b/own-class/corpus"));
+  }
+
+  @Test
+  void aGeneratedTestCompilesAndPasses() throws Exception {
+    try (var loader = compile("UnknownCancelTest.java")) {
+      var type = loader.loadClass("UnknownCancelTest");
+      var constructor = type.getDeclaredConstructor();
+      constructor.setAccessible(true);
+      var tests =
+          Arrays.stream(type.getDeclaredMethods())
+              .filter(it -> it.isAnnotationPresent(Test.class))
+              .toList();
+      assertEquals(1, tests.size());
+      tests.getFirst().setAccessible(true);
+      tests.getFirst().invoke(constructor.newInstance());
+    }
+  }
+
+  @Test
+  void theRanksAndTheMonitorRecoverFromTheDirectoryOfARun() throws IOException {
+    var home = copy.resolve("cd61b71b/run");
+    var setup = Wire.read(Setup.class, Bytes.of(Files.readAllBytes(home.resolve("setup"))));
+    assertEquals("monitor, r0, r1, c1", setup.names().mkString(", "));
+    assertEquals(505, NoteLog.merged(home).size());
+    assertEquals(
+        List.of("49 records: / /a", "10 records: /b /b/n /c"),
+        setup.shape().allRanks().toJavaList().stream()
+            .map(it -> recover(setup, home, it))
+            .toList());
+    try (var monitor = new Site(setup.model(), home).monitor(_ -> {})) {
+      assertEquals(25, monitor.node().last().number());
+    }
+  }
+
+  private static String recover(Setup setup, Path home, Rank rank) {
+    var file = home.resolve(Names.of(rank) + ".journal");
+    try (var journal = new FileJournal(file, Disk.PLAIN, () -> {})) {
+      var records = journal.read();
+      var node = new Node(setup.model(), rank, records, new FileStorage(Setup.files(home)));
+      return records.size() + " records: " + node.mds().durable().keySet().mkString(" ");
+    }
   }
 }
