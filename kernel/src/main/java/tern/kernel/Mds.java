@@ -8,12 +8,13 @@ import lombok.With;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Pin;
+import tern.kernel.cache.Tree;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Durable;
 import tern.kernel.journal.Entry;
+import tern.kernel.journal.Replay;
 import tern.kernel.journal.Replay.Standing;
-import tern.kernel.journal.Segments;
 import tern.kernel.pinning.RemoteRequests;
 import tern.kernel.queue.ExportQueue;
 import tern.kernel.recovery.Recovery;
@@ -95,10 +96,27 @@ public record Mds(
   /// limit on the size of an export is the largest that the rules allow.
   ///
   /// @param incarnation the instance that has run last
-  /// @param entries the durable entries, beginning with [Segments#head]
+  /// @param entries the durable entries, beginning with [tern.kernel.journal.Segments#head]
   public static Mds recovered(Rules rules, Rank rank, int incarnation, Vector<Entry> entries) {
     var empty = empty(rank, incarnation, rules.firstMap(), rules.limits().last(), true);
-    return Segments.replay(rules, empty, entries);
+    return empty.replaySegment(rules.tree(), entries);
+  }
+
+  /// Implements [tern.kernel.journal.Segments#replay].
+  @Internal
+  public Mds replaySegment(Tree tree, Vector<Entry> entries) {
+    var start =
+        entries.headOption().getOrNull() instanceof Entry.ESubtreeMap(var dirs, var roots)
+            ? withDurable(dirs).withDurableImports(roots)
+            : this;
+    return entries.foldLeft(start, (m, entry) -> m.replay(tree, entry));
+  }
+
+  /// Returns a copy in which one more journal entry is durable.
+  Mds replay(Tree tree, Entry entry) {
+    var next = Replay.replay(tree, durably(), entry);
+    var replayed = withDurably(next);
+    return next.error() == null ? replayed.withSessionMap(sessionMap.replay(entry)) : replayed;
   }
 
   /// Whether it holds a dirfrag. TLA+: `d \in Held(m)`.

@@ -5,7 +5,6 @@ import static lombok.AccessLevel.PRIVATE;
 import io.vavr.collection.Seq;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
-import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -14,8 +13,6 @@ import lombok.With;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.cache.Tree;
 import tern.kernel.journal.Entry;
-import tern.kernel.journal.Replay;
-import tern.kernel.queue.Dentry;
 
 /// What a step does at one rank so far. Whatever comes after an assertion does not happen: every
 /// operation here is without effect then, and `mds` means nothing any more. After a kill point they
@@ -167,13 +164,7 @@ public record Step(
 
   /// An entry has become durable. TLA+: `Replay`.
   public Step replay(Entry entry) {
-    return with(m -> {
-      var durably = Replay.replay(tree(), m.durably(), entry);
-      var replayed = m.withDurably(durably);
-      return durably.error() == null
-          ? replayed.withSessionMap(m.sessionMap().replay(entry))
-          : replayed;
-    });
+    return with(m -> m.replay(tree(), entry));
   }
 
   /// Submits an entry to the journal. TLA+: `Submit`. Ceph: `MDLog::submit_entry`.

@@ -10,18 +10,17 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import tern.kernel.journal.Segments;
 
 /// The kernel is a pure function: what it may use, as an allow-list.
 final class PurityTest {
   private static final JavaClasses KERNEL =
       new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .importPackages("tern.kernel");
+          .importUrl(Kernel.class.getProtectionDomain().getCodeSource().getLocation());
 
   private static final DescribedPredicate<JavaClass> THE_WORLD =
       belongToAnyOf(
@@ -58,6 +57,21 @@ final class PurityTest {
   void theKernelDoesNotTouchTheWorld() {
     noClasses().should().dependOnClassesThat(THE_WORLD).check(KERNEL);
     noClasses().should().callMethod(Math.class, "random").check(KERNEL);
+  }
+
+  /// A step is built on the state and the journal, never the reverse.
+  @Test
+  void theStateAndTheJournalDoNotDependOnSteps() {
+    noClasses()
+        .that(belongToAnyOf(Mds.class).or(resideInAnyPackage("tern.kernel.journal")))
+        .should()
+        .dependOnClassesThat(belongToAnyOf(Step.class))
+        .check(KERNEL);
+    noClasses()
+        .that(belongToAnyOf(Mds.class))
+        .should()
+        .dependOnClassesThat(belongToAnyOf(Segments.class))
+        .check(KERNEL);
   }
 
   @Test

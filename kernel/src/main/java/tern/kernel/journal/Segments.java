@@ -3,7 +3,6 @@ package tern.kernel.journal;
 import io.vavr.collection.Vector;
 import tern.kernel.Mds;
 import tern.kernel.Rules;
-import tern.kernel.Step;
 
 /// A journal as a real server keeps it: a segment begins with all that the entries before it come
 /// to, so that those can be trimmed. The spec keeps only the result of replay.
@@ -20,10 +19,6 @@ public final class Segments {
   /// A rank that has nothing, after the replay of a segment. The first subtree map is believed;
   /// later ones are verified. Ceph: `ESubtreeMap::replay`.
   public static Mds replay(Rules rules, Mds empty, Vector<Entry> entries) {
-    var start =
-        entries.headOption().getOrNull() instanceof Entry.ESubtreeMap(var dirs, var imports)
-            ? empty.withDurable(dirs).withDurableImports(imports)
-            : empty;
-    return entries.foldLeft(Step.begin(rules, start), Step::replay).mds();
+    return empty.replaySegment(rules.tree(), entries);
   }
 }
