@@ -140,7 +140,7 @@ public record MdsMap(
   /// Whether a rank of a migration is to be told how it goes on: one that recovers learns it from a
   /// resolve. TLA+: `Serves`. Ceph: `MDSRank::is_cluster_degraded`.
   public boolean serves(Rank r) {
-    return state.get(r).contains(State.ACTIVE) || !isDegraded() || isActiveOrStopping(r);
+    return isActiveOrStopping(r) || !isDegraded();
   }
 
   /// The ranks that may take exports of a rank.

@@ -1,6 +1,5 @@
 package tern.kernel.cache;
 
-import io.vavr.Tuple;
 import io.vavr.Tuple2;
 import io.vavr.collection.List;
 import io.vavr.collection.TreeSet;
@@ -55,26 +54,19 @@ public final class Authority {
 
   /// A dirfrag and what inherits from it. TLA+: `Region`.
   public static TreeSet<Dir> region(Tree tree, Mds m, Dir d) {
-    return Walk.names(Walk.inheriting(tree, m, d, _ -> true)).add(d);
+    return Walk.inheriting(tree, m, d, _ -> true).names().add(d);
   }
 
   /// The same of a dirfrag that is held, with what the cache has of each, in the order of their
   /// names: a large region is not worth a set.
   public static List<Tuple2<Dir, Dirfrag>> dirfrags(Tree tree, Mds m, Dir d) {
-    return Walk.region(tree, m, d, _ -> true).sorted((a, b) -> a._1.compareTo(b._1));
+    return Region.of(tree, m, d).entries();
   }
 
   /// Changes many dirfrags alike. Most are like the one before, and share its result.
   public static Mds changeAll(
       Mds m, List<Tuple2<Dir, Dirfrag>> dirfrags, UnaryOperator<Dirfrag> change) {
-    var cache = m.cache();
-    Tuple2<Dirfrag, Dirfrag> last = null;
-    for (var held : dirfrags) {
-      last =
-          last != null && last._1.equals(held._2) ? last : Tuple.of(held._2, change.apply(held._2));
-      cache = cache.put(held._1, last._2);
-    }
-    return m.withCache(cache);
+    return FastPaths.changeAll(m, new Region(dirfrags), change);
   }
 
   /// Changes the pair of a dirfrag. TLA+: `SetDirAuth`. Ceph: `CDir::set_dir_auth`.

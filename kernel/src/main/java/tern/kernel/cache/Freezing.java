@@ -1,7 +1,5 @@
 package tern.kernel.cache;
 
-import io.vavr.Tuple2;
-import io.vavr.collection.List;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
@@ -89,7 +87,7 @@ public final class Freezing {
     return t.then(x -> {
       var m = x.mds();
       var tree = Walk.region(x.tree(), m, d, _ -> true);
-      boolean idle = tree.forAll(y -> !y._2.inFreeze());
+      boolean idle = tree.forAll(f -> !f.inFreeze());
       return x.check(idle, Assertion.FreezeReplicaTreeBusy).with(y -> mark(y, tree, d, true));
     });
   }
@@ -101,9 +99,7 @@ public final class Freezing {
           var m = x.mds();
           var tree = Walk.region(x.tree(), m, d, f -> f.freeze().equals(d));
           var thawed = x.with(y -> mark(y, tree, Dir.NONE, false));
-          var awaited = m.waiting().isEmpty() ? TreeSet.<Dir>empty() : Walk.names(tree);
-          return settle(thawed, d, m.dirfrag(d))
-              .foldDown(awaited, (y, z) -> y.wake(On.Unfreeze, z));
+          return FastPaths.wake(settle(thawed, d, m.dirfrag(d)), On.Unfreeze, tree);
         });
   }
 
@@ -122,8 +118,8 @@ public final class Freezing {
         : thawed;
   }
 
-  private static Mds mark(Mds m, List<Tuple2<Dir, Dirfrag>> dirs, Dir root, boolean frozen) {
-    return Authority.changeAll(m, dirs, f -> f.withFreeze(root, frozen));
+  private static Mds mark(Mds m, Region dirs, Dir root, boolean frozen) {
+    return FastPaths.changeAll(m, dirs, f -> f.withFreeze(root, frozen));
   }
 
   /// Completes a freeze whose own pin is the last. TLA+: `MaybeFinishFreeze`. Ceph:
@@ -142,7 +138,7 @@ public final class Freezing {
   }
 
   private static int freezePins(Step t, Dir d) {
-    return Walk.members(t.tree(), t.mds(), d).foldLeft(0, (n, x) -> n + x._2.authPins());
+    return Walk.members(t.tree(), t.mds(), d).authPins();
   }
 
   /// What is nested in a tree without sharing its freeze becomes a subtree of its own; the tree

@@ -206,7 +206,7 @@ public record Cluster(
     return new Cluster(
         mds.put(r, next),
         Network.post(left, r, effects),
-        unseen(r).isEmpty() ? maps : maps.put(r, unseenAfter(event, effects)),
+        mapsAfter(event, effects),
         asked(r, effects),
         clients,
         Calls.post(heard(event), r, effects),
@@ -258,12 +258,15 @@ public record Cluster(
         (now, effect) -> effect instanceof Effect.Ask(var wanted) ? now.ask(r, wanted) : now);
   }
 
-  private Vector<MdsMap> unseenAfter(Event.AtRank event, Vector<Effect> effects) {
-    var before = unseen(event.r());
-    if (effects.exists(Effect.LoseMail.class::isInstance)) {
-      return Vector.empty();
+  private TreeMap<Rank, Vector<MdsMap>> mapsAfter(Event.AtRank event, Vector<Effect> effects) {
+    var r = event.r();
+    if (unseen(r).isEmpty()) {
+      return maps;
     }
-    return event instanceof Event.Seeing seeing ? before.drop(seeing.k()) : before;
+    if (effects.exists(Effect.LoseMail.class::isInstance)) {
+      return maps.put(r, Vector.empty());
+    }
+    return event instanceof Event.Seeing seeing ? maps.put(r, unseen(r).drop(seeing.k())) : maps;
   }
 
   private Outcome atMonitor(Model model, Event.AtMonitor event) {

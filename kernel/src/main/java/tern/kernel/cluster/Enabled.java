@@ -9,6 +9,7 @@ import java.util.function.Function;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Flush;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
@@ -86,7 +87,7 @@ public final class Enabled {
         .appendAll(m.journal().take(1).map(entry -> complete(r, entry)))
         .appendAll(
             each(
-                m.flushes().isEmpty() ? Vector.empty() : m.flushes().map(f -> f.dir()),
+                m.flushes().iterator().map(Flush::dir).distinct(),
                 d -> new Event.ExportSessionsFlushed(r, d)))
         .appendAll(each(m.exports().keysIterator(), d -> new Event.FindStaleExportFreeze(r, d)))
         .appendAll(m.state() == MdsMap.State.STOPPING ? shutdown(m) : Vector.empty())

@@ -9,6 +9,7 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
+import tern.kernel.Rules;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Pin;
@@ -16,9 +17,7 @@ import tern.kernel.cache.Tree;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Shape.Link;
 import tern.kernel.journal.Replay.Standing;
-import tern.kernel.pinning.RemoteRequests;
 import tern.kernel.queue.ExportQueue;
-import tern.kernel.recovery.Recovery;
 import tern.kernel.session.Client;
 import tern.kernel.session.SessionMap;
 
@@ -49,7 +48,7 @@ record Start(
     var sessions = start.firstSessionMaps();
     var blank = model.bounds().unmounts() > 0 ? ClientState.NEW.counting(ranks) : ClientState.NEW;
     return new Cluster(
-        sessions.map((r, sessionMap) -> Tuple.of(r, start.firstMds(r, map, sessionMap))),
+        sessions.map((r, sessionMap) -> Tuple.of(r, start.firstMds(model.rules(), r, sessionMap))),
         Network.idle(ranks),
         ranks.foldLeft(TreeMap.empty(), (maps, r) -> maps.put(r, Vector.empty())),
         new Monitor(map, TreeMap.empty()),
@@ -123,7 +122,7 @@ record Start(
   }
 
   /// TLA+: `FirstMds`.
-  private Mds firstMds(Rank r, MdsMap map, SessionMap sessionMap) {
+  private Mds firstMds(Rules rules, Rank r, SessionMap sessionMap) {
     TreeMap<Dir, Standing> durable =
         owned
             .getOrElse(r, List.empty())
@@ -137,39 +136,14 @@ record Start(
                 durable.containsKey(d) || replicas.get(d).exists(holders -> holders.contains(r)))
             .foldLeft(durable.mapValues(_ -> INNER), (all, d) -> all.put(d, firstDirfrag(r, d)));
     var unpinned = TreeSet.<Pin>empty();
-    var inodes = cache.mapValues(_ -> unpinned);
-    return new Mds(
-        r,
-        1,
-        map,
-        cache,
-        inodes,
-        TreeMap.empty(),
-        ExportQueue.of(shape.sizing().maxSize()),
-        TreeMap.empty(),
-        TreeMap.empty(),
-        Recovery.NONE,
-        Vector.empty(),
-        false,
-        Vector.empty(),
-        Vector.empty(),
-        durable,
-        TreeSet.empty(),
-        null,
-        TreeMap.empty(),
-        TreeSet.empty(),
-        TreeSet.empty(),
-        TreeMap.empty(),
-        shape.uncommitted().filter(durable::containsKey),
-        0,
-        0,
-        sessionMap,
-        false,
-        false,
-        TreeMap.empty(),
-        RemoteRequests.NONE,
-        false,
-        null);
+    return Mds.recovered(rules, r, 1, Vector.empty())
+        .begun(rules.firstMap())
+        .withCache(cache)
+        .withInodes(cache.mapValues(_ -> unpinned))
+        .withExportQueue(ExportQueue.of(shape.sizing().maxSize()))
+        .withDurable(durable)
+        .withUncommitted(shape.uncommitted().filter(durable::containsKey))
+        .withSessionMap(sessionMap);
   }
 
   /// The ranks from which a client has a cap in a dirfrag: its owner, or those with a replica.

@@ -2,7 +2,6 @@ package tern.kernel.exporting;
 
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.bounds;
-import static tern.kernel.cache.Authority.dirfrags;
 import static tern.kernel.cache.Authority.trySubtreeMerge;
 import static tern.kernel.cache.Freezing.authUnpinAll;
 import static tern.kernel.cache.Freezing.unfreezeTree;
@@ -16,9 +15,10 @@ import tern.kernel.KillPoint;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Step;
-import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
+import tern.kernel.cache.FastPaths;
+import tern.kernel.cache.Region;
 import tern.kernel.cache.Trimming;
 import tern.kernel.importing.Abort;
 import tern.kernel.journal.Entry;
@@ -130,20 +130,14 @@ public final class Finish {
   /// What was this rank's is a replica now, its caps are theirs, and who waited in it looks again.
   /// TLA+: `FinishExportDir`. Ceph: `Migrator::finish_export_dir`.
   private static Step finishExportDir(Step t, Dir d, Export e) {
-    var region = dirfrags(t.tree(), t.mds(), d);
-    var told =
-        region.foldLeft(
+    var region = Region.of(t.tree(), t.mds(), d);
+    return region
+        .fold(
             t,
-            (x, y) ->
-                x.check(y._2.auth(), Assertion.FinishExportDirAuth)
-                    .then(z -> Caps.finishExportInodeCaps(z, y._1, e.peer(), imported(e)))
-                    .takeWaiting(y._1));
-    // The tree thaws later in this step. If that wakes nobody, one pass below its root does both.
-    boolean thaws = t.mds().waiting().isEmpty() && region.forAll(y -> y._2.freeze().equals(d));
-    return told.with(m ->
-        Authority.changeAll(
-            m.withDirfrag(d, f -> f.handedOver(FIRST_NONCE)),
-            region.tail(),
-            f -> (thaws ? f.withFreeze(Dir.NONE, false) : f).handedOver(FIRST_NONCE)));
+            (x, y, f) ->
+                x.check(f.auth(), Assertion.FinishExportDirAuth)
+                    .then(z -> Caps.finishExportInodeCaps(z, y, e.peer(), imported(e)))
+                    .takeWaiting(y))
+        .with(m -> FastPaths.handOver(m, region, d, FIRST_NONCE));
   }
 }

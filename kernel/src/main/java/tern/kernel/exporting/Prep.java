@@ -20,10 +20,10 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
-import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cache.Discovery;
+import tern.kernel.cache.FastPaths;
 import tern.kernel.cache.Tree;
 import tern.kernel.session.Flushing;
 
@@ -103,9 +103,7 @@ public final class Prep {
   /// no name here, it just takes its time. TLA+: `FlushClientSessions`. Ceph:
   /// `Server::flush_client_sessions`, `Migrator::get_export_client_set`.
   private static Step flushClientSessions(Step t, Dir d, Export.Prepping e) {
-    // The tree is frozen, and so a subtree of its own.
-    Predicate<Dir> inTree =
-        x -> t.mds().holds(x) && Authority.subtreeRoot(t.tree(), t.mds(), x).equals(d);
+    Predicate<Dir> inTree = x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x);
     boolean others = t.rules().caps().exists(inTree);
     var sessions = t.mds().sessionMap();
     var asked = Flushing.asked(t, TreeSet.ofAll(sessions.caps().keysIterator().filter(inTree)));

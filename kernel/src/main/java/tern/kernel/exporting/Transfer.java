@@ -2,11 +2,8 @@ package tern.kernel.exporting;
 
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.bounds;
-import static tern.kernel.cache.Authority.dirfrags;
 import static tern.kernel.cache.Freezing.isFrozenRoot;
 
-import io.vavr.Tuple2;
-import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
@@ -15,6 +12,8 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Dirfrag;
+import tern.kernel.cache.Region;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 
@@ -56,15 +55,11 @@ public final class Transfer {
   /// which cap. TLA+: `ExportDirMessage`. Ceph: `Migrator::encode_export_dir`.
   private static Message exportDirMessage(Step t, Dir d, int tid) {
     var m = t.mds();
-    var region = dirfrags(t.tree(), m, d);
-    var replicas =
-        region.foldLeft(
-            TreeMap.<Dir, TreeMap<Rank, Integer>>empty(Dir.ORDER),
-            (all, x) -> all.put(x._1, x._2.replicas()));
-    var empty = TreeSet.ofAll(region.filter(x -> x._2.isEmpty()).map(Tuple2::_1));
-    var caps =
-        Caps.exportedCaps(
-            m, TreeSet.ofAll(m.sessionMap().caps().keySet()).filter(replicas::containsKey));
+    var region = Region.of(t.tree(), m, d);
+    var replicas = region.toMap(Dirfrag::replicas);
+    var empty = region.filter(Dirfrag::isEmpty).names();
+    var withCaps = TreeSet.ofAll(m.sessionMap().caps().keySet()).filter(replicas::containsKey);
+    var caps = Caps.exportedCaps(m, withCaps);
     return new Message.MExportDir(d, tid, bounds(t.tree(), m, d), replicas, empty, caps);
   }
 

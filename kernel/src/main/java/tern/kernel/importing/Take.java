@@ -3,8 +3,6 @@ package tern.kernel.importing;
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.verifySubtreeBounds;
 
-import io.vavr.Tuple;
-import io.vavr.Tuple2;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
@@ -20,6 +18,7 @@ import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Dirfrag.Flag;
+import tern.kernel.cache.FastPaths;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 import tern.kernel.session.Sessions;
@@ -109,15 +108,8 @@ public final class Take {
   /// `Migrator::decode_import_dir`.
   private static Step decode(Step t, Rank from, Message.MExportDir message) {
     var came = message.replicas();
-    var tree = t.tree();
-    var taken = t.with(m -> takeDirs(m, from, message));
-    return (t.mds().waiting().isEmpty()
-            ? taken
-            : came.keysIterator().foldLeft(taken, Step::deferToUnfreeze))
-        .with(m ->
-            m.inodes().size() == tree.parent().size()
-                ? m
-                : came.foldLeft(m, (x, y) -> tree.childrenOf(y._1).foldLeft(x, Take::know)));
+    return FastPaths.deferToUnfreeze(t.with(m -> takeDirs(m, from, message)), came)
+        .with(m -> FastPaths.addInodesIn(t.tree(), m, came));
   }
 
   /// A dirfrag as it was here, and what came of it.
@@ -131,26 +123,14 @@ public final class Take {
     }
   }
 
-  /// Most dirfrags are like the one before, and share its result.
   private static Mds takeDirs(Mds m, Rank from, Message.MExportDir message) {
-    var cache = m.cache();
     var unknown = Dirfrag.replica(DirAuth.INHERIT, 0);
-    Tuple2<Arrival, Dirfrag> last = null;
-    for (var y : message.replicas()) {
-      var arrival =
-          new Arrival(cache.getOrElse(y._1, unknown), y._2, message.empty().contains(y._1));
-      last =
-          last != null && last._1.equals(arrival)
-              ? last
-              : Tuple.of(arrival, arrival.taken(m.rank(), from, message.dir()));
-      cache = cache.put(y._1, last._2);
-    }
-    return m.withCache(cache);
-  }
-
-  /// Ceph: `Migrator::decode_import_inode`.
-  private static Mds know(Mds m, Dir z) {
-    return m.inodes().containsKey(z) ? m : m.withInodes(m.inodes().put(z, TreeSet.empty()));
+    return FastPaths.putAll(
+        m,
+        message.replicas(),
+        (y, holders) ->
+            new Arrival(m.cache().getOrElse(y, unknown), holders, message.empty().contains(y)),
+        arrival -> arrival.taken(m.rank(), from, message.dir()));
   }
 
   /// The import is durable: tells the exporter. Which attempt the entry in the journal belongs to

@@ -135,7 +135,7 @@ public final class Caps {
   public static Step finishExportInodeCaps(
       Step t, Dir d, Rank to, TreeMap<Dir, TreeMap<Client, Imported>> imported) {
     var caps = t.mds().sessionMap().capsOn(d);
-    if (!t.mds().sessionMap().caps().containsKey(d)) {
+    if (caps.isEmpty()) {
       return t;
     }
     var given = imported.getOrElse(d, TreeMap.empty());

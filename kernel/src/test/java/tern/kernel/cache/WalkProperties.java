@@ -22,7 +22,7 @@ class WalkProperties {
   private static final List<String> NAMES = List.of("a", "a-", "a.", "a0", "b");
 
   @Property(tries = 300)
-  void aPassFindsWhatLookUpsFind(@ForAll long seed) {
+  void aScanFindsWhatLookUpsFind(@ForAll long seed) {
     var random = new Random(seed);
     var parent = TreeMap.of(Dir.ROOT, Dir.NONE);
     for (int i = 0; i < 80; i++) {
@@ -46,8 +46,8 @@ class WalkProperties {
     assertTrue(model.rules().tree().paths());
     for (var d : parent.keySet()) {
       assertEquals(
-          Walk.names(walk.byLookUp(List.empty(), model.rules().tree(), m, d)),
-          Walk.names(walk.byPass(m, d)));
+          new Region(walk.byLookUp(List.empty(), model.rules().tree(), m, d)).names(),
+          CacheScan.below(walk, m, d).names());
     }
     assertFalse(Tree.of(parent.put(new Dir("/a/z"), Dir.ROOT)).paths());
   }

@@ -1,0 +1,57 @@
+package tern.kernel.cache;
+
+import io.vavr.Tuple2;
+import io.vavr.collection.List;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+
+/// The fast path of a [Walk] over a large part of the cache: one pass in name order instead of a
+/// look-up for each dirfrag. `WalkProperties` compares the two.
+final class CacheScan {
+  /// The approximate cost of a look-up in a large cache, in steps of a scan.
+  private static final int LOOK_UP = 16;
+
+  private CacheScan() {}
+
+  /// Whether a scan works for this tree and is faster than look-ups below `d`.
+  static boolean isFaster(Tree tree, Mds m, Dir d) {
+    int many = m.cache().size() / LOOK_UP;
+    return many >= LOOK_UP && tree.paths() && count(tree, d, many) >= many;
+  }
+
+  /// Counts the dirfrags at and below `d`, and stops at `enough`.
+  private static int count(Tree tree, Dir d, int enough) {
+    int size = 1;
+    for (var rest = tree.childrenOf(d).iterator(); size < enough && rest.hasNext(); ) {
+      size += count(tree, rest.next(), enough - size);
+    }
+    return size;
+  }
+
+  /// Returns the dirfrags that `walk` takes below `d`. Names must be paths, so that all descendants
+  /// of a dirfrag are adjacent in name order, somewhere after it. The stack `closed` holds the path
+  /// prefixes to skip, the next one on top.
+  static Region below(Walk walk, Mds m, Dir d) {
+    var inside = d.equals(Dir.ROOT) ? "/" : d.path() + "/";
+    List<Tuple2<Dir, Dirfrag>> all = List.empty();
+    List<String> closed = List.empty();
+    for (var held : m.cache()) {
+      boolean enters = walk.enter().test(held._1, held._2);
+      boolean takes = enters && walk.take().test(held._2);
+      boolean closes = !enters || !walk.descend().test(held._2);
+      if ((takes || closes) && held._1.path().startsWith(inside) && !held._1.equals(d)) {
+        var path = held._1.path();
+        while (!closed.isEmpty()
+            && path.compareTo(closed.head()) > 0
+            && !path.startsWith(closed.head())) {
+          closed = closed.tail();
+        }
+        if (closed.isEmpty() || !path.startsWith(closed.head())) {
+          all = takes ? all.prepend(held) : all;
+          closed = closes ? closed.prepend(path + "/") : closed;
+        }
+      }
+    }
+    return new Region(all.reverse());
+  }
+}
