@@ -13,8 +13,7 @@ final class InvariantsTest {
   @Test
   void whatMustHoldIsModuleProperties() {
     assertSame(
-        Texts.ofModule("Properties").sortBy(Said::name),
-        Invariants.mustHold().sortBy(Property::name));
+        Texts.ofProperties().sortBy(Said::name), Invariants.mustHold().sortBy(Property::name));
   }
 
   @Test

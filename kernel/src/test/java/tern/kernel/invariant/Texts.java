@@ -31,10 +31,21 @@ record Texts(Pattern definition, Pattern comment, Pattern mark) {
           Pattern.compile("(?:^  ///.*\\n)+", Pattern.MULTILINE),
           Pattern.compile("^  ///", Pattern.MULTILINE));
 
-  /// What a module says, from its `EXTENDS` on.
+  /// Returns the properties of the module `Properties` and of the modules that it extends.
+  static Vector<Said> ofProperties() {
+    var extended = body("Properties").substring("EXTENDS".length()).split("\n\n", 2)[0];
+    return Vector.of(extended.strip().split(",\\s*")).append("Properties").flatMap(Texts::ofModule);
+  }
+
+  /// Returns the properties that a module defines, in order.
   static Vector<Said> ofModule(String module) {
+    return OF_SPEC.in(body(module));
+  }
+
+  /// Returns the text of a module from its `EXTENDS` on.
+  private static String body(String module) {
     var text = read(Path.of("spec", module + ".tla"));
-    return OF_SPEC.in(text.substring(text.indexOf("EXTENDS")));
+    return text.substring(text.indexOf("EXTENDS"));
   }
 
   /// What a class of the kernel says, in order.

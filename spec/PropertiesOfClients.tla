@@ -1,0 +1,86 @@
+------------------------ MODULE PropertiesOfClients -------------------------
+(***************************************************************************)
+(* Clients and ranks agree on sessions and caps.                           *)
+(***************************************************************************)
+EXTENDS PropertiesOfQuiescence
+
+(* The ranks that serve. A recovering rank does not know its subtrees yet. *)
+LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
+
+(* The ranks that issued caps in d in the initial state as holders of a    *)
+(* replica.                                                                *)
+LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
+
+(* In a quiescent state a mounted client and the owner of a directory      *)
+(* agree on the client's cap: the same number, the same count of           *)
+(* migrations, and no other issuer. This excludes clients whose session is *)
+(* closing or has queued messages, and caps issued by holders of a replica *)
+(* from the start. A client may have no cap if it learned of one too late, *)
+(* when the rank was another instance already, or if a holder of a replica *)
+(* stops.                                                                  *)
+(* Without it: a client writes with a cap that no rank knows, or cannot    *)
+(* write.                                                                  *)
+CapsInv ==
+    Quiet =>
+        \A c \in Clients : \A d \in {d \in Dirs : FirstIssuers(c, d) # {}} :
+            IsMounted(clients[c]) /\ (\A r \in Up_ : ~IsToldLater(mds[r], c)) =>
+            LET known == IF d \in DOMAIN clients[c].caps THEN clients[c].caps[d] ELSE Empty
+                issuers == {r \in Up_ : c \in DOMAIN CapsOn(mds[r], d)}
+                agrees(r) ==
+                    LET cap == CapsOn(mds[r], d)[c]
+                    IN /\ d \in Held(mds[r]) /\ ~cap.importing
+                       /\ mds[r].cache[d].auth \/ r \in OnReplica(d)
+                       /\ cap.capId = known[r].capId /\ cap.mseq = known[r].mseq
+            IN /\ Cardinality(issuers \ OnReplica(d)) <= 1
+               /\ issuers = {} => \/ d \in clients[c].unheard
+                                 \/ \E r \in OnReplica(d) : mds[r].halted \/ State(mds[r]) # "active"
+               /\ DOMAIN known = issuers
+               /\ \A r \in issuers : agrees(r)
+
+(* Of two caps that a mounted client has for one file, one has migrated    *)
+(* more often, and it has the one that it takes for the auth cap. Caps     *)
+(* issued by holders of a replica do not count.                            *)
+(* Without it: a client cannot tell which of the two counts.               *)
+ClientCapsInv ==
+    \A c \in {c \in Clients : IsMounted(clients[c])} :
+        LET k == clients[c]
+            owned(d) == DOMAIN k.caps[d] \ OnReplica(d)
+        IN /\ \A d \in DOMAIN k.authCap : HasCap(k, d, k.authCap[d])
+           /\ \A d \in DOMAIN k.caps :
+                  /\ \A r \in owned(d), p \in owned(d) : r # p => k.caps[d][r].mseq # k.caps[d][p].mseq
+                  /\ owned(d) # {} /\ (\E q \in Clients : d \in Tree.clients[q].caps) => d \in DOMAIN k.authCap
+
+LOCAL LogsImportFor(m, c) ==
+    \E i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" /\ c \in DOMAIN m.journal[i].sessions
+
+(* In a quiescent state a session that is open at a rank is open at its    *)
+(* mounted client, too, and no message waits for the client to connect.    *)
+(* This excludes a session for which an import is still being logged: it   *)
+(* cannot be evicted until then.                                           *)
+(* Without it: the client does not renew the session, and is evicted after *)
+(* minutes.                                                                *)
+SessionsAgreeInv ==
+    Quiet =>
+        \A c \in {c \in Clients : IsMounted(clients[c])} : \A r \in Up_ :
+            HasSession(mds[r], c) /\ Sessions(mds[r])[c].state = "open" /\ ~LogsImportFor(mds[r], c) =>
+                /\ Sessions(mds[r])[c].outbox = <<>>
+                /\ r \in DOMAIN clients[c].sessions /\ clients[c].sessions[r] = "open"
+
+(* No live client is evicted.                                              *)
+(* Without it: a client loses what it has not written back, and its mount. *)
+EvictionInv == \A r \in Ranks : mds[r].sessionMap.evicted = {}
+
+(* In a quiescent state a client that unmounts has no session left with an *)
+(* active rank, unless that rank's journal is behind or the client is      *)
+(* blacklisted.                                                            *)
+(* Without it: an unmount never returns.                                   *)
+UnmountInv ==
+    \A c \in Clients :
+        (IsUnmounting(clients[c]) /\ ~IsBlacklisted(clients[c]) /\ Quiet) =>
+            \A r \in DOMAIN clients[c].sessions : State(mds[r]) = "active" => mds[r].journal # <<>>
+
+(* A rank keeps the session of a client that it knows to be blacklisted    *)
+(* only while an import marks it.                                          *)
+(* Without it: an evicted client keeps its caps, and others wait for them. *)
+BlacklistInv == \A r \in Up_ : \A c \in Blacklist(mds[r]) : ~IsKillable(mds[r], c)
+=============================================================================
