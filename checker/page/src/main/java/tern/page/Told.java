@@ -8,9 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.kernel.Event;
-import tern.tla.trace.Behaviour;
 import tern.words.codec.ClusterCodec;
-import tern.words.story.Captions;
+import tern.words.story.Actions;
 import tern.words.story.Commentary;
 import tern.words.story.InFlight;
 import tern.words.story.Node;
@@ -27,7 +26,7 @@ final class Told {
 
   Told(Run run) {
     this.run = run;
-    this.commentary = new Commentary(CLUSTERS.encode(run.state(0)));
+    this.commentary = new Commentary(run.state(0));
     inFlight.add(commentary.inFlight());
   }
 
@@ -44,7 +43,7 @@ final class Told {
     if (steps < scenes.size()) {
       scenes.clear();
       inFlight.clear();
-      commentary = new Commentary(CLUSTERS.encode(run.state(0)));
+      commentary = new Commentary(run.state(0));
       inFlight.add(commentary.inFlight());
       goOn();
     }
@@ -60,8 +59,8 @@ final class Told {
   }
 
   private Map<String, Object> scene(Move move) {
-    var at = at(move.event());
-    var from = sender(move.event());
+    var at = Node.at(move.event());
+    var from = Node.sender(move.event());
     if (from != null) {
       switch (move.mishap().kind()) {
         case OVERTAKES -> commentary.overtake(from, at, move.mishap().place());
@@ -72,9 +71,7 @@ final class Told {
         case NONE, FROZEN, IGNORED, UNSAVED -> {}
       }
     }
-    var next = new Behaviour.Move(move.call(), CLUSTERS.encode(move.next()));
-    var scene = commentary.follow(CLUSTERS.encode(move.from()), next);
-    return scene(scene, move.mishap());
+    return scene(commentary.follow(move.from(), move.call(), move.next()), move.mishap());
   }
 
   /// A scene as the page reads it.
@@ -93,7 +90,7 @@ final class Told {
   }
 
   private Map<String, Object> lost(Move move, Node at, Node from) {
-    var letter = commentary.lose(from, at).orElseThrow();
+    var letter = commentary.lose(from, at);
     return object(
         "n", scenes.size() + 1,
         "title", move.title(),
@@ -105,12 +102,12 @@ final class Told {
         "fate", Scene.Fate.LIVES.name());
   }
 
-  private static @Nullable Map<String, Object> arrival(Scene.@Nullable Arrival arrival) {
+  private static @Nullable Map<String, Object> arrival(@Nullable InFlight arrival) {
     return arrival == null
         ? null
         : object(
             "from", arrival.from().toString(),
-            "name", arrival.message(),
+            "name", arrival.name(),
             "says", arrival.says(),
             "about", arrival.about(),
             "sentIn", arrival.sentIn());
@@ -130,23 +127,20 @@ final class Told {
     return object(
         "title", move.title(),
         "action", call.action(),
-        "label", move.mishap().label(Captions.label(call)),
+        "label", move.mishap().label(Actions.label(call)),
         "reason", move.mishap().sentence(sentence(move)),
-        "at", at(move.event()).toString(),
+        "at", Node.at(move.event()).toString(),
         "letter", letter(move, letters),
         "kind", kind(move));
   }
 
   /// Whether a step refuses is known only when it has been tried.
   private static String sentence(Move move) {
-    var usual = Captions.sentence(move.call(), false);
-    if (usual.equals(Captions.sentence(move.call(), true)) || !move.mishap().equals(Mishap.NONE)) {
+    var usual = Actions.plainly(move.call(), false);
+    if (usual.equals(Actions.plainly(move.call(), true)) || !move.mishap().equals(Mishap.NONE)) {
       return usual;
     }
-    var from = CLUSTERS.encode(move.from());
-    return new Commentary(from)
-        .follow(from, new Behaviour.Move(move.call(), CLUSTERS.encode(move.next())))
-        .plainly();
+    return new Commentary(move.from()).follow(move.from(), move.call(), move.next()).plainly();
   }
 
   private static String kind(Move move) {
@@ -158,8 +152,8 @@ final class Told {
 
   /// Which of the messages in flight a step takes.
   private static @Nullable Integer letter(Move move, List<InFlight> letters) {
-    var to = at(move.event());
-    var from = sender(move.event());
+    var to = Node.at(move.event());
+    var from = Node.sender(move.event());
     int place = move.event() instanceof Event.Seeing map ? map.k() : move.mishap().place();
     for (int i = 0; i < letters.size(); i++) {
       var letter = letters.get(i);
@@ -168,26 +162,6 @@ final class Told {
       }
     }
     return null;
-  }
-
-  /// Where an event happens.
-  static Node at(Event event) {
-    return switch (event) {
-      case Event.AtRank rank -> new Node(rank.r().number());
-      case Event.AtMonitor _ -> Node.MONITOR;
-      case Event.AtClient client -> Node.ofClient(client.c().name());
-    };
-  }
-
-  /// Who has sent what an event takes; null if it takes nothing.
-  private static @Nullable Node sender(Event event) {
-    return switch (event) {
-      case Event.Delivery delivery -> new Node(delivery.p().number());
-      case Event.Seeing _ -> Node.MONITOR;
-      case Event.Hearing hearing -> Node.ofClient(hearing.c().name());
-      case Event.Listening listening -> new Node(listening.r().number());
-      default -> null;
-    };
   }
 
   /// The state after so many steps, as the spec writes it.

@@ -28,7 +28,6 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.session.Client;
 import tern.words.causality.Breach;
-import tern.words.codec.ClusterCodec;
 import tern.words.codec.SmallModel;
 
 /// Every claim about ranks and clients is true in exactly the states in which the kernel's own
@@ -51,8 +50,8 @@ final class SituationTruthTest {
     Model model = small.model();
     Vocabulary vocabulary = Vocabulary.of(model);
     Map<String, Predicate<Cluster>> claims = claims(model);
-    Map<String, Predicate<View>> read = new LinkedHashMap<>();
-    claims.keySet().forEach(text -> read.put(text, Situation.parse(text, vocabulary).test()));
+    Map<String, Predicate<Cluster>> read = new LinkedHashMap<>();
+    claims.keySet().forEach(text -> read.put(text, Situation.parse(text, vocabulary).in(model)));
     var graph =
         new Explorer(1)
             .explore(
@@ -60,13 +59,13 @@ final class SituationTruthTest {
                 List.of(),
                 new Limits(MOST, Duration.ofMinutes(10)),
                 (_, _, _, _) -> {});
-    ClusterCodec codec = ClusterCodec.remembering();
+
     for (int i = 0; i < graph.size(); i += 1 + graph.size() / 400) {
       Cluster cluster = graph.state(i);
-      View view = new KernelView(model, cluster, () -> codec);
+
       claims.forEach((text, truth) ->
           assertEquals(
-              truth.test(cluster), Objects.requireNonNull(read.get(text)).test(view), text));
+              truth.test(cluster), Objects.requireNonNull(read.get(text)).test(cluster), text));
     }
   }
 

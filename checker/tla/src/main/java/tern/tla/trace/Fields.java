@@ -1,16 +1,13 @@
 package tern.tla.trace;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
-import tern.checker.value.SetOf;
 import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
@@ -96,46 +93,6 @@ public final class Fields {
       return string.text();
     }
     throw new Misshapen("expected a string, found " + brief(value));
-  }
-
-  public static int number(Value value) {
-    if (value instanceof Int number) {
-      return number.number();
-    }
-    throw new Misshapen("expected an integer, found " + brief(value));
-  }
-
-  public static boolean truth(Value value) {
-    if (value instanceof Bool bool) {
-      return bool.truth();
-    }
-    throw new Misshapen("expected TRUE or FALSE, found " + brief(value));
-  }
-
-  public static List<Value> sequence(Value value) {
-    if (value instanceof Tuple tuple) {
-      return tuple.elements();
-    }
-    throw new Misshapen("expected a sequence, found " + brief(value));
-  }
-
-  public static List<Value> set(Value value) {
-    if (value instanceof SetOf set) {
-      return set.elements();
-    }
-    throw new Misshapen("expected a set, found " + brief(value));
-  }
-
-  public static List<Integer> numbers(Value set) {
-    List<Integer> numbers = new ArrayList<>();
-    set(set).forEach(element -> numbers.add(number(element)));
-    return numbers;
-  }
-
-  public static List<String> texts(Value set) {
-    List<String> texts = new ArrayList<>();
-    set(set).forEach(element -> texts.add(text(element)));
-    return texts;
   }
 
   private static String brief(Value value) {

@@ -99,13 +99,13 @@ public final class Replay {
   }
 
   private @Nullable Divergence take(Step step, Value state) {
-    List<Behaviour.Move> moves = machine.moves(state);
+
     Value expected = step.state();
     if (expected != null && expected.equals(state)) {
       done.add(new Behaviour.Move(step.call(), state)); // a step in which nothing happens
       return null;
     }
-    List<Behaviour.Move> named = moves.stream().filter(move -> isNamed(step, move)).toList();
+    List<Behaviour.Move> named = machine.moves(state, step.call());
     List<Behaviour.Move> fitting =
         named.stream().filter(move -> expected == null || move.next().equals(expected)).toList();
     if (fitting.size() == 1 || (expected != null && !fitting.isEmpty())) {
@@ -113,7 +113,8 @@ public final class Replay {
       return null;
     }
     if (named.isEmpty()) {
-      return differs(step, step.call() + " is not enabled; enabled: " + calls(moves), List.of());
+      String enabled = calls(machine.moves(state));
+      return differs(step, step.call() + " is not enabled; enabled: " + enabled, List.of());
     }
     if (expected == null) {
       return differs(step, step.call() + " may be any of: " + calls(named), List.of());
@@ -127,12 +128,6 @@ public final class Replay {
             ? "no action leads to this state, the nearest is " + nearest.call()
             : nearest.call() + " leads to another state";
     return differs(step, what, Diff.between(expected, nearest.next()));
-  }
-
-  private static boolean isNamed(Step step, Behaviour.Move move) {
-    Call call = step.call();
-    Call candidate = move.call();
-    return call == null || (candidate != null && call.matches(candidate));
   }
 
   private Divergence differs(Step step, String what, List<Difference> differences) {

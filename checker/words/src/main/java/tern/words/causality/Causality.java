@@ -2,15 +2,19 @@ package tern.words.causality;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.checker.engine.Path;
 import tern.kernel.Event;
+import tern.kernel.MdsMap;
 import tern.kernel.cluster.Cluster;
 import tern.tla.ReadOnly;
+import tern.words.story.DeliveryLog;
+import tern.words.story.Node;
 
 /// Happens-before in a behaviour: a step comes after every earlier step of its node, a delivery
 /// after what sent the message, a rank's map after what published it, a publication after the
@@ -28,43 +32,80 @@ public final class Causality {
   /// @param sentIn the step that sent what it takes, 0 if it takes nothing or what was there at the
   ///   start
   /// @param past the numbers of the steps that it comes after, its own included
-  private record Link(Place at, int sentIn, BitSet past) {}
+  private record Link(Node at, int sentIn, BitSet past) {}
 
   private final List<Link> links = new ArrayList<>();
+
+  /// The step in which each rank last asked the monitor for a state.
+  private final Map<Node, Integer> asked = new HashMap<>();
+
+  /// The step in which each rank's latest incarnation started.
+  private final Map<Node, Integer> begun = new HashMap<>();
+
+  /// The step in which each rank's latest incarnation ended, or in which each client went away.
+  private final Map<Node, Integer> ended = new HashMap<>();
+
+  /// The step in which each client was blacklisted.
+  private final Map<Node, Integer> blacklisted = new HashMap<>();
 
   private Causality() {}
 
   public static Causality of(Path<Cluster, Event> path) {
     var causality = new Causality();
-    var mail = new Mailbox(path.initial());
-    NavigableMap<Place, Integer> lastAt = new TreeMap<>();
+    var log = new DeliveryLog(path.initial());
+    var lastAt = new HashMap<Node, Integer>();
+    var before = path.initial();
     for (var step : path.steps()) {
       int number = causality.links.size() + 1;
-      var at = node(step.event());
-      int sentIn = mail.follow(number, step);
+      var at = Node.at(step.event());
+      var taken = log.follow(number, step.event(), step.next()).taken();
+      int sentIn = taken != null ? taken.sentIn() : causality.enabling(step.event());
       var past = new BitSet();
       past.set(number);
       causality.join(past, lastAt.getOrDefault(at, 0));
       causality.join(past, sentIn);
       lastAt.put(at, number);
       causality.links.add(new Link(at, sentIn, past));
+      causality.note(number, before, step.event(), step.next());
+      before = step.next();
     }
     return causality;
+  }
+
+  /// Returns the step at another node that enables an event without sending it a message, or 0.
+  private int enabling(Event event) {
+    return switch (event) {
+      case Event.FindIdleSessions it -> ended.getOrDefault(Node.of(it.c()), 0);
+      case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Node.of(it.c()), 0);
+      case Event.PublishStopped it -> asked.getOrDefault(Node.of(it.r()), 0);
+      case Event.PublishWanted it -> asked.getOrDefault(Node.of(it.r()), 0);
+      case Event.PublishFailed it -> begun.getOrDefault(Node.of(it.r()), 0);
+      case Event.PublishReplay it -> ended.getOrDefault(Node.of(it.r()), 0);
+      case Event.PublishStarting it -> ended.getOrDefault(Node.of(it.r()), 0);
+      default -> 0;
+    };
+  }
+
+  /// Records a step if [#enabling] may later return it.
+  private void note(int number, Cluster before, Event event, Cluster after) {
+    var at = Node.at(event);
+    if (event instanceof Event.BlacklistClient) {
+      blacklisted.put(at, number);
+    } else if (event instanceof Event.BootStart) {
+      begun.put(at, number);
+      ended.remove(at);
+    } else if (at.isHalted(after)
+        || (event instanceof Event.AtRank && at.mds(after).state() == MdsMap.State.STOPPED)) {
+      ended.putIfAbsent(at, number);
+    }
+    var requests = after.monitor().asked().reject(before.monitor().asked()::contains);
+    requests.keySet().forEach(rank -> asked.put(Node.of(rank), number));
   }
 
   private void join(BitSet past, int step) {
     if (step > 0) {
       past.or(links.get(step - 1).past());
     }
-  }
-
-  /// Where an event happens.
-  static Place node(Event event) {
-    return switch (event) {
-      case Event.AtRank at -> Place.of(at.r());
-      case Event.AtMonitor _ -> Place.MONITOR;
-      case Event.AtClient at -> Place.of(at.c());
-    };
   }
 
   private Link link(int step) {
@@ -77,7 +118,7 @@ public final class Causality {
   }
 
   /// Where a step is taken.
-  public Place at(int step) {
+  public Node at(int step) {
     return link(step).at();
   }
 
@@ -108,7 +149,7 @@ public final class Causality {
   }
 
   /// The last step of a node that comes before this one or is it; 0 if there is none.
-  public int lastKnown(Place node, int step) {
+  public int lastKnown(Node node, int step) {
     var past = link(step).past();
     int last = past.length() - 1;
     while (last > 0 && !at(last).equals(node)) {
@@ -118,8 +159,8 @@ public final class Causality {
   }
 
   /// The vector clock of a step: how many steps of each node it comes after, itself included.
-  public SortedMap<Place, Integer> clock(int step) {
-    var clock = new TreeMap<Place, Integer>();
+  public SortedMap<Node, Integer> clock(int step) {
+    var clock = new TreeMap<Node, Integer>();
     link(step).past().stream().forEach(earlier -> clock.merge(at(earlier), 1, Integer::sum));
     return ReadOnly.sorted(clock);
   }

@@ -4,14 +4,15 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.kernel.Event;
-import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
+import tern.words.story.DeliveryLog;
+import tern.words.story.InFlight;
+import tern.words.story.Node;
 
 /// Takes the events of a behaviour again on the kernel without some of them, to where the same
 /// things are wrong.
@@ -40,15 +41,15 @@ final class Rerun {
   Optional<Path<Cluster, Event>> without(BitSet dropped) {
     var taken = new ArrayList<Step<Cluster, Event>>();
     var cluster = path.initial();
-    var mail = new Mailbox(cluster);
+    var log = new DeliveryLog(cluster);
     for (int number = 1; number <= path.length(); number++) {
-      var event = event(number, mail);
+      var event = event(number, log);
       if (!dropped.get(number)
           && event.isPresent()
           && cluster.apply(model, event.get()) instanceof Outcome.Happened(var next)) {
-        var step = new Step<>(event.get(), next);
-        mail.follow(number, step);
-        taken.add(step);
+
+        log.follow(number, event.get(), next);
+        taken.add(new Step<>(event.get(), next));
         if (isWanted(cluster, next)) {
           return Optional.of(new Path<>(path.initial(), taken));
         }
@@ -63,18 +64,18 @@ final class Rerun {
   }
 
   /// The event of a step as it is to be called now; empty if its map was not published.
-  private Optional<Event> event(int number, Mailbox mail) {
+  private Optional<Event> event(int number, DeliveryLog log) {
     var event = path.steps().get(number - 1).event();
-    return switch (event) {
-      case Event.HandleMdsMap(var r, _) -> placed(r, number, mail, Event.HandleMdsMap::new);
-      case Event.BootStart(var r, _) -> placed(r, number, mail, Event.BootStart::new);
-      default -> Optional.of(event);
-    };
-  }
-
-  private Optional<Event> placed(
-      Rank r, int number, Mailbox mail, BiFunction<Rank, Integer, Event> event) {
-    int place = mail.place(r, causality.sentIn(number).orElse(0));
-    return place == 0 ? Optional.empty() : Optional.of(event.apply(r, place));
+    if (!(event instanceof Event.Seeing map)) {
+      return Optional.of(event);
+    }
+    var published =
+        log.inFlight(Node.MONITOR, Node.at(map)).stream().map(InFlight::sentIn).toList();
+    int k = published.indexOf(causality.sentIn(number).orElse(0)) + 1;
+    Event renumbered =
+        map instanceof Event.BootStart
+            ? new Event.BootStart(map.r(), k)
+            : new Event.HandleMdsMap(map.r(), k);
+    return k == 0 ? Optional.empty() : Optional.of(renumbered);
   }
 }

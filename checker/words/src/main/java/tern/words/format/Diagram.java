@@ -5,6 +5,7 @@ import java.util.List;
 import tern.harness.Lanes;
 import tern.harness.Paper;
 import tern.harness.Paper.Ink;
+import tern.words.story.InFlight;
 import tern.words.story.Node;
 import tern.words.story.Scene;
 import tern.words.story.Story;
@@ -54,13 +55,13 @@ public final class Diagram {
     int label =
         story.scenes().stream()
             .map(Scene::arrival)
-            .mapToInt(arrival -> arrival == null ? 0 : arrival.message().length())
+            .mapToInt(arrival -> arrival == null ? 0 : arrival.name().length())
             .max()
             .orElse(0);
     List<Node> nodes = story.nodes();
     Lanes lanes = new Lanes(nodes.stream().map(Node::toString).toList(), label, paper.width());
     for (Scene scene : story.scenes()) {
-      Scene.Arrival arrival = scene.arrival();
+      InFlight arrival = scene.arrival();
       if (arrival != null) {
         lanes.sent(arrival.sentIn(), nodes.indexOf(arrival.from()), nodes.indexOf(scene.actor()));
       }
@@ -72,12 +73,12 @@ public final class Diagram {
   }
 
   private static String row(Lanes lanes, Story story, Scene scene) {
-    Scene.Arrival arrival = scene.arrival();
+    InFlight arrival = scene.arrival();
     return lanes.row(
         scene.number(),
         story.nodes().indexOf(scene.actor()),
         story.nodes().indexOf(arrival == null ? scene.actor() : arrival.from()),
-        arrival == null ? "" : arrival.message(),
+        arrival == null ? "" : arrival.name(),
         switch (scene.fate()) {
           case LIVES -> Lanes.Line.SOLID;
           case STOPPED -> Lanes.Line.DOTTED;
@@ -103,9 +104,14 @@ public final class Diagram {
     if (!scene.reason().isEmpty()) {
       add(lines, scene.reason(), Ink.FAINT, width, 0);
     }
-    Scene.Arrival arrival = scene.arrival();
+    InFlight arrival = scene.arrival();
     if (arrival != null) {
-      add(lines, "◀ " + describe(arrival), Ink.MESSAGE, width, 2);
+      add(
+          lines,
+          "◀ " + arrival.title() + " from " + arrival.from() + arrival.sent(),
+          Ink.MESSAGE,
+          width,
+          2);
     }
     for (String change : scene.changes()) {
       boolean bad = change.startsWith("✗");
@@ -117,14 +123,6 @@ public final class Diagram {
     return lines;
   }
 
-  private static String describe(Scene.Arrival arrival) {
-    return arrival.message()
-        + (arrival.about().isEmpty() ? "" : " (" + arrival.about() + ")")
-        + " from "
-        + arrival.from()
-        + (arrival.sentIn() == 0 ? "" : ", sent in step " + arrival.sentIn());
-  }
-
   private static void add(List<Line> lines, String text, Ink ink, int width, int hang) {
     Paper.wrap(text, width, hang).forEach(line -> lines.add(new Line(line, ink)));
   }
@@ -132,8 +130,9 @@ public final class Diagram {
   private void end(Story story, Ending ending) {
     paragraph(ending.headline(), ending.bad() ? Ink.BAD : Ink.BOLD, 0);
     ending.lines().forEach(line -> paragraph("  " + line, Ink.NORMAL, 4));
-    for (String letter : story.underWay()) {
-      paragraph("  in flight: " + letter, Ink.FAINT, 4);
+    for (InFlight it : story.inFlight()) {
+      String message = it.title() + " from " + it.from() + " to " + it.to() + it.sent();
+      paragraph("  in flight: " + message, Ink.FAINT, 4);
     }
   }
 

@@ -12,8 +12,8 @@ import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
-import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
+import tern.words.story.Side;
 
 /// The state graph of a small model for Graphviz: a box for each state with the migrations that are
 /// under way, an arrow for each step.
@@ -25,7 +25,7 @@ public final class Dot {
   public static final int MOST = 400;
 
   private final Model model;
-  private final EventCodec events = new EventCodec();
+
   private final Map<Cluster, Integer> numbers = new LinkedHashMap<>();
   private final StringBuilder nodes = new StringBuilder();
   private final StringBuilder edges = new StringBuilder();
@@ -85,16 +85,12 @@ public final class Dot {
 
   private static List<String> migrations(Mds mds) {
     List<String> lines = new ArrayList<>();
-    mds.exports()
-        .forEach((dir, export) ->
-            lines.add(
-                "r%s exports %s to r%s: %s"
-                    .formatted(mds.rank(), dir, export.peer(), phase(export))));
-    mds.imports()
-        .forEach((dir, entry) ->
-            lines.add(
-                "r%s imports %s from r%s: %s"
-                    .formatted(mds.rank(), dir, entry.peer(), phase(entry))));
+    for (var side : Side.values()) {
+      for (var it : side.all(mds)) {
+        lines.add(
+            "r%s %ss %s %s: %s".formatted(mds.rank(), side, it.dir(), side.peer(it), it.phase()));
+      }
+    }
     if (mds.halted()) {
       lines.add("r%s has halted".formatted(mds.rank()));
     }
@@ -104,15 +100,12 @@ public final class Dot {
     return lines;
   }
 
-  private static String phase(Object migration) {
-    return migration.getClass().getSimpleName().toUpperCase(java.util.Locale.ROOT);
-  }
-
   private void edge(int from, int to, Event event, boolean owed) {
-    var call = events.encode(event);
+
     String style = owed ? "" : ", style=dashed";
     edges.append(
-        "  %d -> %d [label=\"%s\"%s];\n".formatted(from, to, quoted(Actions.text(call)), style));
+        "  %d -> %d [label=\"%s\"%s];\n"
+            .formatted(from, to, quoted(Actions.call(event).toString()), style));
   }
 
   /// Graphviz reads `&...;` in a string as a character's name.

@@ -1,136 +1,100 @@
 package tern.words.format;
 
+import io.vavr.collection.Vector;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import tern.checker.value.Value;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.cache.Dirfrag;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.session.Client;
 import tern.tla.trace.Behaviour;
-import tern.tla.trace.Fields;
 import tern.tla.trace.TraceHead;
-import tern.words.story.Claims;
-import tern.words.story.Node;
-import tern.words.story.Story;
-import tern.words.why.Chronicle;
+import tern.words.story.KernelMachine;
+import tern.words.story.Words;
 
-/// What one has to know before the first step: which model, who is who, how to read the pictures.
+/// The lines above a diagram: the model, the participants, and how to read the notation.
 public final class Legend {
   private Legend() {}
 
-  /// A few lines; `purpose` says what the model is for and may be empty.
+  /// Returns the legend of a trace.
+  ///
+  /// @param purpose the description of the model; may be empty
   public static List<String> of(TraceHead head, String purpose, Behaviour behaviour) {
-    List<String> lines = new ArrayList<>();
-    lines.add(model(head, purpose));
+    var states = Vector.ofAll(KernelMachine.states(behaviour));
+    var lines = new ArrayList<>(List.of(model(head, purpose)));
+    if (states.isEmpty()) {
+      lines.add(
+          "The states of this trace do not match the kernel's, perhaps because the spec was edited. Each step lists the fields that change.");
+      return lines;
+    }
     lines.add(
         "Ranks r0, r1, ... are metadata servers. One exports a subtree of directories to another: it"
             + " freezes it, warns the holders of replicas, and sends it; both journal that.");
-    clients(behaviour.initial()).ifPresent(lines::add);
-    lines.add(owners(behaviour.initial()) + migrations(behaviour));
+    var clients = states.head().clients();
+    if (!clients.isEmpty()) {
+      lines.add(
+          "Clients c1, ... use files, which takes a cap: a permission of the rank that owns the file's"
+              + " directory. A cap goes with its directory, and both ranks tell the client. "
+              + clients.map(it -> caps(it._1, it._2)).mkString(" "));
+    }
+    var ranks = states.flatMap(state -> state.mds().values());
+    var exports =
+        ranks.flatMap(mds ->
+            mds.exports()
+                .map(it -> "r" + mds.rank() + " exports " + it._1 + " to r" + it._2.peer()));
+    lines.add(
+        owners(states.head())
+            + (exports.isEmpty() ? "" : exports.distinct().mkString(" Here ", ", ", ".")));
     lines.add(
         "Reading: ● a step, ──▶ the message received in it, ExportDir(r0, ...) an action with the"
             + " acting rank first, t1 the attempt. (0): rank 0 is the authority of the directory; (0,1): rank 0, and rank 1 may; (0,0): rank 0, frozen;"
-            + (recovers(behaviour) ? " (?): unknown;" : "")
+            + (ranks.exists(mds -> mds.incarnation() > 1) ? " (?): unknown;" : "")
             + " as its parent: no subtree of its own.");
     return lines;
   }
 
-  /// What clients are, and what each has at the start.
-  private static Optional<String> clients(Value state) {
-    List<Node> clients = Story.clients(state);
-    return clients.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "Clients c1, ... use files, which takes a cap: a permission of the rank that owns the file's"
-                + " directory. A cap goes with its directory, and both ranks tell the client. "
-                + String.join(
-                    " ", clients.stream().map(client -> holding(state, client)).toList()));
-  }
-
-  private static String holding(Value state, Node client) {
-    List<String> caps = new ArrayList<>();
-    Value held = Fields.field(Story.client(state, client), "caps");
-    for (String dir : Fields.names(held)) {
-      Fields.mappings(Fields.at(held, Value.of(dir)))
-          .keySet()
-          .forEach(rank -> caps.add("one on the file in " + dir + " from r" + rank));
-    }
-    return client + " has " + (caps.isEmpty() ? "none" : Chronicle.and(caps)) + ".";
-  }
-
-  /// Whether an instance begins that may not know who owns what.
-  private static boolean recovers(Behaviour behaviour) {
-    return behaviour.moves().stream()
-        .map(Behaviour.Move::next)
-        .flatMap(state -> Story.ranks(state).stream().map(rank -> Story.rank(state, rank)))
-        .anyMatch(mds -> Claims.incarnation(mds) > 1);
+  private static String caps(Client client, ClientState state) {
+    var caps =
+        state
+            .caps()
+            .toVector()
+            .flatMap(on -> on._2.map(it -> "one on the file in " + on._1 + " from r" + it._1));
+    return client + " has " + (caps.isEmpty() ? "none" : Words.and(caps)) + ".";
   }
 
   private static String model(TraceHead head, String purpose) {
-    StringBuilder line = new StringBuilder();
-    line.append(
-        head.model() == null ? "A behaviour of the migration protocol" : "Model " + head.model());
+    var line =
+        new StringBuilder(
+            head.model() == null
+                ? "A behaviour of the migration protocol"
+                : "Model " + head.model());
     if (head.protocol() != null) {
       line.append(", ").append(Account.inForce(head).words());
     }
     head.set().forEach((name, value) -> line.append(", ").append(name).append(" = ").append(value));
-    if (!purpose.isEmpty()) {
-      line.append(": ").append(purpose);
-    }
-    return line.toString();
+    return purpose.isEmpty() ? line.toString() : line + ": " + purpose;
   }
 
-  /// Who owns what at the start, subtree by subtree, and who holds replicas.
-  private static String owners(Value state) {
-    TreeMap<String, Node> owners = new TreeMap<>();
-    TreeMap<String, Set<Node>> replicas = new TreeMap<>();
-    for (Node rank : Story.ranks(state)) {
-      Fields.mappings(Fields.field(Story.rank(state, rank), "cache"))
-          .forEach((dir, dirfrag) -> {
-            if (Fields.truth(Fields.field(dirfrag, "auth"))) {
-              owners.put(Fields.text(dir), rank);
-            } else {
-              replicas.computeIfAbsent(Fields.text(dir), _ -> new TreeSet<>()).add(rank);
-            }
-          });
+  /// Lists the dirfrags that each rank owns, and the holders of replicas other than the root's.
+  private static String owners(Cluster state) {
+    var parts = new ArrayList<String>();
+    var ranks = state.mds().values();
+    for (var mds : ranks.filter(it -> it.cache().values().exists(Dirfrag::auth))) {
+      parts.add("r" + mds.rank() + " owns " + owned(mds).mkString(" and "));
     }
-    TreeMap<Node, List<String>> byOwner = new TreeMap<>();
-    owners.forEach((dir, rank) -> byOwner.computeIfAbsent(rank, _ -> new ArrayList<>()).add(dir));
-    List<String> parts = new ArrayList<>();
-    byOwner.forEach((rank, dirs) -> parts.add(rank + " owns " + String.join(" and ", dirs)));
-    replicas.forEach((dir, ranks) -> {
-      if (owners.containsKey(dir) && !dir.equals("/")) {
-        parts.add(names(ranks) + (ranks.size() == 1 ? " holds" : " hold") + " a replica of " + dir);
+    for (var dir : ranks.flatMap(Legend::owned).distinct().sorted().remove(Dir.ROOT)) {
+      var holders = ranks.filter(mds -> mds.holds(dir) && !mds.dirfrag(dir).auth());
+      if (!holders.isEmpty()) {
+        var names = holders.map(mds -> "r" + mds.rank()).mkString(" and ");
+        parts.add(names + (holders.size() == 1 ? " holds" : " hold") + " a replica of " + dir);
       }
-    });
+    }
     return "At the start " + String.join("; ", parts) + ".";
   }
 
-  private static String names(Set<Node> ranks) {
-    return String.join(" and ", ranks.stream().map(Node::toString).toList());
-  }
-
-  /// Which handovers the behaviour is about.
-  private static String migrations(Behaviour behaviour) {
-    Set<String> migrations = new LinkedHashSet<>();
-    List<Value> states = new ArrayList<>(List.of(behaviour.initial()));
-    behaviour.moves().forEach(move -> states.add(move.next()));
-    for (Value state : states) {
-      for (Node rank : Story.ranks(state)) {
-        for (Map.Entry<Value, Value> export :
-            Fields.mappings(Fields.field(Story.rank(state, rank), "exports")).entrySet()) {
-          migrations.add(
-              rank
-                  + " exports "
-                  + Fields.text(export.getKey())
-                  + " to r"
-                  + Fields.field(export.getValue(), "peer"));
-        }
-      }
-    }
-    return migrations.isEmpty() ? "" : " Here " + String.join(", ", migrations) + ".";
+  private static Vector<Dir> owned(Mds mds) {
+    return mds.cache().filterValues(Dirfrag::auth).keySet().toVector();
   }
 }

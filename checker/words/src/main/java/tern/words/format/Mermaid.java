@@ -3,6 +3,7 @@ package tern.words.format;
 import java.util.ArrayList;
 import java.util.List;
 import tern.harness.Plain;
+import tern.words.story.InFlight;
 import tern.words.story.Node;
 import tern.words.story.Scene;
 import tern.words.story.Story;
@@ -22,17 +23,11 @@ public final class Mermaid {
       if (loops && scene.number() - 1 == story.forEver().getAsInt()) {
         line(out, "loop for ever");
       }
-      Scene.Arrival arrival = scene.arrival();
+      InFlight arrival = scene.arrival();
       if (arrival != null) {
         String arrow = scene.fate() == Scene.Fate.DIED ? "-x" : "->>";
-        String about = arrival.about().isEmpty() ? "" : " (" + arrival.about() + ")";
         line(
-            out,
-            word(arrival.from())
-                + arrow
-                + word(scene.actor())
-                + ": "
-                + text(arrival.message() + about));
+            out, word(arrival.from()) + arrow + word(scene.actor()) + ": " + text(arrival.title()));
       }
       List<String> note = new ArrayList<>(List.of(scene.number() + " " + scene.title()));
       note.addAll(scene.changes());

@@ -1,13 +1,13 @@
 package tern.words.format;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tern.harness.Plain;
 import tern.tla.trace.Behaviour;
 import tern.words.causality.Causality;
-import tern.words.causality.Place;
 import tern.words.story.KernelMachine;
 import tern.words.story.Node;
 import tern.words.story.Scene;
@@ -33,7 +33,7 @@ final class ShiViz {
       changes.addAll(scene.sent());
       forEver(story, scene.number()).ifPresent(changes::add);
       log.append(scene.number()).append(' ').append(Plain.of(scene.title())).append('\n');
-      log.append(host(causality.at(scene.number()))).append(' ');
+      log.append(causality.at(scene.number())).append(' ');
       log.append(clock(causality, scene.number())).append(' ');
       log.append(Plain.of(String.join("; ", changes))).append('\n');
     }
@@ -53,12 +53,10 @@ final class ShiViz {
   }
 
   private static String clock(Causality causality, int step) {
+    var order = Comparator.comparing(Node::client).thenComparingInt(Node::rank);
     return causality.clock(step).entrySet().stream()
-        .map(entry -> "\"%s\":%d".formatted(host(entry.getKey()), entry.getValue()))
+        .sorted((a, b) -> order.compare(a.getKey(), b.getKey()))
+        .map(entry -> "\"%s\":%d".formatted(entry.getKey(), entry.getValue()))
         .collect(Collectors.joining(", ", "{", "}"));
-  }
-
-  private static String host(Place place) {
-    return new Node(place.rank().number(), place.client()).toString();
   }
 }

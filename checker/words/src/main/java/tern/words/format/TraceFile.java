@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import tern.checker.value.Value;
 import tern.tla.TextFiles;
 import tern.tla.trace.BadTrace;
+import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
 import tern.tla.trace.Step;
@@ -17,8 +18,8 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 import tern.words.codec.ClusterCodec;
-import tern.words.codec.CodecException;
 import tern.words.story.Actions;
+import tern.words.story.KernelMachine;
 
 /// Reads a trace of Tern's own spec, in any format, and checks that it is one.
 public final class TraceFile {
@@ -104,15 +105,10 @@ public final class TraceFile {
 
   /// The first step of a trace whose state is none that the kernel knows.
   public static Optional<Step> misshapen(Trace trace) {
-    var codec = new ClusterCodec();
-    return trace.steps().stream().filter(step -> !isCluster(codec, step.state())).findFirst();
-  }
-
-  private static boolean isCluster(ClusterCodec codec, @Nullable Value state) {
-    try {
-      return state == null || codec.decode(state) != null;
-    } catch (CodecException _) {
-      return false;
-    }
+    Predicate<Value> foreign =
+        state -> KernelMachine.states(new Behaviour(state, List.of())).isEmpty();
+    return trace.steps().stream()
+        .filter(it -> it.state() != null && foreign.test(it.state()))
+        .findFirst();
   }
 }

@@ -3,7 +3,6 @@ package tern.words.situation;
 import java.util.function.Predicate;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.codec.ClusterCodec;
 
 /// A question about a state, put in the language of `tern find`.
 ///
@@ -47,8 +46,8 @@ public record Situation(String text, Predicate<View> test) {
 
   /// The same question about the states of a model; for as many threads as there are.
   public Predicate<Cluster> in(Model model) {
-    ThreadLocal<ClusterCodec> codec = ThreadLocal.withInitial(ClusterCodec::remembering);
-    return cluster -> test.test(new KernelView(model, cluster, codec::get));
+    return cluster ->
+        test.test(new View(cluster, name -> Vocabulary.property(name).holds(model, cluster)));
   }
 
   /// The text is not in the language.

@@ -1,15 +1,19 @@
 package tern.words.situation;
 
+import io.vavr.collection.Vector;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tern.checker.value.Value;
 import tern.harness.OneLine;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
 import tern.words.story.Claims;
 import tern.words.story.Node;
-import tern.words.story.Story;
+import tern.words.story.Side;
+import tern.words.story.Words;
 
 /// Reads a single claim of the language of [Situation].
 final class SituationClaim {
@@ -77,11 +81,11 @@ final class SituationClaim {
       return aborted(List.of(client));
     }
     words.expect("gone");
-    return view -> Claims.isGone(Story.client(view.state(), client));
+    return view -> client.isHalted(view.state());
   }
 
   private Predicate<View> property(String name) {
-    Predicate<View> holds = view -> view.holds(name);
+    Predicate<View> holds = view -> view.holds().test(name);
     return words.oneOf(List.of("fails", "holds"), name + " to be followed by").equals("fails")
         ? holds.negate()
         : holds;
@@ -96,32 +100,28 @@ final class SituationClaim {
       case "aborted", DIED -> aborted(Stream.concat(ranks.stream(), more.stream()).toList());
       case "is" -> {
         String state = words.oneOf(Vocabulary.RANK_STATES, "");
-        yield any(ranks, (rank, mds) -> Claims.isInState(mds, rank, state));
+        yield any(ranks, mds -> Claims.state(mds).equals(state));
       }
-      case "holds" -> {
-        String dir = names.dir();
-        yield any(ranks, (_, mds) -> Claims.dirfrag(mds, dir).isPresent());
-      }
-      case "owns" -> {
-        String dir = names.dir();
-        yield any(ranks, (_, mds) -> Claims.owns(mds, dir));
-      }
+      case "holds" -> ofDir(ranks, Mds::holds);
+      case "owns" -> ofDir(ranks, Claims::owns);
       case "works" -> {
         words.expect("in");
-        String dir = names.dir();
-        yield any(ranks, (_, mds) -> Claims.works(mds, dir));
+        yield ofDir(ranks, Claims::works);
       }
-      case "doubts" -> {
-        String dir = names.dir();
-        yield any(ranks, (_, mds) -> Claims.doubts(mds, dir));
-      }
+      case "doubts" -> ofDir(ranks, (mds, dir) -> mds.ambiguousImports().containsKey(dir));
       default -> throw new IllegalStateException(verb);
     };
   }
 
+  /// Reads a directory, and returns the claim that `test` holds for it at one of the ranks.
+  private Predicate<View> ofDir(List<Node> ranks, BiPredicate<Mds, Dir> test) {
+    Dir dir = names.dir();
+    return any(ranks, mds -> test.test(mds, dir));
+  }
+
   private Predicate<View> migration(List<Node> ranks, String verb) {
     boolean export = verb.equals("exporting");
-    String dir = names.dir();
+    Dir dir = names.dir();
     List<Node> peers = words.accept(export ? "to" : "from") ? names.ranks() : List.of();
     String phase =
         words.accept("is")
@@ -129,16 +129,22 @@ final class SituationClaim {
                 export ? Vocabulary.EXPORT_PHASES : Vocabulary.IMPORT_PHASES,
                 "a phase of an " + (export ? "export" : "import") + ":")
             : "";
+    Side side = export ? Side.EXPORT : Side.IMPORT;
     return any(
-        ranks, (_, mds) -> Claims.migrates(mds, export ? "exports" : "imports", dir, peers, phase));
+        ranks,
+        mds ->
+            side.of(mds, dir)
+                .filter(it -> peers.isEmpty() || peers.contains(Node.of(it.peer())))
+                .filter(it -> phase.isEmpty() || it.phase().equals(phase))
+                .isPresent());
   }
 
   private Predicate<View> sees(List<Node> ranks) {
-    String dir = names.dir();
+    Dir dir = names.dir();
     words.expect("as");
     String auth;
     if (words.accept("inherited")) {
-      auth = Claims.INHERITED;
+      auth = Words.INHERITED;
     } else if (words.accept("(")) {
       StringBuilder pair = new StringBuilder("(");
       if (words.accept("?")) {
@@ -154,7 +160,11 @@ final class SituationClaim {
     } else {
       throw words.expected("the authority: (0), (0,1), (?) or inherited");
     }
-    return any(ranks, (_, mds) -> Claims.sees(mds, dir, auth));
+    return any(
+        ranks,
+        mds ->
+            Claims.dirAuth(mds, dir).equals(Optional.of(auth))
+                || Claims.authority(mds, dir).equals(auth));
   }
 
   private Predicate<View> aborted(List<Node> nodes) {
@@ -181,14 +191,15 @@ final class SituationClaim {
 
   private static Predicate<View> aborted(List<Node> nodes, Predicate<String> assertion) {
     return view ->
-        nodes.stream().anyMatch(node -> assertion.test(Claims.assertion(view.state(), node)));
+        nodes.stream()
+            .anyMatch(node -> assertion.test(Objects.toString(node.assertion(view.state()), "")));
   }
 
-  private Predicate<View> freeze(String dir) {
+  private Predicate<View> freeze(Dir dir) {
     words.expect("is");
-    boolean frozen = words.oneOf(List.of("frozen", "freezing"), "").equals("frozen");
+    String freeze = words.oneOf(List.of("frozen", "freezing"), "");
     words.expect("at");
-    return any(names.ranks(), (_, mds) -> Claims.freezes(mds, dir, frozen));
+    return any(names.ranks(), mds -> Claims.freeze(mds, dir).equals(freeze));
   }
 
   private Predicate<View> message() {
@@ -199,12 +210,12 @@ final class SituationClaim {
     }
     SituationWords.Word saying = words.peek();
     String answer = words.accept("saying") ? words.oneOf(List.of("yes", "no"), "") : "";
-    if (!answer.isEmpty() && !type.answers()) {
+    if (!answer.isEmpty() && type.answer() == null) {
       throw words.wrong(saying, type.name() + " says neither yes nor no");
     }
     SituationWords.Word about = words.peek();
-    String dir = words.accept("about") ? names.dir() : "";
-    if (!dir.isEmpty() && type.subjects().isEmpty()) {
+    Dir dir = words.accept("about") ? names.dir() : null;
+    if (dir != null && type.subjects().isEmpty()) {
       throw words.wrong(about, type.name() + " is about no directory");
     }
     List<Node> from = ends("from", type, type.fromClient());
@@ -213,10 +224,12 @@ final class SituationClaim {
     if (from.size() == 1 && from.equals(receivers) && names.allRanks().size() > 1) {
       throw words.wrong(to, "no rank sends a message to itself");
     }
-    return view ->
-        type.underWay(view.state(), from, receivers)
-            .filter(message -> answer.isEmpty() || type.says(message, answer.equals("yes")))
-            .anyMatch(message -> dir.isEmpty() || type.isAbout(message, dir));
+    Predicate<Object> wanted =
+        message ->
+            (answer.isEmpty() || type.saysYes(message) == answer.equals("yes"))
+                && (dir == null || type.isAbout(message, dir));
+    var channels = Vector.ofAll(from).crossProduct(receivers).toVector();
+    return view -> channels.exists(it -> type.inFlight(view.state(), it._1, it._2).exists(wanted));
   }
 
   /// Who sends or gets a message of a type: those that are named, which must be of the right kind,
@@ -233,8 +246,7 @@ final class SituationClaim {
     return nodes;
   }
 
-  private static Predicate<View> any(List<Node> ranks, BiPredicate<Node, Value> claim) {
-    return view ->
-        ranks.stream().anyMatch(rank -> claim.test(rank, Story.rank(view.state(), rank)));
+  private static Predicate<View> any(List<Node> ranks, Predicate<Mds> claim) {
+    return view -> ranks.stream().anyMatch(rank -> claim.test(rank.mds(view.state())));
   }
 }

@@ -1,19 +1,24 @@
 package tern.words.situation;
 
-import java.util.Collection;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tern.checker.value.SetOf;
-import tern.checker.value.Str;
-import tern.checker.value.Value;
+import org.jspecify.annotations.Nullable;
 import tern.kernel.Dir;
 import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Calls;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Network;
 import tern.kernel.session.Call;
-import tern.tla.trace.Fields;
+import tern.kernel.session.Client;
 import tern.words.codec.Anatomy;
 import tern.words.codec.Anatomy.Component;
 import tern.words.codec.JavaType;
@@ -24,17 +29,19 @@ import tern.words.story.Node;
 /// @param name the type's name
 /// @param fromClient whether a client sends it, else a rank
 /// @param toClient whether a client gets it, else a rank
-/// @param answers whether it says yes or no
+/// @param answer the field that says yes or no; null if there is none
 /// @param subjects the fields with the directories that it is about; none if it is about none
 public record SituationMessage(
-    String name, boolean fromClient, boolean toClient, boolean answers, List<String> subjects) {
-  private static final String SUCCESS = "success";
-  private static final String PINNED = "pinned";
-  private static final String DIR = "dir";
+    String name,
+    boolean fromClient,
+    boolean toClient,
+    @Nullable Component answer,
+    List<Component> subjects) {
+  private static final Set<String> ANSWERS = Set.of("success", "pinned");
 
   /// Of a message about one directory, the fields with others that it is about, too. What else it
   /// names belongs to the tree: bounds, replicas, caps.
-  private static final Set<String> MORE = Set.of(DIR, "want", "wants", PINNED);
+  private static final Set<String> MORE = Set.of("dir", "want", "wants", "pinned");
 
   private static final Map<String, SituationMessage> ALL = all();
 
@@ -55,11 +62,10 @@ public record SituationMessage(
         type.getSimpleName(),
         fromClient,
         Call.class.isAssignableFrom(type) && !fromClient,
-        names.contains(SUCCESS) || names.contains(PINNED),
+        fields.stream().filter(field -> ANSWERS.contains(field.name())).findFirst().orElse(null),
         fields.stream()
             .filter(field -> isOfDirs(field.type()))
-            .map(Component::name)
-            .filter(field -> !names.contains(DIR) || MORE.contains(field))
+            .filter(field -> !names.contains("dir") || MORE.contains(field.name()))
             .toList());
   }
 
@@ -93,43 +99,34 @@ public record SituationMessage(
     return client ? "client" : "rank";
   }
 
-  /// The messages of this type that are on their way from one of these to one of those.
-  Stream<Value> underWay(Value state, Collection<Node> from, Collection<Node> to) {
-    return from.stream()
-        .flatMap(sender -> to.stream().flatMap(receiver -> channel(state, sender, receiver)))
-        .filter(message -> Fields.text(Fields.field(message, "type")).equals(name));
-  }
-
-  private Stream<Value> channel(Value state, Node from, Node to) {
-    if (!isOfClients()) {
-      Value row = Fields.at(Fields.field(state, "net"), from.value());
-      return Fields.get(row, to.value()).stream().flatMap(it -> Fields.sequence(it).stream());
+  /// Returns the messages of this type that are in flight on the channel between two nodes.
+  Vector<?> inFlight(Cluster state, Node from, Node to) {
+    Vector<?> channel;
+    if (isOfClients()) {
+      var client = new Client(from.client() + to.client());
+      var line = Calls.line(state.calls(), client, new Rank((fromClient ? to : from).rank()));
+      channel = fromClient ? line.up() : line.down();
+    } else {
+      channel = Network.channel(state.net(), new Rank(from.rank()), new Rank(to.rank()));
     }
-    Value lines = Fields.at(Fields.field(state, "calls"), (fromClient ? from : to).value());
-    Value line = Fields.at(lines, (fromClient ? to : from).value());
-    return Fields.sequence(Fields.field(line, fromClient ? "up" : "down")).stream();
+    return channel.filter(message -> message.getClass().getSimpleName().equals(name));
   }
 
-  /// Whether a message that answers says yes, or no. Who is asked for pins says yes by having them.
-  boolean says(Value message, boolean yes) {
-    return Fields.get(message, SUCCESS)
-            .map(Fields::truth)
-            .orElseGet(() -> !Fields.set(Fields.field(message, PINNED)).isEmpty())
-        == yes;
+  /// Whether a message says yes. The answer to a request for pins says yes if it grants any.
+  boolean saysYes(Object message) {
+    var value = Objects.requireNonNull(answer).accessor().apply(message);
+    return value instanceof TreeSet<?> pins ? !pins.isEmpty() : Boolean.TRUE.equals(value);
   }
 
-  /// Whether a message is about a directory, maybe among others.
-  boolean isAbout(Value message, String dir) {
+  /// Whether a message concerns a directory, possibly among others.
+  boolean isAbout(Object message, Dir dir) {
     return subjects.stream()
-        .flatMap(field -> Fields.get(message, field).stream())
-        .anyMatch(value -> names(value, dir));
-  }
-
-  private static boolean names(Value value, String dir) {
-    return switch (value) {
-      case Str one -> one.text().equals(dir);
-      case SetOf set -> set.contains(Value.of(dir));
-      default -> Fields.get(value, dir).isPresent();
-    };
+        .anyMatch(field ->
+            switch (field.accessor().apply(message)) {
+              case TreeSet<?> dirs -> dirs.exists(dir::equals);
+              case TreeMap<?, ?> map -> map.keysIterator().exists(dir::equals);
+              case Object one -> one.equals(dir);
+              case null -> false;
+            });
   }
 }

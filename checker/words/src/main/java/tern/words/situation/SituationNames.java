@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.harness.OneLine;
+import tern.kernel.Dir;
 import tern.words.codec.Names;
 import tern.words.story.Node;
 
@@ -52,7 +53,7 @@ final class SituationNames {
     words.offer(names.dirs());
   }
 
-  String dir() {
+  Dir dir() {
     offerDirs();
     SituationWords.Word word = words.peek();
     if (!word.text().startsWith("/")) {
@@ -61,7 +62,7 @@ final class SituationNames {
     if (!names.dirs().contains(word.text())) {
       throw words.wrong(word, names.noDir(OneLine.name(word.text())));
     }
-    return words.take().text();
+    return new Dir(words.take().text());
   }
 
   boolean isRank() {

@@ -1,13 +1,10 @@
 package tern.words.situation;
 
-import tern.checker.value.Value;
+import java.util.function.Predicate;
+import tern.kernel.cluster.Cluster;
 
-/// What a predicate sees of a state.
-public interface View {
+/// A state as a predicate sees it.
+///
+/// @param holds tests whether the property with a given name holds in the state
 
-  /// The state, as the record of the spec's variables.
-  Value state();
-
-  /// Whether the property with this name holds there.
-  boolean holds(String property);
-}
+public record View(Cluster state, Predicate<String> holds) {}

@@ -2,11 +2,16 @@ package tern.words.situation;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import tern.kernel.Assertion;
+import tern.kernel.MdsMap;
 import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
 import tern.words.codec.Names;
 
 /// The names that a predicate may use.
@@ -42,17 +47,19 @@ public record Vocabulary(Names names, Set<String> assertions, Set<String> proper
 
   static final List<String> MESSAGES = SituationMessage.names();
 
+  /// The states in which a rank can see itself, and `halted`.
   static final List<String> RANK_STATES =
-      List.of(
-          "starting",
-          "replay",
-          "resolve",
-          "reconnect",
-          "rejoin",
-          "active",
-          "stopping",
-          "stopped",
-          "halted");
+      Vector.of(MdsMap.State.values())
+          .remove(MdsMap.State.FAILED)
+          .map(String::valueOf)
+          .append("halted")
+          .toJavaList();
+
+  /// The properties of single states, by name.
+  private static final TreeMap<String, Property> PROPERTIES =
+      Invariants.all()
+          .filter(it -> it.kind() != Property.Kind.PROP)
+          .foldLeft(TreeMap.empty(), (all, it) -> all.put(it.name(), it));
 
   public Vocabulary {
     assertions = Set.copyOf(assertions);
@@ -64,6 +71,10 @@ public record Vocabulary(Names names, Set<String> assertions, Set<String> proper
     return new Vocabulary(
         Names.of(model.shape()),
         Arrays.stream(Assertion.values()).map(Assertion::toString).collect(toSet()),
-        KernelView.properties());
+        PROPERTIES.keySet().toJavaSet());
+  }
+
+  static Property property(String name) {
+    return PROPERTIES.get(name).get();
   }
 }

@@ -1,108 +1,58 @@
 package tern.words.story;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import tern.checker.value.Value;
-import tern.tla.trace.Fields;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Dir;
+import tern.kernel.Rank;
+import tern.kernel.client.ClientState;
 
-/// What has changed of what a client knows: sessions, then caps.
-final class ClientChanges {
-  private static final Value NONE = Value.tuple();
+/// Describes how one step has changed a client: first its sessions, then its caps.
 
-  private final Value before;
-  private final Value after;
-  private final List<String> lines = new ArrayList<>();
-
-  private ClientChanges(Value before, Value after) {
-    this.before = before;
-    this.after = after;
+final class ClientChanges extends Changes<ClientState> {
+  private ClientChanges(ClientState before, ClientState after) {
+    super(before, after);
   }
 
-  /// The changes from one value of `clients[c]` to the next.
-  static List<String> between(Value before, Value after) {
-    ClientChanges changes = new ClientChanges(before, after);
-    if (!Claims.assertionOfClient(after).isEmpty()) {
-      return List.of("✗ aborts on assertion " + Claims.assertionOfClient(after));
+  static List<String> between(ClientState before, ClientState after) {
+    if (after.assertion() != null) {
+      return List.of("✗ aborts on assertion " + after.assertion());
     }
-    if (Claims.isGone(after)) {
-      return Claims.isGone(before) ? List.of() : List.of("✗ it goes away");
+    if (after.gone()) {
+      return before.gone() ? List.of() : List.of("✗ it goes away");
     }
-    if (Claims.isBlacklisted(after) && !Claims.isBlacklisted(before)) {
-      changes.lines.add("✗ it is blacklisted");
-    }
-    if (Claims.isUnmounting(after) && !Claims.isUnmounting(before)) {
-      changes.lines.add("waits for the end of its sessions");
-    }
-    changes.sessions();
-    changes.caps();
-    changes.authCap();
-    changes.unheard();
-    return changes.lines;
+    return new ClientChanges(before, after).describe();
   }
 
-  private void sessions() {
-    Map<Value, Value> old = Fields.mappings(Fields.field(before, "sessions"));
-    Map<Value, Value> now = Fields.mappings(Fields.field(after, "sessions"));
-    for (Value rank : both(old, now)) {
-      String was =
-          Optional.ofNullable(old.get(rank)).map(text -> Fields.text(text) + " ").orElse("");
-      String is = Optional.ofNullable(now.get(rank)).map(Fields::text).orElse("over");
-      if (!was.strip().equals(is)) {
-        lines.add("session with r" + rank + ": " + was + "→ " + is);
-      }
+  private List<String> describe() {
+    sayIf(after.blacklisted() && !before.blacklisted(), "✗ it is blacklisted");
+    sayIf(after.unmounting() && !before.unmounting(), "waits for the end of its sessions");
+    each(ClientState::sessions, this::session);
+    each(ClientState::caps, (dir, old, now) -> each(old, now, (r, _, cap) -> cap(dir, r, cap)));
+    each(
+        ClientState::authCap,
+        (dir, _, rank) ->
+            say(
+                "the cap that counts in "
+                    + dir
+                    + ", which is the owner's as far as it knows: "
+                    + (rank == null ? "none" : "from r" + rank)));
+    for (var dir : added(ClientState::unheard)) {
+      say(
+          "✗ gives up its cap on the file in "
+              + dir
+              + ": the rank that has one for it is another instance now");
     }
+    return lines;
   }
 
-  private void caps() {
-    Value old = Fields.field(before, "caps");
-    Value now = Fields.field(after, "caps");
-    for (String dir : Changes.domains(old, now)) {
-      Map<Value, Value> was = Fields.mappings(Fields.get(old, dir).orElse(NONE));
-      Map<Value, Value> is = Fields.mappings(Fields.get(now, dir).orElse(NONE));
-      for (Value rank : both(was, is)) {
-        Value cap = is.get(rank);
-        String name = "cap on the file in " + dir + " from r" + rank + ": ";
-        if (cap == null) {
-          lines.add(name + "gone");
-        } else if (!cap.equals(was.get(rank))) {
-          lines.add(name + SessionChanges.cap(cap));
-        }
-      }
-    }
+  private void session(Rank rank, @Nullable Object was, @Nullable Object is) {
+    var old = was == null ? "" : was + " ";
+    say("session with r" + rank + ": " + old + "→ " + Objects.toString(is, "over"));
   }
 
-  private void authCap() {
-    Value old = Fields.field(before, "authCap");
-    Value now = Fields.field(after, "authCap");
-    for (String dir : Changes.domains(old, now)) {
-      Optional<Value> is = Fields.get(now, dir);
-      if (!is.equals(Fields.get(old, dir))) {
-        lines.add(
-            "the cap that counts in "
-                + dir
-                + ", which is the owner's as far as it knows: "
-                + is.map(rank -> "from r" + rank).orElse("none"));
-      }
-    }
-  }
-
-  private void unheard() {
-    List<String> lost = new ArrayList<>(Fields.texts(Fields.field(after, "unheard")));
-    lost.removeAll(Fields.texts(Fields.field(before, "unheard")));
-    lost.forEach(dir ->
-        lines.add(
-            "✗ gives up its cap on the file in "
-                + dir
-                + ": the rank that has one for it is another instance now"));
-  }
-
-  private static Set<Value> both(Map<Value, Value> old, Map<Value, Value> now) {
-    Set<Value> both = new TreeSet<>(old.keySet());
-    both.addAll(now.keySet());
-    return both;
+  private void cap(Dir dir, Rank rank, ClientState.@Nullable Held cap) {
+    var now = cap == null ? "gone" : SessionChanges.cap(cap.capId(), cap.seq(), cap.mseq());
+    say("cap on the file in " + dir + " from r" + rank + ": " + now);
   }
 }

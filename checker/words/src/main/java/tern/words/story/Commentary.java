@@ -1,57 +1,134 @@
 package tern.words.story;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
+import tern.kernel.MdsMap;
+import tern.kernel.cluster.Cluster;
 import tern.tla.trace.Behaviour;
+import tern.tla.trace.Call;
+import tern.words.codec.ClusterCodec;
 
-/// Tells a run while it goes on, one step after the other, and knows which messages are in flight.
+/// Describes the steps of a run one after the other, and keeps track of the messages in flight.
 ///
-/// The network may do what the spec knows nothing of: it is told here before the step that takes
-/// the message.
-public final class Commentary {
+/// A network fault that the spec does not model must be reported before the step that receives the
+/// message.
 
-  private final Mail mail;
+public final class Commentary {
+  /// The title of a step whose action is unknown.
+  static final String UNNAMED = "(a step without a name)";
+
+  private static final ClusterCodec CLUSTERS = new ClusterCodec();
+
+  private final DeliveryLog log;
   private int steps;
 
-  /// A run that begins in this state.
+  public Commentary(Cluster initial) {
+    log = new DeliveryLog(initial);
+  }
+
+  /// Creates the commentary of a run whose initial state is encoded as a TLA+ value.
   public Commentary(Value initial) {
-    mail = new Mail(initial);
+    this(CLUSTERS.decode(initial));
   }
 
-  /// Tells the next step, which happens in the state `before`.
+  /// Describes the next step, whose states are encoded as TLA+ values.
   public Scene follow(Value before, Behaviour.Move move) {
-    steps++;
-    return Story.scene(steps, before, move, mail.follow(steps, move));
+    return follow(CLUSTERS.decode(before), move.call(), CLUSTERS.decode(move.next()));
   }
 
-  /// A message is there before those that were sent earlier.
+  /// Describes the next step.
   ///
-  /// @param place its place in its channel, from 1
+  /// @param given the action that the trace names; null or incomplete if it must be deduced
+  public Scene follow(Cluster before, @Nullable Call given, Cluster after) {
+    var event = given == null ? null : Actions.event(given).orElse(null);
+    var delivery = log.follow(++steps, event, after);
+    var taken = delivery.taken();
+    var actor = taken != null ? taken.to() : actor(before, after);
+    var call = Deduction.call(given, before, after, actor, delivery);
+    boolean refused =
+        Stream.concat(Optional.ofNullable(taken).stream(), delivery.sent().stream())
+            .anyMatch(message -> message.label().refuses());
+    var changes = new ArrayList<>(changes(before, after, actor));
+    for (var lost : delivery.lost()) {
+      boolean skipped = lost.from().isMonitor() && taken != null && !actor.isHalted(after);
+      changes.add(lost.title() + (skipped ? " is skipped" : " is lost"));
+    }
+    var sent =
+        delivery.sent().stream()
+            .filter(message -> !message.from().isMonitor())
+            .map(message -> "sends " + message.title() + " to " + message.to())
+            .toList();
+    return new Scene(
+        steps,
+        call.map(Call::toString).orElse(UNNAMED),
+        call.map(Actions::label).orElse(""),
+        call.map(it -> Actions.plainly(it, refused)).orElse(""),
+        call.flatMap(it -> Actions.find(it.action())).map(it -> it.reason(refused)).orElse(""),
+        actor,
+        taken,
+        changes.isEmpty() && sent.isEmpty() ? List.of(Story.NOTHING) : changes,
+        sent,
+        fate(after, actor));
+  }
+
+  /// Returns the first node whose state changed, or else the monitor.
+  private static Node actor(Cluster before, Cluster after) {
+    var nodes = Node.all(before);
+    Predicate<Node> changed =
+        node ->
+            node.isClient()
+                ? !node.clientState(before).equals(node.clientState(after))
+                : !node.mds(before).equals(node.mds(after));
+    return nodes.stream().filter(changed).findFirst().orElse(Node.MONITOR);
+  }
+
+  private static List<String> changes(Cluster before, Cluster after, Node actor) {
+    if (actor.isMonitor()) {
+      return List.of(Words.map(after.monitor().map()));
+    }
+    return actor.isClient()
+        ? ClientChanges.between(actor.clientState(before), actor.clientState(after))
+        : RankChanges.between(before, after, actor);
+  }
+
+  private static Scene.Fate fate(Cluster state, Node actor) {
+    if (!actor.isMonitor() && actor.assertion(state) != null) {
+      return Scene.Fate.DIED;
+    }
+    if (actor.isHalted(state)) {
+      return Scene.Fate.HALTED;
+    }
+    boolean stopped = actor.rank() >= 0 && actor.mds(state).state() == MdsMap.State.STOPPED;
+    return stopped ? Scene.Fate.STOPPED : Scene.Fate.LIVES;
+  }
+
+  /// Moves a message to the head of its channel.
+  ///
+  /// @param place the position of the message in the channel, from 1
   public void overtake(Node from, Node to, int place) {
-    mail.arrange(from, to, letters -> letters.addFirst(letters.remove(place - 1)));
+    var queue = log.queue(from, to);
+    queue.addFirst(queue.remove(place - 1));
   }
 
-  /// The next message comes once more.
+  /// Duplicates the message at the head of a channel.
   public void repeat(Node from, Node to) {
-    mail.arrange(from, to, letters -> letters.addFirst(letters.getFirst()));
+    var queue = log.queue(from, to);
+    queue.addFirst(queue.getFirst());
   }
 
-  /// The next message is gone. That is a step of its own.
-  ///
-  /// @return the message
-  public Optional<InFlight> lose(Node from, Node to) {
+  /// Removes and returns the message at the head of a channel. The loss counts as a step.
+  public InFlight lose(Node from, Node to) {
     steps++;
-    var lost =
-        inFlight().stream()
-            .filter(letter -> letter.from().equals(from) && letter.to().equals(to))
-            .findFirst();
-    mail.arrange(from, to, List::removeFirst);
-    return lost;
+    return log.queue(from, to).removeFirst();
   }
 
-  /// All that is in flight, channel by channel, the next message first.
+  /// Returns all messages in flight, channel by channel, oldest first.
   public List<InFlight> inFlight() {
-    return mail.underWay().stream().map(InFlight::of).toList();
+    return log.inFlight();
   }
 }

@@ -1,217 +1,127 @@
 package tern.words.story;
 
-import java.util.ArrayList;
+import io.vavr.collection.Vector;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.session.Call.Accept;
+import tern.kernel.session.Call.FromClient;
+import tern.kernel.session.Call.OfCap;
+import tern.kernel.session.Call.Reconnect;
+import tern.kernel.session.Client;
 import tern.tla.trace.Call;
-import tern.tla.trace.Fields;
-import tern.words.story.Mail.Letter;
 
-/// Which action a step was, told from what it did: TLC's text names the operator that an action is
-/// made of (`Receive` for most of them), and ITF names nothing.
+/// Deduces the action of a step from its effect. TLC's text output names only an operator that the
+/// action uses, mostly `Receive`, and ITF names nothing.
 ///
-/// A step that takes a message, a queued context or a journal entry gives itself away; of the
-/// others only the actor is known.
-public final class Deduction {
-  private static final Map<String, String> BY_MESSAGE = new TreeMap<>();
-  private static final Map<String, String> BY_ENTRY =
-      Map.of(
-          "ExportGo", "ExportGoSynced",
-          "EExport", "ExportLoggedFinish",
-          "EImportStart", "ImportLoggedStart",
-          "EImportFinish", "JournalSafe",
-          "ESession", "SessionLogged",
-          "ESessions", "LoggedImportCaps",
-          "ERejoinSessions", "RejoinOpenSessionsFinish",
-          "ESubtreeMap", "JournalSafe");
-
-  static {
-    BY_MESSAGE.put("RequestOpen", "HandleClientSession");
-    BY_MESSAGE.put("RequestClose", "HandleClientSession");
-    BY_MESSAGE.put("FlushMsgAck", "HandleClientSession");
-    BY_MESSAGE.put("Accept", "HandleAccept");
-    BY_MESSAGE.put("ClientReconnect", "HandleClientReconnect");
-    BY_MESSAGE.put("Silence", "ReconnectTick");
-    BY_MESSAGE.put("Reconnect", "ClientReconnect");
-    BY_MESSAGE.put("SessionOpen", "ClientHandleSession");
-    BY_MESSAGE.put("SessionClose", "ClientHandleSession");
-    BY_MESSAGE.put("FlushMsg", "ClientHandleSession");
-    BY_MESSAGE.put("CapExport", "ClientHandleCaps");
-    BY_MESSAGE.put("CapImport", "ClientHandleCaps");
-    BY_MESSAGE.put("MExportDir", "HandleExportDir");
-    BY_MESSAGE.put("MDiscover", "HandleDiscover");
-    BY_MESSAGE.put("MDiscoverReply", "HandleDiscoverReply");
-    BY_MESSAGE.put("MCacheExpire", "HandleCacheExpire");
-    BY_MESSAGE.put("MMDSSnapUpdate", "HandleSnapUpdate");
-    BY_MESSAGE.put("MMDSSlaveAuthPin", "HandleSlaveAuthPin");
-    BY_MESSAGE.put("MMDSSlaveAuthPinAck", "HandleSlaveAuthPinAck");
-    BY_MESSAGE.put("MMDSExportAuthPin", "HandleExportAuthPin");
-    BY_MESSAGE.put("MMDSExportAuthPinAck", "HandleExportAuthPinAck");
-    BY_MESSAGE.put("MMDSExportRequestFinish", "HandleExportRequestFinish");
-    BY_MESSAGE.put("MGatherCaps", "HandleGatherCaps");
-    BY_MESSAGE.put("MExportCaps", "HandleExportCaps");
-    BY_MESSAGE.put("MExportCapsAck", "HandleExportCapsAck");
-    BY_MESSAGE.put("CapRelease", "HandleCapRelease");
-    BY_MESSAGE.put("MMDSResolve", "HandleResolve");
-    BY_MESSAGE.put("MMDSOpenIno", "HandleOpenIno");
-    BY_MESSAGE.put("MMDSOpenInoReply", "HandleOpenInoReply");
-    BY_MESSAGE.put("MMDSCacheRejoin", "HandleCacheRejoin");
-    BY_MESSAGE.put("MMDSCacheRejoinAck", "HandleCacheRejoinAck");
-    for (String suffix :
-        List.of(
-            "Discover",
-            "DiscoverAck",
-            "Prep",
-            "PrepAck",
-            "Notify",
-            "NotifyAck",
-            "Ack",
-            "Finish",
-            "Cancel")) {
-      BY_MESSAGE.put("MExportDir" + suffix, "HandleExport" + suffix);
-    }
-  }
-
+/// The action can be deduced if the step receives a message, runs a queued context, completes a
+/// journal entry, crashes a rank, or is taken by a client.
+final class Deduction {
   private Deduction() {}
 
-  /// Whether an action completes a journal entry.
-  public static boolean completes(String action) {
-    return BY_ENTRY.containsValue(action);
-  }
-
-  /// The call of a step at `actor`: the given one where it says it all, else what can be told.
+  /// Returns the `given` call if it has parameters, and otherwise as much as can be deduced.
   static Optional<Call> call(
-      Optional<Call> given, Value before, Value after, Node actor, Mail.Delivery delivery) {
-    Optional<Call> deduced = deduce(before, after, actor, delivery);
-    if (given.isEmpty()) {
+      @Nullable Call given,
+      Cluster before,
+      Cluster after,
+      Node actor,
+      DeliveryLog.Delivery delivery) {
+    var names = given == null ? List.<String>of() : Actions.parameters(given.action());
+    if (given != null && (!given.parameters().isEmpty() || names.isEmpty())) {
+      return Optional.of(given);
+    }
+    var deduced = Optional.ofNullable(event(before, after, actor, delivery)).map(Actions::call);
+    if (given == null) {
       return deduced;
     }
-    Call call = given.get();
-    boolean complete = !call.parameters().isEmpty() || Actions.parameters(call.action()).isEmpty();
-    return complete
-        ? given
-        : deduced
-            .filter(other -> other.action().equals(call.action()))
-            .or(() -> Optional.of(withActor(call, actor)));
+    boolean ofActor = !actor.isMonitor() && names.equals(List.of(actor.isClient() ? "c" : "r"));
+    var value = actor.isClient() ? Value.of(actor.client()) : Value.of(actor.rank());
+    return deduced
+        .filter(given::matches)
+        .or(() -> Optional.of(ofActor ? Actions.call(given.action(), List.of(value)) : given));
   }
 
-  private static Call withActor(Call call, Node actor) {
-    List<String> parameters = Actions.parameters(call.action());
-    return !actor.isMonitor() && parameters.equals(List.of(actor.isClient() ? "c" : "r"))
-        ? Actions.call(call.action(), List.of(actor.value()))
-        : call;
-  }
-
-  private static Optional<Call> deduce(
-      Value before, Value after, Node actor, Mail.Delivery delivery) {
-    Letter taken = delivery.taken();
-    if (taken != null && taken.from().isMonitor()) {
-      return Optional.of(
-          Actions.call(
-              runs(Story.rank(before, actor), actor) ? "HandleMdsMap" : "BootStart",
-              List.of(Value.of(taken.to().rank()), Value.of(delivery.lost().size() + 1))));
-    }
-    if (taken != null && (taken.from().isClient() || taken.to().isClient())) {
-      return hearing(before, taken, delivery.sent());
-    }
-    if (taken != null) {
-      return receipt(before, taken);
+  private static @Nullable Event event(
+      Cluster before, Cluster after, Node actor, DeliveryLog.Delivery delivery) {
+    if (actor.isMonitor()) {
+      return null;
     }
     if (actor.isClient()) {
-      return Optional.of(wish(before, after, actor, delivery.sent()));
+      return atClient(before, after, actor, delivery);
     }
-    if (actor.isMonitor()) {
-      return Optional.empty();
+    var was = actor.mds(before);
+    var taken = delivery.taken();
+    if (taken == null) {
+      return internal(was, actor.mds(after));
     }
-    Value was = Story.rank(before, actor);
-    Value is = Story.rank(after, actor);
-    if (Claims.isHalted(is)) {
-      String action = Claims.isHalted(was) ? "SurviveJournal" : "Halt";
-      return Optional.of(Actions.call(action, List.of(Value.of(actor.rank()))));
-    }
-    return popped(was, is, "contexts")
-        .map(context -> Fields.text(Fields.field(context, "kind")))
-        .or(() ->
-            popped(was, is, "journal")
-                .map(entry -> BY_ENTRY.get(Fields.text(Fields.field(entry, "kind")))))
-        .filter(action -> Actions.find(action).isPresent())
-        .map(action -> Actions.call(action, List.of(Value.of(actor.rank()))));
+    var from = new Rank(taken.from().rank());
+    return switch (taken.message()) {
+      case MdsMap _ ->
+          Enabled.map(
+              was, 1 + (int) delivery.lost().stream().filter(it -> it.from().isMonitor()).count());
+      case Message it when isStale(was, from, it) -> new Event.DropStale(was.rank(), from);
+      case Message it -> Enabled.deliveries(was.rank(), from, it).head();
+      case FromClient it -> Enabled.hear(was.rank(), new Client(taken.from().client()), it);
+      default -> null;
+    };
   }
 
-  /// What a client does by itself, or what is done to it.
-  private static Call wish(Value before, Value after, Node client, List<Letter> sent) {
-    Value was = Story.client(before, client);
-    Value is = Story.client(after, client);
-    if (Claims.isBlacklisted(is) && !Claims.isBlacklisted(was)) {
-      return Actions.call("BlacklistClient", List.of(client.value()));
+  /// Whether the sender or the addressee of a message is down, or is an earlier incarnation.
+  private static boolean isStale(Mds mds, Rank from, Message message) {
+    return !mds.map().isUp(from)
+        || !mds.map().isUp(mds.rank())
+        || message.receiver() != mds.incarnation()
+        || message.sender() < mds.map().incarnationOf(from);
+  }
+
+  private static @Nullable Event internal(Mds was, Mds is) {
+    if (is.halted()) {
+      return was.halted() ? new Event.SurviveJournal(is.rank()) : new Event.Halt(is.rank());
     }
-    if (!unmountsLeft(before).equals(unmountsLeft(after))) {
-      return Actions.call("ClientUnmount", List.of(client.value()));
+    if (lostHead(was.contexts(), is.contexts())) {
+      return Enabled.run(is.rank(), was.contexts().head());
+    }
+    return lostHead(was.journal(), is.journal())
+        ? Enabled.complete(is.rank(), was.journal().head())
+        : null;
+  }
+
+  private static <T> boolean lostHead(Vector<T> was, Vector<T> is) {
+    return !is.startsWith(was) && is.startsWith(was.tail());
+  }
+
+  private static Event atClient(
+      Cluster before, Cluster after, Node actor, DeliveryLog.Delivery delivery) {
+    var c = new Client(actor.client());
+    var taken = delivery.taken();
+    var sent = delivery.sent();
+    if (taken != null) {
+      var r = new Rank(taken.from().rank());
+      boolean reset = sent.stream().anyMatch(it -> it.message() instanceof Accept);
+      return switch (taken.message()) {
+        case Object _ when actor.isHalted(before) -> new Event.DropCall(c, r);
+        case Object _ when reset -> new Event.ResetSession(c, r);
+        case OfCap _ -> new Event.ClientHandleCaps(c, r);
+        case Reconnect _ -> new Event.ClientReconnect(c, r);
+        default -> new Event.ClientHandleSession(c, r);
+      };
+    }
+    if (actor.clientState(after).blacklisted() && !actor.clientState(before).blacklisted()) {
+      return new Event.BlacklistClient(c);
+    }
+    if (before.budget().unmounts() != after.budget().unmounts()) {
+      return new Event.ClientUnmount(c);
     }
     return sent.isEmpty()
-        ? Actions.call("ClientGone", List.of(client.value()))
-        : Actions.call("ClientConnect", List.of(client.value(), sent.getFirst().to().value()));
-  }
-
-  private static Optional<Value> unmountsLeft(Value state) {
-    return Fields.get(state, "budget").flatMap(budget -> Fields.get(budget, "unmounts"));
-  }
-
-  private static boolean runs(Value mds, Node rank) {
-    return !Claims.isHalted(mds) && !Claims.state(mds, rank).equals("stopped");
-  }
-
-  private static Optional<Call> receipt(Value before, Letter taken) {
-    boolean stale = isStale(Story.rank(before, taken.to()), taken);
-    String type = Fields.text(Fields.field(taken.message(), "type"));
-    return Optional.ofNullable(stale ? "DropStale" : BY_MESSAGE.get(type))
-        .map(action ->
-            Actions.call(
-                action, List.of(Value.of(taken.to().rank()), Value.of(taken.from().rank()))));
-  }
-
-  /// What is said on a client's connection is heard, or lost.
-  private static Optional<Call> hearing(Value before, Letter taken, List<Letter> sent) {
-    String type = Fields.text(Fields.field(taken.message(), "type"));
-    boolean anew = sent.stream().anyMatch(letter -> is(letter, "Accept"));
-    String heard = anew ? "ResetSession" : BY_MESSAGE.getOrDefault(type, "");
-    boolean gone = taken.to().isClient() && Claims.isGone(Story.client(before, taken.to()));
-    return Optional.of(
-        Actions.call(gone ? "DropCall" : heard, List.of(taken.to().value(), taken.from().value())));
-  }
-
-  private static boolean is(Letter letter, String type) {
-    return letter.from().isClient()
-        && Fields.text(Fields.field(letter.message(), "type")).equals(type);
-  }
-
-  /// Whether a message is of an instance, or for one, that is none any more.
-  private static boolean isStale(Value mds, Letter letter) {
-    Value map = Fields.field(mds, "map");
-    return Claims.isDown(map, letter.from())
-        || Claims.isDown(map, letter.to())
-        || number(letter, "receiver") != Claims.incarnation(mds)
-        || number(letter, "sender") < Claims.incarnation(map, letter.from());
-  }
-
-  private static int number(Letter letter, String field) {
-    return Fields.number(Fields.field(letter.message(), field));
-  }
-
-  /// The head of a sequence, if what is left of the sequence begins with what was behind it.
-  private static Optional<Value> popped(Value before, Value after, String field) {
-    List<Value> was = Fields.sequence(Fields.field(before, field));
-    List<Value> is = Fields.sequence(Fields.field(after, field));
-    if (was.isEmpty()) {
-      return Optional.empty();
-    }
-    List<Value> tail = new ArrayList<>(was.subList(1, was.size()));
-    boolean kept = is.size() >= was.size() && is.subList(0, was.size()).equals(was);
-    return !kept && is.size() >= tail.size() && is.subList(0, tail.size()).equals(tail)
-        ? Optional.of(was.getFirst())
-        : Optional.empty();
+        ? new Event.ClientGone(c)
+        : new Event.ClientConnect(c, new Rank(sent.getFirst().to().rank()));
   }
 }

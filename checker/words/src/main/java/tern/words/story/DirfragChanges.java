@@ -1,115 +1,48 @@
 package tern.words.story;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import tern.checker.value.Value;
-import tern.tla.trace.Fields;
+import tern.kernel.Dir;
+import tern.kernel.cache.Dirfrag;
 
-/// What has changed of one dirfrag in one rank's cache.
-final class DirfragChanges {
-  private final String dir;
-  private final Value before;
-  private final Value after;
-  private final List<String> lines = new ArrayList<>();
+/// Describes how one step has changed a dirfrag in a rank's cache.
 
-  private DirfragChanges(String dir, Value before, Value after) {
-    this.dir = dir;
-    this.before = before;
-    this.after = after;
+final class DirfragChanges extends Changes<Dirfrag> {
+  private DirfragChanges(Dirfrag before, Dirfrag after) {
+    super(before, after);
   }
 
-  static List<String> between(String dir, Value before, Value after) {
-    DirfragChanges changes = new DirfragChanges(dir, before, after);
-    changes.dirAuth();
-    changes.auth();
-    changes.freeze();
-    changes.pins();
-    changes.replicas();
-    changes.bound();
-    return changes.lines;
+  static List<String> between(Dir dir, Dirfrag before, Dirfrag after) {
+    return new DirfragChanges(before, after).describe(dir);
   }
 
-  private void dirAuth() {
-    String was = Words.auth(Fields.field(before, "dirAuth"));
-    String is = Words.auth(Fields.field(after, "dirAuth"));
-    if (!was.equals(is)) {
-      lines.add(dir + " " + was + " → " + is);
+  private List<String> describe(Dir dir) {
+    sayIf(
+        differs(Dirfrag::dirAuth),
+        dir + " " + Words.auth(before.dirAuth()) + " → " + Words.auth(after.dirAuth()));
+    sayIf(
+        differs(Dirfrag::auth),
+        "has " + dir + (after.auth() ? " now (auth bit set)" : " no longer (auth bit cleared)"));
+    var root = !after.inFreeze() || after.freeze().equals(dir) ? "" : " with " + after.freeze();
+    sayIf(differs(DirfragChanges::freeze), dir + " " + freeze(after) + root);
+    sayChange("pins on " + dir, before.authPins(), after.authPins());
+    for (var rank : added(it -> it.replicas().keySet())) {
+      say("knows that r" + rank + " holds a replica of " + dir);
     }
-  }
-
-  private void auth() {
-    if (differs("auth")) {
-      lines.add(
-          Fields.truth(Fields.field(after, "auth"))
-              ? "has " + dir + " now (auth bit set)"
-              : "has " + dir + " no longer (auth bit cleared)");
+    for (var rank : removed(it -> it.replicas().keySet())) {
+      say("no longer counts r" + rank + " as a holder of " + dir);
     }
-  }
-
-  private void freeze() {
-    String was = freeze(before);
-    String is = freeze(after);
-    if (!was.equals(is)) {
-      String root = Fields.text(Fields.field(after, "freeze"));
-      String with = root.isEmpty() || root.equals(dir) ? "" : " with " + root;
-      lines.add(dir + " " + is + with);
+    for (var it : added(Dirfrag::replicas).filter(it -> before.replicas().containsKey(it._1))) {
+      say("r" + it._1 + "'s replica of " + dir + " has the number " + it._2 + " now");
     }
-  }
-
-  private static String freeze(Value dirfrag) {
-    if (Fields.text(Fields.field(dirfrag, "freeze")).isEmpty()) {
-      return "thaws";
+    for (var flag : List.of(Dirfrag.Flag.EXPORTBOUND, Dirfrag.Flag.IMPORTBOUND)) {
+      sayIf(added(Dirfrag::state).contains(flag), dir + " is held as a bound");
+      sayIf(removed(Dirfrag::state).contains(flag), dir + " is no longer held as a bound");
     }
-    return Fields.truth(Fields.field(dirfrag, "frozen")) ? "is frozen" : "begins to freeze";
+    sayIf(after.isEmpty() && !before.isEmpty(), "nothing is in " + dir);
+    return lines;
   }
 
-  private void pins() {
-    if (differs("authPins")) {
-      lines.add(
-          "pins on "
-              + dir
-              + ": "
-              + Fields.field(before, "authPins")
-              + " → "
-              + Fields.field(after, "authPins"));
-    }
-  }
-
-  private void replicas() {
-    Map<Value, Value> old = Fields.mappings(Fields.field(before, "replicas"));
-    Map<Value, Value> now = Fields.mappings(Fields.field(after, "replicas"));
-    TreeMap<Value, Value> more = new TreeMap<>(now);
-    more.keySet().removeAll(old.keySet());
-    TreeMap<Value, Value> less = new TreeMap<>(old);
-    less.keySet().removeAll(now.keySet());
-    more.keySet().forEach(rank -> lines.add("knows that r" + rank + " holds a replica of " + dir));
-    less.keySet()
-        .forEach(rank -> lines.add("no longer counts r" + rank + " as a holder of " + dir));
-    now.forEach((rank, nonce) -> {
-      if (old.containsKey(rank) && !nonce.equals(old.get(rank))) {
-        lines.add("r" + rank + "'s replica of " + dir + " has the number " + nonce + " now");
-      }
-    });
-  }
-
-  private void bound() {
-    TreeSet<String> was = new TreeSet<>(Fields.texts(Fields.field(before, "state")));
-    TreeSet<String> is = new TreeSet<>(Fields.texts(Fields.field(after, "state")));
-    for (String mark : List.of("EXPORTBOUND", "IMPORTBOUND")) {
-      if (is.contains(mark) != was.contains(mark)) {
-        lines.add(
-            dir + (is.contains(mark) ? " is held as a bound" : " is no longer held as a bound"));
-      }
-    }
-    if (is.contains("EMPTY") && !was.contains("EMPTY")) {
-      lines.add("nothing is in " + dir);
-    }
-  }
-
-  private boolean differs(String field) {
-    return !Fields.field(before, field).equals(Fields.field(after, field));
+  private static String freeze(Dirfrag dirfrag) {
+    return !dirfrag.inFreeze() ? "thaws" : dirfrag.frozen() ? "is frozen" : "begins to freeze";
   }
 }

@@ -1,27 +1,49 @@
 package tern.words.story;
 
-import tern.checker.value.Value;
+import tern.kernel.MdsMap;
+import tern.kernel.Message;
+import tern.kernel.session.Call;
 
-/// A message that was sent and has not arrived.
+/// A message with its channel and the step that sent it.
 ///
-/// @param sentIn the step that sent it; 0 for the start
-public record InFlight(Node from, Node to, Value message, int sentIn) {
-  static InFlight of(Mail.Letter letter) {
-    return new InFlight(letter.from(), letter.to(), letter.message(), letter.sentIn());
+/// @param message a [Message] between ranks, a [Call] to or from a client, or an [MdsMap]
+/// @param sentIn the step that sent the message; 0 if it was in flight in the initial state
+public record InFlight(Node from, Node to, Object message, int sentIn) {
+  public Labels.MessageLabel label() {
+    return switch (message) {
+      case Message it -> Labels.of(it);
+      case Call it -> Labels.of(it);
+      default -> Labels.of((MdsMap) message);
+    };
   }
 
-  /// Its type and number.
+  /// Returns the type and number of the message, such as `MExportDirPrep t1`.
   public String name() {
-    return Words.message(message);
+    return label().name();
   }
 
-  /// What it is about.
+  /// Returns the contents of the message in a few words; may be empty.
   public String about() {
-    return Words.about(message);
+    return label().about();
   }
 
-  /// The same in everyday words.
+  /// Returns the message in everyday words.
   public String says() {
-    return Speech.message(message);
+    return label().says();
+  }
+
+  /// Returns the name and the contents, such as `MExportDirPrep t1 (/a)`.
+  public String title() {
+    return label().title();
+  }
+
+  /// Returns `, sent in step 3`, or an empty string for a message of the initial state.
+  public String sent() {
+    return sentIn == 0 ? "" : ", sent in step " + sentIn;
+  }
+
+  /// Whether the message is one of the ten `MExportDir...` messages of a migration.
+  public boolean isOfMigration() {
+    return name().startsWith("MExportDir");
   }
 }

@@ -1,27 +1,37 @@
 package tern.words.story;
 
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
 import tern.tla.trace.Machine;
+/// A model of the kernel as a [Machine] on which traces are replayed. Also converts between typed
+/// paths and behaviours, whose states are TLA+ values.
 import tern.words.codec.ClusterCodec;
+import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 
-/// A model of the kernel as a machine for traces.
 public final class KernelMachine implements Machine {
+  private static final ClusterCodec CLUSTERS = new ClusterCodec();
+
   private final Model model;
-  private final ClusterCodec clusters = new ClusterCodec();
-  private final EventCodec events = new EventCodec();
 
   public KernelMachine(Model model) {
     this.model = model;
@@ -29,63 +39,95 @@ public final class KernelMachine implements Machine {
 
   @Override
   public Value initial() {
-    return clusters.encode(Cluster.initial(model));
+    return CLUSTERS.encode(Cluster.initial(model));
   }
 
   @Override
   public List<Behaviour.Move> moves(Value state) {
-    return clusters
+    return moves(state, null);
+  }
+
+  /// Returns the steps that match `call`, and encodes only their successors.
+  @Override
+  public List<Behaviour.Move> moves(Value state, @Nullable Call call) {
+    return CLUSTERS
         .decode(state)
         .steps(model)
-        .toJavaStream()
-        .map(step -> new Behaviour.Move(call(step.event()), clusters.encode(step.next())))
-        .toList();
+        .filter(step -> call == null || call.matches(Actions.call(step.event())))
+        .map(step -> move(step.event(), step.next()))
+        .toJavaList();
   }
 
-  /// A way that the explorer found.
+  /// Encodes a finite path.
   public Behaviour behaviour(Path<Cluster, Event> path) {
-    return new Behaviour(clusters.encode(path.initial()), moves(path.steps()).toList());
+    return new Behaviour(CLUSTERS.encode(path.initial()), moves(path.steps().stream()));
   }
 
-  /// A way that the explorer found, and the steps that are repeated for ever from its end on; none
-  /// if nothing happens any more there.
+  /// Encodes a path followed by steps that repeat forever. If `repeated` is empty, the last state
+  /// is final.
   public Behaviour behaviour(Path<Cluster, Event> path, List<Step<Cluster, Event>> repeated) {
-    Behaviour stem = behaviour(path);
-    return new Behaviour(
-        stem.initial(),
-        Stream.concat(stem.moves().stream(), moves(repeated)).toList(),
-        OptionalInt.of(repeated.size()));
+    var moves = moves(Stream.concat(path.steps().stream(), repeated.stream()));
+    return new Behaviour(CLUSTERS.encode(path.initial()), moves, OptionalInt.of(repeated.size()));
   }
 
-  private Stream<Behaviour.Move> moves(List<Step<Cluster, Event>> steps) {
-    return steps.stream()
-        .map(step -> new Behaviour.Move(call(step.event()), clusters.encode(step.next())));
+  private static List<Behaviour.Move> moves(Stream<Step<Cluster, Event>> steps) {
+    return steps.map(step -> move(step.event(), step.next())).toList();
   }
 
-  /// The inverse; a behaviour in which every action is filled in and every step changes something.
+  private static Behaviour.Move move(Event event, Cluster next) {
+    return new Behaviour.Move(Actions.call(event), CLUSTERS.encode(next));
+  }
+
+  /// Decodes a behaviour in which every step names its action with all parameters.
   public static Path<Cluster, Event> path(Behaviour behaviour) {
-    ClusterCodec clusters = ClusterCodec.remembering();
-    EventCodec events = new EventCodec();
-    return new Path<>(
-        clusters.decode(behaviour.initial()),
-        behaviour.moves().stream()
-            .map(move -> new Step<>(event(events, move), clusters.decode(move.next())))
-            .toList());
-  }
-
-  private static Event event(EventCodec events, Behaviour.Move move) {
-    Call call = move.call();
-    if (call == null) {
-      throw new BadTrace("a step without an action");
+    var steps = new ArrayList<Step<Cluster, Event>>();
+    for (var move : behaviour.moves()) {
+      var event =
+          Optional.ofNullable(move.call())
+              .flatMap(Actions::event)
+              .orElseThrow(() -> new BadTrace("a step without an action"));
+      steps.add(new Step<>(event, CLUSTERS.decode(move.next())));
     }
-    return events.decode(new ActionCall(call.action(), List.copyOf(call.parameters().values())));
+    return new Path<>(CLUSTERS.decode(behaviour.initial()), steps);
   }
 
-  private Call call(Event event) {
-    return call(events, event);
+  /// Decodes all states of a behaviour, the initial one first. Returns an empty list if some state
+  /// is not a state of the kernel, or the states disagree on which ranks and clients exist.
+  public static List<Cluster> states(Behaviour behaviour) {
+    try {
+      var states =
+          IntStream.rangeClosed(0, behaviour.moves().size())
+              .mapToObj(step -> CLUSTERS.decode(behaviour.state(step)))
+              .toList();
+      return states.stream().allMatch(it -> hasNodesOf(states.getFirst(), it)) ? states : List.of();
+    } catch (CodecException _) {
+      return List.of();
+    }
   }
 
-  /// An event as a trace has it.
+  private static boolean hasNodesOf(Cluster first, Cluster state) {
+    var ranks = first.mds().keySet();
+    var clients = first.clients().keySet();
+    var maps =
+        state
+            .maps()
+            .valuesIterator()
+            .flatMap(it -> it)
+            .concat(state.mds().valuesIterator().map(Mds::map))
+            .toVector()
+            .append(state.monitor().map());
+    var byRank =
+        Vector.<TreeMap<Rank, ?>>of(state.mds(), state.net(), state.maps())
+            .appendAll(state.net().values())
+            .appendAll(state.calls().values())
+            .appendAll(maps.flatMap(it -> List.of(it.state(), it.incarnation(), it.targets())));
+    return byRank.forAll(it -> it.keySet().equals(ranks))
+        && state.mds().forAll(it -> it._2.rank().equals(it._1))
+        && state.clients().keySet().equals(clients)
+        && state.calls().keySet().equals(clients);
+  }
+
+  /// Returns the call that stands for an event in a trace.
   public static Call call(EventCodec events, Event event) {
     ActionCall call = events.encode(event);
     return Actions.call(call.name(), call.parameters());

@@ -1,12 +1,21 @@
 package tern.words.story;
 
 import java.util.Comparator;
-import tern.checker.value.Value;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Assertion;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.Rank;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.session.Client;
 
-/// Who can act: a rank, the monitor, or a client.
+/// A participant in a trace: a rank, the monitor or a client.
 ///
-/// @param rank the rank, below 0 for who is none
-/// @param client the client's name, or nothing
+/// @param rank the number of the rank; negative for the monitor and for clients
+/// @param client the name of the client; empty for a rank and for the monitor
+
 public record Node(int rank, String client) implements Comparable<Node> {
   public static final Node MONITOR = new Node(-1);
 
@@ -14,19 +23,67 @@ public record Node(int rank, String client) implements Comparable<Node> {
       Comparator.comparing(Node::client)
           .thenComparingInt(node -> node.isMonitor() ? Integer.MAX_VALUE : node.rank());
 
-  /// A rank.
+  /// Creates the node of a rank.
   public Node(int rank) {
     this(rank, "");
   }
 
-  /// A client.
+  public static Node of(Rank rank) {
+    return new Node(rank.number());
+  }
+
+  public static Node of(Client client) {
+    return ofClient(client.name());
+  }
+
   public static Node ofClient(String name) {
     return new Node(-2, name);
   }
 
-  /// How the spec writes a rank or a client.
-  public Value value() {
-    return isClient() ? Value.of(client) : Value.of(rank);
+  /// Returns the node at which an event happens.
+  public static Node at(Event event) {
+    return switch (event) {
+      case Event.AtRank at -> of(at.r());
+      case Event.AtMonitor _ -> MONITOR;
+      case Event.AtClient at -> of(at.c());
+    };
+  }
+
+  /// Returns the sender of the message or map that an event receives, or null if it receives none.
+  public static @Nullable Node sender(Event event) {
+    return switch (event) {
+      case Event.Delivery it -> of(it.p());
+      case Event.Seeing _ -> MONITOR;
+      case Event.Hearing it -> of(it.c());
+      case Event.Listening it -> of(it.r());
+      default -> null;
+    };
+  }
+
+  /// Returns the ranks of a state, followed by its clients.
+  public static List<Node> all(Cluster state) {
+    var ranks = state.mds().keySet().toVector().map(Node::of);
+    return ranks.appendAll(state.clients().keysIterator().map(Node::of)).toJavaList();
+  }
+
+  /// Returns the state of this node, which must be a rank.
+  public Mds mds(Cluster state) {
+    return state.mds().get(new Rank(rank)).get();
+  }
+
+  /// Returns the state of this node, which must be a client.
+  public ClientState clientState(Cluster state) {
+    return state.clients().get(new Client(client)).get();
+  }
+
+  /// Returns the assertion that has failed at this rank or client, or null.
+  public @Nullable Assertion assertion(Cluster state) {
+    return isClient() ? clientState(state).assertion() : mds(state).assertion();
+  }
+
+  /// Whether this node is a rank that has halted or a client that is gone.
+  public boolean isHalted(Cluster state) {
+    return isClient() ? clientState(state).gone() : !isMonitor() && mds(state).halted();
   }
 
   public boolean isMonitor() {
@@ -37,7 +94,7 @@ public record Node(int rank, String client) implements Comparable<Node> {
     return !client.isEmpty();
   }
 
-  /// Ranks in order, then the monitor, then clients.
+  /// Orders the ranks by number, then the monitor, then the clients by name.
   @Override
   public int compareTo(Node other) {
     return ORDER.compare(this, other);

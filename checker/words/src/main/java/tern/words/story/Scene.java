@@ -3,18 +3,19 @@ package tern.words.story;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One step of a story: who did what, which message it took, what changed there.
+/// One step of a trace, described for a reader.
 ///
-/// @param number its number, from 1
+/// @param number the number of the step, from 1
 /// @param title the action with its parameters
-/// @param label the same in a few everyday words; empty if it is unknown
-/// @param plainly the reason without the terms of Ceph
-/// @param reason why, in plain words; empty if the action is unknown
-/// @param actor where it happened
-/// @param arrival the message that the step took, null if it took none
-/// @param changes what changed there, a line each
-/// @param sent what it sent, a line each
-/// @param fate what has become of the actor
+/// @param label the action in a few everyday words; empty if the action is unknown
+/// @param plainly the reason without Ceph's terms
+/// @param reason a sentence that says what happens and why; empty if the action is unknown
+/// @param actor the node that takes the step
+/// @param arrival the message that the step received, or null
+/// @param changes the changes to the actor's state, one per line
+/// @param sent the messages that the step sent, one per line
+/// @param fate the condition of the actor after the step
+
 public record Scene(
     int number,
     String title,
@@ -22,45 +23,31 @@ public record Scene(
     String plainly,
     String reason,
     Node actor,
-    @Nullable Arrival arrival,
+    @Nullable InFlight arrival,
     List<String> changes,
     List<String> sent,
     Fate fate) {
-
-  /// Whether an actor goes on.
+  /// The condition of a node after a step.
   public enum Fate {
-    /// It goes on.
+    /// The node keeps running.
     LIVES,
-    /// It has stopped, in good order.
+    /// The rank has shut down cleanly.
     STOPPED,
-    /// It has failed: no instance of it runs.
+    /// The rank has crashed, or the client is gone.
     HALTED,
-    /// It has died of an assertion.
+    /// An assertion has failed at the node.
     DIED
   }
-
-  /// A message that arrives.
-  ///
-  /// @param message its name and number
-  /// @param about what it says, in a few words; may be empty
-  /// @param says the same in everyday words
-  /// @param sentIn the step that sent it, 0 if it was under way at the start
-  public record Arrival(Node from, String message, String about, String says, int sentIn) {}
 
   public Scene {
     changes = List.copyOf(changes);
     sent = List.copyOf(sent);
   }
 
-  /// The step in one short line: what the message says, if it takes one, and what is done unless
-  /// that is to handle it.
+  /// Returns the step in one short line: the received message in everyday words, if any, and the
+  /// label, unless the action merely handles that message.
   public String caption() {
-    if (arrival == null) {
-      return label;
-    }
-    return "“"
-        + arrival.says()
-        + "”"
-        + (title.contains("Handle") || label.isEmpty() ? "" : ": " + label);
+    var action = title.contains("Handle") || label.isEmpty() ? "" : ": " + label;
+    return arrival == null ? label : "“" + arrival.says() + "”" + action;
   }
 }

@@ -3,24 +3,26 @@ package tern.words.why;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Property;
 import tern.tla.trace.Behaviour;
+import tern.tla.trace.Fields;
 import tern.words.causality.Breach;
-import tern.words.story.Claims;
 import tern.words.story.KernelMachine;
 import tern.words.story.Node;
-import tern.words.story.Story;
 
-/// What is wrong at the end of a behaviour, in words, and what would repair it.
+/// Describes the violations at the end of a trace, and the repairs that remove them.
 public final class Endings {
-
-  /// The name of the repair that removes a violation, if one is known.
+  /// Maps the name of an assertion or a property to the repair that removes its violation, if
+  /// known.
   @FunctionalInterface
   public interface Repairs extends Function<String, Optional<String>> {
     Repairs NONE = _ -> Optional.empty();
@@ -31,44 +33,45 @@ public final class Endings {
   private final List<String> lines = new ArrayList<>();
   private final List<String> violated = new ArrayList<>();
 
-  private Endings(Repairs repairs) {
+  private Endings(Value state, List<Breach> breaches, Repairs repairs) {
     this.repairs = repairs;
-  }
-
-  /// How a behaviour of `model` ends; `otherwise` is the headline when nothing is wrong.
-  public static Ending of(Model model, Behaviour behaviour, Repairs repairs, String otherwise) {
-    List<Breach> breaches = Breach.at(model, KernelMachine.path(behaviour));
-    Endings endings = of(behaviour.last(), breaches, repairs);
-    if (!breaches.isEmpty()) {
-      endings.lines.addFirst("Why: " + Why.of(model, behaviour, breaches));
+    var decoded = KernelMachine.states(new Behaviour(state, List.of()));
+    if (decoded.isEmpty()) {
+      foreignAborts(state);
     }
-    return endings.ending(otherwise);
-  }
-
-  /// What is wrong in a state, without a word about how that came to be.
-  public static Ending at(Value state, List<Breach> breaches, Repairs repairs) {
-    return of(state, breaches, repairs).ending("");
-  }
-
-  private static Endings of(Value state, List<Breach> breaches, Repairs repairs) {
-    Endings endings = new Endings(repairs);
-    endings.deaths(state);
+    for (var cluster : decoded) {
+      Node.all(cluster).forEach(node -> aborted(node, node.assertion(cluster)));
+    }
     for (Breach breach : breaches) {
       switch (breach) {
-        case Breach.Death _ -> {} // told by name and rank already
-        case Breach.Broken(var property) -> endings.violated(property, "does not hold here");
-        case Breach.Forbidden(var property) ->
-            endings.violated(property, "does not allow the last step");
+        case Breach.Death _ -> {} // described above, with its node
+        case Breach.Broken(var property) -> violated(property, "does not hold here");
+        case Breach.Forbidden(var property) -> violated(property, "does not allow the last step");
       }
     }
-    return endings;
   }
 
-  /// The same as far as it can be told without knowing the model.
-  public static Ending of(Behaviour behaviour, String otherwise) {
-    Endings endings = new Endings(Repairs.NONE);
-    endings.deaths(behaviour.last());
+  /// Describes and explains the end of a trace of `model`.
+  ///
+  /// @param otherwise the headline if there is no violation
+  public static Ending of(Model model, Behaviour behaviour, Repairs repairs, String otherwise) {
+    var path = KernelMachine.path(behaviour);
+    var breaches = Breach.at(model, path);
+    var endings = new Endings(behaviour.last(), breaches, repairs);
+    if (!breaches.isEmpty()) {
+      endings.lines.addFirst("Why: " + Why.of(model, path, breaches));
+    }
     return endings.ending(otherwise);
+  }
+
+  /// Describes the violations in a state, without explaining how they came about.
+  public static Ending at(Value state, List<Breach> breaches, Repairs repairs) {
+    return new Endings(state, breaches, repairs).ending("");
+  }
+
+  /// Describes the end of a trace whose model is unknown. Only failed assertions can be detected.
+  public static Ending of(Behaviour behaviour, String otherwise) {
+    return new Endings(behaviour.last(), List.of(), Repairs.NONE).ending(otherwise);
   }
 
   private Ending ending(String otherwise) {
@@ -78,22 +81,28 @@ public final class Endings {
     return new Ending(true, "✗ " + String.join(" ✗ ", headlines), lines, violated);
   }
 
-  private void deaths(Value state) {
-    for (Node node : Story.nodes(state)) {
-      String name = Claims.assertion(state, node);
-      if (!name.isEmpty()) {
-        violated.add(name);
-        headlines.add(node + " aborts on assertion " + name + ".");
-        Arrays.stream(Assertion.values())
-            .filter(assertion -> assertion.toString().equals(name))
-            .forEach(assertion ->
-                lines.add(
-                    assertion.sentence()
-                        + " "
-                        + assertion.ceph()
-                        + " asserts that this cannot happen."));
-        repairs.apply(name).or(() -> repairs.apply("NoAssertionInv")).ifPresent(this::repair);
-      }
+  /// Finds failed assertions in a state of an edited spec, provided that it still has the field.
+  private void foreignAborts(Value state) {
+    var ranks = Fields.get(state, "mds").filter(Fields::isFunction).map(Fields::mappings);
+    ranks
+        .orElse(Map.of())
+        .forEach((rank, mds) -> {
+          var name = Fields.isFunction(mds) ? Fields.get(mds, "assertion").orElse(null) : null;
+          if (name instanceof Str it && !it.text().isEmpty()) {
+            violated.add(it.text());
+            headlines.add("r" + rank + " aborts on assertion " + it.text() + ".");
+          }
+        });
+  }
+
+  private void aborted(Node node, @Nullable Assertion assertion) {
+    if (assertion != null) {
+      var name = assertion.toString();
+      violated.add(name);
+      headlines.add(node + " aborts on assertion " + name + ".");
+      lines.add(
+          assertion.sentence() + " " + assertion.ceph() + " asserts that this cannot happen.");
+      repairs.apply(name).or(() -> repairs.apply("NoAssertionInv")).ifPresent(this::repair);
     }
   }
 
@@ -108,12 +117,8 @@ public final class Endings {
   }
 
   private void repair(String name) {
-    String sentence =
-        Arrays.stream(Repair.values())
-            .filter(repair -> repair.toString().equals(name))
-            .map(repair -> ": " + repair.sentence())
-            .findFirst()
-            .orElse("");
-    lines.add("Repair " + name + sentence);
+    var repair =
+        Arrays.stream(Repair.values()).filter(it -> it.toString().equals(name)).findFirst();
+    lines.add("Repair " + name + repair.map(it -> ": " + it.sentence()).orElse(""));
   }
 }

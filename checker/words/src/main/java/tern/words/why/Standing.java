@@ -4,138 +4,87 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import tern.checker.value.Value;
-import tern.tla.trace.Fields;
-import tern.words.story.Claims;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Rank;
+import tern.kernel.session.Session;
 import tern.words.story.Node;
+import tern.words.story.Side;
 import tern.words.story.Words;
 
-/// Where a rank stands at some moment, each fact with the step since which it is so.
+/// Describes the state of a rank at one point of a trace, with the step since which each fact has
+/// held. Each description is a predicate whose subject is the rank.
 ///
-/// @param step after how many steps
-record Standing(Chronicle chronicle, Node node, int step) {
+/// @param step the number of steps taken so far
 
-  /// One side of migrations.
-  ///
-  /// @param field the rank's field
-  /// @param name what an entry of it is called
-  /// @param preposition what the peer's name comes behind
-  record Side(String field, String name, String preposition) {
-    static final Side EXPORT = new Side("exports", "export", "to");
-    static final Side IMPORT = new Side("imports", "import", "from");
-    static final List<Side> BOTH = List.of(EXPORT, IMPORT);
+record Standing(TraceIndex trace, Node node, int step) {
+  Mds mds() {
+    return node.mds(trace.state(step));
+  }
 
-    Side other() {
-      return equals(EXPORT) ? IMPORT : EXPORT;
+  private int since(Function<Mds, ?> reading) {
+    return trace.since(step, state -> reading.apply(node.mds(state)));
+  }
+
+  /// Whether the rank has a migration of `dir` on this side.
+  boolean has(Side side, Dir dir) {
+    return side.of(mds(), dir).isPresent();
+  }
+
+  /// Whether the rank has or has had a migration of `dir` on this side.
+  boolean everHad(Side side, Dir dir) {
+    return has(side, dir) || since(mds -> side.of(mds, dir).isPresent()) > 0;
+  }
+
+  /// Describes a migration or its absence: `has an import of /a from r0 (t1), DISCOVERED since step
+  /// 4 (HandleExportDiscover)`.
+  String migration(Side side, Dir dir) {
+    int since = since(mds -> side.of(mds, dir).map(Side.Migration::phase));
+    var now = side.of(mds(), dir).orElse(null);
+    if (now != null) {
+      return "has an %s of %s %s (t%s), %s since %s"
+          .formatted(side, dir, side.peer(now), now.tid(), now.phase(), trace.cite(since));
     }
-
-    /// The entry of a dirfrag.
-    Optional<Value> entry(Value mds, String dir) {
-      return Fields.get(Fields.field(mds, field), dir);
-    }
-  }
-
-  private Value mds() {
-    return chronicle.rank(node, step);
-  }
-
-  private int since(Function<Value, Object> reading) {
-    return chronicle.since(node, step, reading);
-  }
-
-  /// Whether there is such a migration of a dirfrag now.
-  boolean has(Side side, String dir) {
-    return side.entry(mds(), dir).isPresent();
-  }
-
-  /// Whether there has been one, now or before.
-  boolean everHad(Side side, String dir) {
-    return has(side, dir) || since(mds -> side.entry(mds, dir).isPresent()) > 0;
-  }
-
-  /// `has an import of /a from r0 (t1), DISCOVERED since step 4 (HandleExportDiscover)`, or that
-  /// there is none.
-  String tell(Side side, String dir) {
-    Optional<Value> entry = side.entry(mds(), dir);
-    if (entry.isPresent()) {
-      Value now = entry.get();
-      UnaryOperator<Value> phase = it -> Fields.field(it, "state");
-      int since = since(mds -> side.entry(mds, dir).map(phase));
-      return "has an %s of %s %s r%s (t%s), %s since %s"
-          .formatted(
-              side.name(),
-              dir,
-              side.preposition(),
-              Fields.field(now, "peer"),
-              Fields.field(now, "tid"),
-              Fields.text(phase.apply(now)),
-              chronicle.cite(since));
-    }
-    int since = since(mds -> side.entry(mds, dir).isPresent());
     return since == 0
-        ? "has never had an %s of %s".formatted(side.name(), dir)
-        : "has no %s of %s any more: it ended in %s"
-            .formatted(side.name(), dir, chronicle.cite(since));
+        ? "has never had an %s of %s".formatted(side, dir)
+        : "has no %s of %s any more: it ended in %s".formatted(side, dir, trace.cite(since));
   }
 
-  /// Whether a dirfrag is in the cache, if that has changed: `has not had /a in its cache since
-  /// step 12 (TrimDirfrag)`.
-  Optional<String> cached(String dir) {
-    int since = since(mds -> Fields.get(Fields.field(mds, "cache"), dir).isPresent());
-    boolean held = Fields.get(Fields.field(mds(), "cache"), dir).isPresent();
-    return since == 0 || held
+  /// Describes when a dirfrag left the cache; empty if it is cached or never was.
+  Optional<String> uncached(Dir dir) {
+    int since = since(mds -> mds.holds(dir));
+    return since == 0 || mds().holds(dir)
         ? Optional.empty()
-        : Optional.of("has not had %s in its cache since %s".formatted(dir, chronicle.cite(since)));
+        : Optional.of("has not had %s in its cache since %s".formatted(dir, trace.cite(since)));
   }
 
-  /// Which of its clients' sessions are not open: `has had the session of c1 in closing since step
-  /// 12 (ShutdownSessions)`.
+  /// Describes each client session that is not open.
   List<String> sessions() {
-    List<String> sessions = new ArrayList<>();
-    for (String client : Fields.names(sessionsOf(mds()))) {
-      String state = session(mds(), client);
-      if (!state.equals("open")) {
-        int since = since(mds -> session(mds, client));
-        sessions.add(
-            "has had the session of %s in %s since %s"
-                .formatted(client, state, chronicle.cite(since)));
+    var facts = new ArrayList<String>();
+    for (var it : mds().sessionMap().sessions().mapValues(Session::state)) {
+      if (it._2 != Session.State.OPEN) {
+        int since = since(mds -> mds.sessionMap().sessions().get(it._1).map(Session::state));
+        facts.add(
+            "has had the session of %s in %s since %s".formatted(it._1, it._2, trace.cite(since)));
       }
     }
-    return sessions;
+    return facts;
   }
 
-  private static Value sessionsOf(Value mds) {
-    return Fields.field(Fields.field(mds, "sessionMap"), "sessions");
-  }
-
-  private static String session(Value mds, String client) {
-    return Fields.get(sessionsOf(mds), client)
-        .map(session -> Fields.text(Fields.field(session, "state")))
-        .orElse("");
-  }
-
-  /// Which state it is in itself: `has been in resolve since step 27 (HandleMdsMap)`.
+  /// Describes the rank's own state: `has been in resolve since step 27 (HandleMdsMap)`.
   String own() {
-    String own = Claims.state(mds(), node);
-    int since = since(mds -> Claims.state(mds, node));
-    return "has been %s since %s".formatted(Words.state(own), chronicle.cite(since));
+    return "has been " + Words.state(mds().state()) + " since " + trace.cite(since(Mds::state));
   }
 
-  /// Which of some ranks are not active, as far as this one knows: `has known since step 5
+  /// Describes the state of `other` in the rank's map, unless it is active: `has known since step 5
   /// (HandleMdsMap) that r1 is stopping`.
-  List<String> states(List<Node> about) {
-    List<String> states = new ArrayList<>();
-    for (Node other : about) {
-      String state = Claims.state(mds(), other);
-      if (!state.equals("active")) {
-        int since = since(mds -> Claims.state(mds, other));
-        String who = other.equals(node) ? "it" : other.toString();
-        states.add(
-            "has known since %s that %s is %s"
-                .formatted(chronicle.cite(since), who, Words.state(state)));
-      }
-    }
-    return states;
+  Optional<String> view(Rank other) {
+    var state = mds().map().stateOf(other);
+    var since = trace.cite(since(mds -> mds.map().stateOf(other)));
+    var who = Node.of(other).equals(node) ? "it" : "r" + other;
+    return state == MdsMap.State.ACTIVE
+        ? Optional.empty()
+        : Optional.of("has known since %s that %s is %s".formatted(since, who, Words.state(state)));
   }
 }

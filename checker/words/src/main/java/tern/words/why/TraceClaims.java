@@ -1,11 +1,12 @@
 package tern.words.why;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tern.checker.value.Value;
 import tern.kernel.Assertion;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
@@ -44,42 +45,22 @@ public final class TraceClaims {
     ClusterCodec clusters = ClusterCodec.among(names);
     for (int i = 0; i < trace.steps().size(); i++) {
       Step step = trace.steps().get(i);
-      requireNames(trace, step, events);
-      requireNames(trace, step, "state " + i, clusters);
-    }
-  }
+      Call call = Objects.requireNonNullElse(step.call(), new Call(Call.INIT));
 
-  private static void requireNames(Trace trace, Step step, EventCodec events) {
-    Call call = step.call();
-    if (call == null) {
-      return;
-    }
-    call.parameters()
-        .forEach((name, value) -> {
-          try {
-            events.check(call.action(), name, value);
-          } catch (CodecException e) {
-            throw bad(trace, step, call.action(), e);
-          }
-        });
-  }
-
-  /// A state of another form is not refused: it may be one of another version of the spec.
-  private static void requireNames(Trace trace, Step step, String what, ClusterCodec clusters) {
-    Value state = step.state();
-    try {
-      if (state != null) {
-        clusters.decode(state);
+      try {
+        call.parameters().forEach((name, value) -> events.check(call.action(), name, value));
+      } catch (CodecException e) {
+        throw new BadTrace(trace.file(), step.line(), call.action() + ": " + e.getMessage());
       }
-    } catch (CodecException e) {
-      if (e.isForeign()) {
-        throw bad(trace, step, what, e);
+      try {
+        Optional.ofNullable(step.state()).ifPresent(clusters::decode);
+      } catch (CodecException e) {
+        // A state with other fields is accepted: it may come from another version of the spec.
+        if (e.isForeign()) {
+          throw new BadTrace(trace.file(), step.line(), "state " + i + ": " + e.getMessage());
+        }
       }
     }
-  }
-
-  private static BadTrace bad(Trace trace, Step step, String what, CodecException e) {
-    return new BadTrace(trace.file(), step.line(), what + ": " + e.getMessage());
   }
 
   private static void requireViolable(Trace trace, Set<String> more) {

@@ -1,300 +1,247 @@
 package tern.words.why;
 
-import java.util.ArrayList;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
-import tern.checker.value.Value;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Fields;
+import tern.kernel.importing.Import;
+import tern.kernel.journal.Entry;
+import tern.kernel.session.Client;
+import tern.kernel.session.Session;
 import tern.words.story.Claims;
 import tern.words.story.Node;
-import tern.words.story.Story;
 import tern.words.story.Words;
 
-/// What a state that a property does not allow looks like, and which steps made it so.
-final class WhyBroken {
-  private final Chronicle chronicle;
-  private final Cause cause;
-  private final List<Node> ranks;
-  private final List<String> sentences = new ArrayList<>();
+/// Describes how the last state violates an invariant, and which steps brought that about.
 
-  private WhyBroken(Chronicle chronicle) {
-    this.chronicle = chronicle;
-    this.cause = new Cause(chronicle);
-    this.ranks =
-        Story.ranks(chronicle.behaviour().last()).stream()
-            .filter(rank -> !Claims.isHalted(chronicle.rank(rank, chronicle.steps())))
-            .toList();
+final class WhyBroken extends Paragraph {
+  WhyBroken(TraceIndex trace) {
+    super(trace);
   }
 
-  /// A sentence for each part; none of a property of which nothing more is to be said than its
-  /// step.
-  static List<String> of(Model model, Chronicle chronicle, String property) {
-    WhyBroken why = new WhyBroken(chronicle);
+  /// Returns the sentences; none for a property that has no specific explanation.
+  List<String> explain(Model model, String property) {
+    var running = end.mds().values().reject(Mds::halted);
     switch (property) {
-      case "CapsInv" -> why.sentences.addAll(WhyCaps.of(model, chronicle));
-      case "SessionsAccountedInv" ->
-          why.ranks.forEach(rank -> {
-            if (!why.marks(rank)) {
-              why.counted(rank);
-            }
-          });
-      case "FlagsAccountedInv" -> why.ranks.forEach(why::files);
-      case "EvictionInv" -> why.ranks.forEach(why::evictions);
-      case "BlacklistInv" -> why.ranks.forEach(why::spared);
-      case "UnmountInv" -> Story.clients(chronicle.behaviour().last()).forEach(why::unmount);
-      case "QueueMovesInv" -> why.ranks.forEach(why::queue);
-      case "QuietOwnerInv" -> why.dirs("cache").forEach(why::owner);
-      case "DurableOwnerInv" -> why.dirs("durable").forEach(why::durable);
+      case "CapsInv" -> sentences.addAll(new WhyCaps(trace).explain(model));
+      case "SessionsAccountedInv" -> running.forEach(this::marks);
+      case "FlagsAccountedInv" -> running.forEach(this::files);
+      case "EvictionInv" -> running.forEach(this::evictions);
+      case "BlacklistInv" -> running.forEach(this::spared);
+      case "UnmountInv" -> end.clients().keySet().forEach(c -> running.forEach(r -> unmount(c, r)));
+      case "QueueMovesInv" -> running.forEach(this::queue);
+      case "QuietOwnerInv" -> dirs(Mds::cache).forEach(this::owner);
+      case "DurableOwnerInv" -> dirs(Mds::durable).forEach(this::durable);
       default -> {}
     }
-    return why.sentences;
+    return sentences;
   }
 
-  private Value now(Node node) {
-    return chronicle.known(node, chronicle.steps());
+  /// Returns `since step 3 (Halt)`, or `from the start` if `reading` has never changed.
+  private String since(Function<Cluster, ?> reading) {
+    return since(reading, "from the start");
   }
 
-  /// `since step 3 (Halt), ...`, or that it was never otherwise.
-  private String since(Node node, Function<Value, Object> reading, String never) {
-    OptionalInt since = cause.since(node, reading);
-    return since.isEmpty() ? never : "since " + cause.tell(since.getAsInt());
+  private String since(Function<Cluster, ?> reading, String never) {
+    int since = trace.since(last, reading);
+    return since == 0 ? never : "since " + trace.cause(since);
   }
 
-  /// Sessions with more marks of imports, or fewer, than there are imports that mark them; whether
-  /// there are any.
-  private boolean marks(Node rank) {
+  /// Describes each session whose count of import marks differs from the imports that mark it. If
+  /// there is no such session, compares the rank's total count instead.
+  private void marks(Mds rank) {
     int told = sentences.size();
-    for (String client : Fields.names(Fields.field(sessionMap(now(rank)), "sessions"))) {
-      int marks = marked(now(rank), client);
-      int marking = Marks.of(now(rank), client);
-      if (marks != marking) {
-        sentences.add(
-            "At %s the session of %s is marked by %s, %s; but %s that mark it there, %s."
-                .formatted(
-                    rank,
-                    client,
-                    count(marks),
-                    since(rank, mds -> marked(mds, client), "from the start"),
-                    marking == 0 ? "there are no imports any more" : "there are " + marking,
-                    since(rank, mds -> Marks.of(mds, client), "from the start")));
+    for (var client : rank.sessionMap().sessions().keySet()) {
+      var marks = at(rank, mds -> marked(mds, client));
+      var imports = at(rank, mds -> marking(mds, client));
+      if (!marks.apply(end).equals(imports.apply(end))) {
+        say(
+            "At r%s the session of %s is marked by %s, %s; but %s that mark it there, %s.",
+            rank.rank(),
+            client,
+            count(marks.apply(end)),
+            since(marks),
+            thereAre(imports.apply(end)),
+            since(imports));
       }
     }
-    return sentences.size() > told;
-  }
-
-  /// That a rank counts imports that mark sessions of which there are none, or the other way round.
-  private void counted(Node rank) {
-    Function<Value, Object> count = mds -> Fields.number(Fields.field(mds, "importing"));
-    Function<Value, Object> under = Marks::counted;
-    if (!count.apply(now(rank)).equals(under.apply(now(rank)))) {
-      sentences.add(
-          "%s counts %s that may have marked sessions, %s; but %s such import is in progress there, %s."
-              .formatted(
-                  rank,
-                  count((int) count.apply(now(rank))),
-                  since(rank, count, "from the start"),
-                  under.apply(now(rank)).equals(0) ? "no" : under.apply(now(rank)),
-                  since(rank, under, "from the start")));
+    int imports = started(rank);
+    if (sentences.size() == told && rank.importing() != imports) {
+      say(
+          "r%s counts %s that may have marked sessions, %s; but %s such import is in progress there, %s.",
+          rank.rank(),
+          count(rank.importing()),
+          since(at(rank, Mds::importing)),
+          imports == 0 ? "no" : imports,
+          since(at(rank, WhyBroken::started)));
     }
   }
 
-  /// Files that are pinned by more imports than there are, or by fewer.
-  private void files(Node rank) {
-    Function<Value, Value> pins = mds -> Fields.field(sessionMap(mds), "importingCaps");
-    for (String dir : Fields.names(pins.apply(now(rank)))) {
-      Function<Value, Object> pinned = mds -> Fields.get(pins.apply(mds), dir).map(Fields::number);
-      int bringing = Marks.ofFile(now(rank), dir);
-      int pinning = Fields.number(Fields.field(pins.apply(now(rank)), dir));
-      if (pinning != bringing) {
-        sentences.add(
-            "At %s the file in %s is pinned by %s, %s; but %s that bring caps for it, %s."
-                .formatted(
-                    rank,
-                    dir,
-                    count(pinning),
-                    since(rank, pinned, "from the start"),
-                    bringing == 0 ? "there are no imports any more" : "there are " + bringing,
-                    since(rank, mds -> Marks.ofFile(mds, dir), "from the start")));
+  private static int marked(Mds mds, Client client) {
+    return mds.sessionMap().sessions().get(client).map(Session::importing).getOrElse(0);
+  }
+
+  /// Counts the pending journal entries and the acknowledged imports that mark a client's session.
+  private static int marking(Mds mds, Client client) {
+    return mds.imports()
+            .count(it -> it._2 instanceof Import.Acking a && a.sessions().containsKey(client))
+        + mds.journal()
+            .count(entry ->
+                switch (entry) {
+                  case Entry.EImportStart it -> it.sessions().containsKey(client);
+                  case Entry.ESessions it -> it.sessions().containsKey(client);
+                  case Entry.ERejoinSessions it -> it.sessions().containsKey(client);
+                  default -> false;
+                });
+  }
+
+  /// Counts the imports whose start is being journalled or has been acknowledged.
+  private static int started(Mds mds) {
+    return mds.journal().count(it -> it instanceof Entry.EImportStart)
+        + mds.imports().count(it -> it._2 instanceof Import.Acking);
+  }
+
+  /// Describes each file whose count of import pins differs from the imports that bring its caps.
+  private void files(Mds rank) {
+    for (var pins : rank.sessionMap().importingCaps()) {
+      var imports = at(rank, mds -> bringing(mds, pins._1));
+      if (!pins._2.equals(imports.apply(end))) {
+        say(
+            "At r%s the file in %s is pinned by %s, %s; but %s that bring caps for it, %s.",
+            rank.rank(),
+            pins._1,
+            count(pins._2),
+            since(at(rank, mds -> mds.sessionMap().importingCaps().get(pins._1))),
+            thereAre(imports.apply(end)),
+            since(imports));
       }
     }
+  }
+
+  private static int bringing(Mds mds, Dir dir) {
+    return mds.imports()
+            .count(it -> it._2 instanceof Import.Taken t && t.peerExports().containsKey(dir))
+        + mds.journal().count(it -> it instanceof Entry.ESessions e && e.dir().equals(dir));
   }
 
   private static String count(int imports) {
     return imports == 1 ? "1 import" : imports + " imports";
   }
 
-  private static Value sessionMap(Value mds) {
-    return Fields.field(mds, "sessionMap");
+  private static String thereAre(int imports) {
+    return imports == 0 ? "there are no imports any more" : "there are " + imports;
   }
 
-  private static int marked(Value mds, String client) {
-    return session(mds, client)
-        .map(session -> Fields.number(Fields.field(session, "importing")))
-        .orElse(0);
-  }
-
-  private static Optional<Value> session(Value mds, String client) {
-    return Fields.get(Fields.field(sessionMap(mds), "sessions"), client);
-  }
-
-  /// Who was evicted, and what the client knows of a session with the rank.
-  private void evictions(Node rank) {
-    for (String name : Fields.texts(Fields.field(sessionMap(now(rank)), "evicted"))) {
-      Node client = Node.ofClient(name);
-      Function<Value, Object> here = mds -> session(mds, name).isPresent();
-      Function<Value, Object> there =
-          state -> Fields.get(Fields.field(state, "sessions"), rank.value()).map(Fields::text);
-      Optional<?> state = (Optional<?>) there.apply(now(client));
-      sentences.add(
-          "%s has had a session of %s %s; %s %s."
-              .formatted(
-                  rank,
-                  name,
-                  since(rank, here, "from the start"),
-                  name,
-                  state.isPresent()
-                      ? "has it as %s %s"
-                          .formatted(state.get(), since(client, there, "from the start"))
-                      : "has had none with %s %s"
-                          .formatted(rank, since(client, there, "at any time"))));
+  /// Describes the session of each evicted client, as the rank and as the client see it.
+  private void evictions(Mds rank) {
+    for (var client : rank.sessionMap().evicted()) {
+      var session = at(client, it -> it.sessions().get(rank.rank()));
+      var view =
+          session
+              .apply(end)
+              .map(it -> "has it as " + it + " " + since(session))
+              .getOrElse("has had none with r" + rank.rank() + " " + since(session, "at any time"));
+      var since = since(at(rank, mds -> mds.sessionMap().sessions().containsKey(client)));
+      say("r%s has had a session of %s %s; %s %s.", rank.rank(), client, since, client, view);
     }
   }
 
-  /// The sessions that a rank keeps for blacklisted clients.
-  private void spared(Node rank) {
-    for (String client : Claims.blacklist(sessionMap(now(rank)))) {
-      if (session(now(rank), client).isPresent() && marked(now(rank), client) == 0) {
-        sentences.add(
-            "%s has known that %s is blacklisted %s. No import has marked its session %s, but the session is still there."
-                .formatted(
-                    rank,
-                    client,
-                    since(
-                        rank,
-                        mds -> Claims.blacklist(sessionMap(mds)).contains(client),
-                        "from the start"),
-                    since(rank, mds -> marked(mds, client), "at any time")));
+  /// Describes the sessions that a rank keeps for blacklisted clients without an import mark.
+  private void spared(Mds rank) {
+    for (var client : rank.sessionMap().blacklist()) {
+      if (rank.sessionMap().sessions().containsKey(client) && marked(rank, client) == 0) {
+        say(
+            "r%s has known that %s is blacklisted %s. No import has marked its session %s, but the session is still there.",
+            rank.rank(),
+            client,
+            since(at(rank, mds -> mds.sessionMap().blacklist().contains(client))),
+            since(at(rank, mds -> marked(mds, client)), "at any time"));
       }
     }
   }
 
-  /// The sessions that a client still waits for, and when imports have marked them.
-  private void unmount(Node client) {
-    if (!Claims.isUnmounting(now(client))) {
+  /// Describes the session that an unmounting client still has with a rank, if any.
+  private void unmount(Client client, Mds rank) {
+    var state = Node.of(client).clientState(end);
+    int marks = marked(rank, client);
+    if (state.unmounting() && state.sessions().containsKey(rank.rank())) {
+      say(
+          "%s has been unmounting %s, and still has a session with r%s. There it has been marked by %s %s. No request to close it is in flight.",
+          client,
+          since(at(client, ClientState::unmounting)),
+          rank.rank(),
+          marks == 0 ? "no import" : count(marks),
+          since(at(rank, mds -> marked(mds, client))));
+    }
+  }
+
+  /// Describes exports that are queued although no export is in progress.
+  private void queue(Mds rank) {
+    var queued = rank.exportQueue().entries().map(it -> it.dir() + " to r" + it.dest());
+    if (!queued.isEmpty() && rank.exports().isEmpty()) {
+      say(
+          "In the queue of r%s the export of %s waits %s, and r%s has had no export in progress %s.",
+          rank.rank(),
+          Words.and(queued),
+          since(at(rank, mds -> mds.exportQueue().entries())),
+          rank.rank(),
+          since(at(rank, mds -> mds.exports().isEmpty()), "at any time"));
+    }
+  }
+
+  /// Returns every dirfrag that is a key of `field` at some rank in some state of the trace.
+  private TreeSet<Dir> dirs(Function<Mds, TreeMap<Dir, ?>> field) {
+    var ranks = Vector.rangeClosed(0, last).flatMap(step -> trace.state(step).mds().values());
+    return TreeSet.ofAll(ranks.flatMap(mds -> field.apply(mds).keySet()));
+  }
+
+  /// If no rank owns a dirfrag, describes when each rank lost it and where it is ambiguous.
+  private void owner(Dir dir) {
+    Function<Mds, Boolean> owns =
+        mds -> !mds.halted() && Claims.authority(mds, dir).equals("(" + mds.rank() + ")");
+    if (end.mds().values().exists(owns::apply)) {
       return;
     }
-    for (Node rank : ranks) {
-      if (Fields.get(Fields.field(now(client), "sessions"), rank.value()).isPresent()) {
-        int marks = marked(now(rank), client.client());
-        sentences.add(
-            "%s has been unmounting %s, and still has a session with %s. There it has been marked by %s %s. No request to close it is in flight."
-                .formatted(
-                    client,
-                    since(client, Claims::isUnmounting, "from the start"),
-                    rank,
-                    marks == 0 ? "no import" : count(marks),
-                    since(rank, mds -> marked(mds, client.client()), "from the start")));
+    say("No rank owns %s.", dir);
+    for (var rank : end.mds().values()) {
+      if (since(rank, owns) > 0) {
+        say("r%s has not owned it since %s.", rank.rank(), trace.cause(since(rank, owns)));
+      }
+      for (var dirfrag : rank.cache().get(dir).filter(it -> it.dirAuth().isAmbiguous())) {
+        say(
+            "r%s has it as %s, not settled, %s.",
+            rank.rank(),
+            Words.auth(dirfrag.dirAuth()),
+            since(at(rank, mds -> Claims.dirAuth(mds, dir))));
       }
     }
   }
 
-  /// What waits in a queue, and since when nothing is under way that it could wait for.
-  private void queue(Node rank) {
-    Function<Value, Object> entries =
-        mds -> Fields.field(Fields.field(mds, "exportQueue"), "entries");
-    List<Value> waiting = Fields.sequence((Value) entries.apply(now(rank)));
-    if (!waiting.isEmpty() && Fields.names(Fields.field(now(rank), "exports")).isEmpty()) {
-      List<String> names =
-          waiting.stream()
-              .map(entry ->
-                  "%s to r%s"
-                      .formatted(
-                          Fields.text(Fields.field(entry, "dir")), Fields.field(entry, "dest")))
-              .toList();
-      sentences.add(
-          "In the queue of %s the export of %s waits %s, and %s has had no export in progress %s."
-              .formatted(
-                  rank,
-                  Chronicle.and(names),
-                  since(rank, entries, "from the start"),
-                  rank,
-                  since(
-                      rank,
-                      mds -> Fields.names(Fields.field(mds, "exports")).isEmpty(),
-                      "at any time")));
-    }
-  }
-
-  /// The dirfrags of which a field of some rank has spoken at any time.
-  private Set<String> dirs(String field) {
-    Set<String> dirs = new TreeSet<>();
-    for (int step = 0; step <= chronicle.steps(); step++) {
-      for (Node rank : Story.ranks(chronicle.behaviour().last())) {
-        dirs.addAll(Fields.names(Fields.field(chronicle.rank(rank, step), field)));
-      }
-    }
-    return dirs;
-  }
-
-  /// What each rank takes for the owner of a dirfrag that is nobody's.
-  private void owner(String dir) {
-    List<Node> all = Story.ranks(chronicle.behaviour().last());
-    if (all.stream().anyMatch(rank -> owns(now(rank), rank, dir))) {
+  /// If no durable journal claims a dirfrag, describes when each journal stopped claiming it.
+  private void durable(Dir dir) {
+    if (end.mds().values().exists(mds -> mds.durable().containsKey(dir))) {
       return;
     }
-    sentences.add("No rank owns %s.".formatted(dir));
-    for (Node rank : all) {
-      cause
-          .since(rank, mds -> owns(mds, rank, dir))
-          .ifPresent(step ->
-              sentences.add("%s has not owned it since %s.".formatted(rank, cause.tell(step))));
-      Function<Value, Object> pair =
-          mds -> Claims.dirfrag(mds, dir).map(it -> Words.auth(Fields.field(it, "dirAuth")));
-      if (Claims.isInDoubt(now(rank), dir)) {
-        sentences.add(
-            "%s has it as %s, not settled, %s."
-                .formatted(
-                    rank,
-                    ((Optional<?>) pair.apply(now(rank))).orElseThrow(),
-                    since(rank, pair, "from the start")));
+    say("%s is in no durable journal.", dir);
+    for (var rank : end.mds().values()) {
+      int step = since(rank, mds -> mds.durable().get(dir));
+      if (step > 0) {
+        var entry =
+            trace
+                .completed(step)
+                .map(it ->
+                    ", when "
+                        + it.title()
+                        + " became durable, which it wrote in "
+                        + trace.cause(it.step()));
+        say("In that of r%s it was until %s%s.", rank.rank(), trace.cause(step), entry.orElse(""));
       }
     }
-  }
-
-  private static boolean owns(Value mds, Node rank, String dir) {
-    return !Claims.isHalted(mds) && Claims.sees(mds, dir, "(" + rank.rank() + ")");
-  }
-
-  /// Since when a dirfrag is in no durable journal.
-  private void durable(String dir) {
-    Function<Value, Object> has =
-        mds -> Fields.get(Fields.field(mds, "durable"), dir).map(Fields::text);
-    List<Node> all = Story.ranks(chronicle.behaviour().last());
-    if (all.stream().anyMatch(rank -> ((Optional<?>) has.apply(now(rank))).isPresent())) {
-      return;
-    }
-    sentences.add("%s is in no durable journal.".formatted(dir));
-    for (Node rank : all) {
-      cause
-          .since(rank, has)
-          .ifPresent(step ->
-              sentences.add("In that of %s it was until %s".formatted(rank, entry(rank, step))));
-    }
-  }
-
-  /// A step that made a journal entry durable, and the one that wrote it.
-  private String entry(Node rank, int step) {
-    return cause.tell(step)
-        + Journal.completed(chronicle, rank, step)
-            .map(entry ->
-                ", when %s became durable, which it wrote in %s"
-                    .formatted(Words.entry(entry.value()), cause.tell(entry.written())))
-            .orElse("")
-        + ".";
   }
 }

@@ -1,249 +1,207 @@
 package tern.words.why;
 
+import io.vavr.Tuple;
+/// Explains why a migration or a recovery never ends: its phase, the node that it waits for, and
+/// what happened to that node and its messages.
+import io.vavr.collection.TreeSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
-import tern.checker.value.Value;
-import tern.tla.trace.Fields;
-import tern.words.story.Claims;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Instance;
+import tern.kernel.exporting.Export;
+import tern.kernel.pinning.Grant;
+import tern.kernel.session.Client;
+import tern.kernel.session.Session;
 import tern.words.story.Node;
-import tern.words.story.Scene;
-import tern.words.story.Story;
+import tern.words.story.Side;
 import tern.words.story.Words;
-import tern.words.why.Standing.Side;
 
-/// Why a migration is in progress for ever: where it stands, whom it waits for, what has become of
-/// that one and of what it sent.
-final class WhyStuck {
-  private final Chronicle chronicle;
-  private final int last;
-  private final List<String> sentences = new ArrayList<>();
-
-  private WhyStuck(Chronicle chronicle) {
-    this.chronicle = chronicle;
-    this.last = chronicle.steps();
+final class WhyStuck extends Paragraph {
+  WhyStuck(TraceIndex trace) {
+    super(trace);
   }
 
-  static String of(Chronicle chronicle) {
-    WhyStuck why = new WhyStuck(chronicle);
-    why.sentences.add(
-        "No fair action is enabled any more, and yet a %s."
-            .formatted(
-                why.recovers()
-                    ? "recovery is in progress"
-                    : why.migrates() ? "migration is in progress" : "request has its pins"));
-    for (Node rank : Story.ranks(chronicle.behaviour().last())) {
-      why.rank(rank);
-    }
-    return String.join(" ", why.sentences);
-  }
-
-  private boolean recovers() {
-    return Story.ranks(chronicle.behaviour().last()).stream()
-        .anyMatch(
-            rank -> Words.RECOVERING.contains(Claims.state(chronicle.rank(rank, last), rank)));
-  }
-
-  private boolean migrates() {
-    return Story.ranks(chronicle.behaviour().last()).stream()
-        .map(rank -> chronicle.rank(rank, last))
-        .anyMatch(mds ->
-            Side.BOTH.stream()
-                .anyMatch(side -> !Fields.names(Fields.field(mds, side.field())).isEmpty()));
-  }
-
-  /// Pins that it has given to the requests of other ranks' exports.
-  private void grants(Node rank, Value mds) {
-    for (Value pin : granted(mds)) {
-      int since = chronicle.since(rank, last, it -> granted(it).contains(pin));
-      sentences.add(
-          "%s keeps a pin for %s since %s, for t%d of r%d."
-              .formatted(
-                  rank,
-                  Fields.text(Fields.field(pin, "dir")),
-                  chronicle.cite(since),
-                  Fields.number(Fields.field(pin, "tid")),
-                  Fields.number(Fields.field(pin, "rank"))));
-    }
-  }
-
-  private static List<Value> granted(Value mds) {
-    return Fields.set(Fields.field(Fields.field(mds, "remoteRequests"), "granted"));
-  }
-
-  private void rank(Node rank) {
-    Value mds = chronicle.rank(rank, last);
-    if (Claims.isHalted(mds) || Claims.state(mds, rank).equals("stopped")) {
-      return;
-    }
-    Standing standing = new Standing(chronicle, rank, last);
-    recovery(standing);
-    grants(rank, mds);
-    for (Side side : Side.BOTH) {
-      for (String dir : Fields.names(Fields.field(mds, side.field()))) {
-        sentences.add(rank + " " + standing.tell(side, dir) + ".");
-        migration(standing, side, dir);
+  List<String> explain() {
+    var ranks = end.mds().values();
+    boolean recovers = ranks.exists(mds -> mds.state().isRecovering());
+    boolean migrates = ranks.exists(mds -> !Side.both(mds).isEmpty());
+    say(
+        "No fair action is enabled any more, and yet a %s.",
+        recovers
+            ? "recovery is in progress"
+            : migrates ? "migration is in progress" : "request has its pins");
+    for (var rank : ranks.filter(mds -> Instance.of(mds) == Instance.RUNS)) {
+      recovery(rank);
+      for (var pin : rank.remoteRequests().granted().toVector().sortBy(Grant::dir)) {
+        var since = trace.cite(since(rank, mds -> mds.remoteRequests().granted().contains(pin)));
+        say(
+            "r%s keeps a pin for %s since %s, for t%d of r%s.",
+            rank.rank(), pin.dir(), since, pin.tid(), pin.rank());
+      }
+      for (var side : Side.values()) {
+        side.all(rank).forEach(migration -> migration(rank, side, migration));
       }
     }
+    return sentences;
   }
 
-  private void migration(Standing standing, Side side, String dir) {
-    Value mds = chronicle.rank(standing.node(), last);
-    Value entry = side.entry(mds, dir).orElseThrow();
-    List<String> locks = locks(mds, entry, dir);
+  private Standing standing(Rank rank) {
+    return new Standing(trace, Node.of(rank), last);
+  }
+
+  /// Describes what a recovering rank waits for, and whether a rank is delaying its resolves.
+  private void recovery(Mds mds) {
+    var rank = mds.rank();
+    var recovery = mds.recovery();
+    if (mds.state().isRecovering()) {
+      say("r%s is in %s since %s.", rank, mds.state(), trace.cite(since(mds, Mds::state)));
+    }
+    if (mds.state() == MdsMap.State.RESOLVE) {
+      gather(rank, recovery.resolveGather(), "resolves");
+    }
+    if (mds.state() == MdsMap.State.REJOIN) {
+      gather(rank, recovery.rejoinGather(), "rejoins");
+      gather(rank, recovery.rejoinAckGather(), "answers to its rejoins");
+      if (recovery.rejoinAckGather().contains(rank)) {
+        say("r%s answers others when the sessions of clients are open.", rank);
+      }
+    }
+    if (recovery.resolvesPending()) {
+      say("r%s holds its resolves back until its migrations end.", rank);
+    }
+  }
+
+  private void gather(Rank rank, TreeSet<Rank> gather, String messages) {
+    if (!gather.remove(rank).isEmpty()) {
+      say("r%s waits for %s of %s.", rank, messages, Words.ranks(gather.remove(rank)));
+    }
+  }
+
+  private void migration(Mds rank, Side side, Side.Migration migration) {
+    var dir = migration.dir();
+    say("r%s %s.", rank.rank(), standing(rank.rank()).migration(side, dir));
+    var export = export(rank, side, dir);
+    var locks = rank.locked().keySet().filter(lock -> blocks(lock, export, dir));
     if (!locks.isEmpty()) {
-      sentences.add(
-          "It waits for the lock of %s, which waits for a client that does not return its cap."
-              .formatted(Chronicle.and(locks)));
+      // In a final state, only an unanswered cap revocation can still hold a lock.
+      say(
+          "It waits for the lock of %s, which waits for a client that does not return its cap.",
+          Words.and(locks));
       return;
     }
-    Set<Node> clients = Flushes.awaited(mds, entry, dir);
-    clients.forEach(client ->
-        new Flushes(chronicle, standing.node(), dir).told(client).forEach(sentences::add));
-    for (Node other : clients.isEmpty() ? awaited(entry) : unanswered(entry)) {
-      awaited(standing, side, dir, other);
+    var clients = flushing(rank, side, dir);
+    clients.forEach(client -> flush(rank, dir, client));
+    for (var other : clients.isEmpty() ? awaited(rank, side, dir) : unacknowledged(export)) {
+      waitsFor(rank, side, migration, other);
     }
   }
 
-  /// The locks in the way of an export. At rest, only an unanswered revocation keeps one.
-  private static List<String> locks(Value mds, Value entry, String dir) {
-    String state = Fields.text(Fields.field(entry, "state"));
-    return Fields.names(Fields.field(mds, "locked")).stream()
-        .filter(lock ->
-            switch (state) {
-              case "LOCKING" -> lock.startsWith(dir + "/") || (dir + "/").startsWith(lock + "/");
-              case "FREEZING" -> lock.startsWith(dir + "/");
-              default -> false;
-            })
-        .toList();
+  private static @Nullable Export export(Mds mds, Side side, Dir dir) {
+    return side == Side.EXPORT ? mds.exports().get(dir).getOrNull() : null;
   }
 
-  /// What a rank on its way back still waits for, and what keeps any rank's resolve.
-  private void recovery(Standing standing) {
-    Node rank = standing.node();
-    Value mds = chronicle.rank(rank, last);
-    String state = Claims.state(mds, rank);
-    if (Words.RECOVERING.contains(state)) {
-      int since = chronicle.since(rank, last, it -> Claims.state(it, rank));
-      sentences.add("%s is in %s since %s.".formatted(rank, state, chronicle.cite(since)));
-    }
-    Value recovery = Fields.field(mds, "recovery");
-    if (state.equals("resolve")) {
-      awaited(rank, recovery, "resolveGather", "resolves");
-    }
-    if (state.equals("rejoin")) {
-      awaited(rank, recovery, "rejoinGather", "rejoins");
-      awaited(rank, recovery, "rejoinAckGather", "answers to its rejoins");
-      if (Fields.numbers(Fields.field(recovery, "rejoinAckGather")).contains(rank.rank())) {
-        sentences.add("%s answers others when the sessions of clients are open.".formatted(rank));
-      }
-    }
-    if (Fields.truth(Fields.field(recovery, "resolvesPending"))) {
-      sentences.add("%s holds its resolves back until its migrations end.".formatted(rank));
-    }
+  /// Whether a lock on the inode of `lock` blocks the export of `dir` in its current phase.
+  private static boolean blocks(Dir lock, @Nullable Export export, Dir dir) {
+    boolean below = lock.path().startsWith(dir + "/");
+    return export instanceof Export.Locking
+        ? below || (dir + "/").startsWith(lock + "/")
+        : below && export instanceof Export.Freezing;
   }
 
-  private void awaited(Node rank, Value recovery, String field, String what) {
-    List<Integer> ranks =
-        Fields.numbers(Fields.field(recovery, field)).stream()
-            .filter(number -> number != rank.rank())
-            .toList();
-    if (!ranks.isEmpty()) {
-      sentences.add("%s waits for %s of %s.".formatted(rank, what, Words.ranks(ranks)));
+  /// Returns the clients whose acknowledgement of a flush a migration waits for.
+  private static TreeSet<Client> flushing(Mds mds, Side side, Dir dir) {
+    if (!(export(mds, side, dir) instanceof Export.Warned export
+        && export.warningAckWaiting().contains(Rank.NONE))) {
+      return TreeSet.empty();
+    }
+    Predicate<Session.Waiting> ofExport = it -> it.dir().equals(dir) && it.tid() == export.tid();
+    return TreeSet.ofAll(
+        mds.sessionMap().sessions().filterValues(it -> it.flushes().exists(ofExport)).keySet());
+  }
+
+  /// Describes since when an export has waited for a client, and the last message to that client.
+  private void flush(Mds rank, Dir dir, Client client) {
+    int since = since(rank, mds -> flushing(mds, Side.EXPORT, dir).contains(client));
+    say("It has waited for %s since %s to say that all has come.", client, trace.cite(since));
+    var received = trace.received(Node.of(client), Node.of(rank.rank()));
+    if (received.isEmpty()) {
+      say("%s has had no word of r%s.", client, rank.rank());
+      return;
+    }
+    var step = trace.cite(received.last()._1);
+    var message = received.last()._2.name() + " of step " + received.last()._2.sentIn();
+    switch (trace.event(received.last()._1)) {
+      case Event.ResetSession _ ->
+          say("The connection of %s broke in %s, and the %s was lost.", client, step, message);
+      case Event.DropCall _ -> say("%s was gone when the %s came, in %s.", client, message, step);
+      default ->
+          say(
+              "The last that %s had from r%s was the %s, in %s.",
+              client, rank.rank(), message, step);
     }
   }
 
-  /// Who has not answered; else the peer.
-  private static Set<Node> awaited(Value entry) {
-    Set<Node> awaited = unanswered(entry);
-    return awaited.isEmpty() ? Set.of(peer(entry)) : awaited;
+  /// Returns the bystanders that have not acknowledged, or else the peer of the migration.
+  private static TreeSet<Rank> awaited(Mds mds, Side side, Dir dir) {
+    var bystanders = unacknowledged(export(mds, side, dir));
+    return bystanders.isEmpty()
+        ? side.of(mds, dir).map(it -> bystanders.add(it.peer())).orElse(bystanders)
+        : bystanders;
   }
 
-  private static Set<Node> unanswered(Value entry) {
-    Set<Node> unanswered = new TreeSet<>();
-    for (String field : List.of("warningAckWaiting", "notifyAckWaiting")) {
-      Fields.get(entry, field).map(Fields::numbers).orElse(List.of()).stream()
-          .filter(number -> number >= 0)
-          .forEach(number -> unanswered.add(new Node(number)));
-    }
-    return unanswered;
+  private static TreeSet<Rank> unacknowledged(@Nullable Export export) {
+    var ranks =
+        export instanceof Export.Notified it ? it.notifyAckWaiting() : TreeSet.<Rank>empty();
+    return (export instanceof Export.Warned it ? ranks.addAll(it.warningAckWaiting()) : ranks)
+        .filter(Rank::isSomebody);
   }
 
-  private static Node peer(Value entry) {
-    return new Node(Fields.number(Fields.field(entry, "peer")));
-  }
-
-  private void awaited(Standing standing, Side side, String dir, Node other) {
-    Node rank = standing.node();
-    Standing theirs = new Standing(chronicle, other, last);
-    boolean isPeer =
-        side.entry(chronicle.rank(rank, last), dir).map(WhyStuck::peer).equals(Optional.of(other));
+  private void waitsFor(Mds rank, Side side, Side.Migration migration, Rank other) {
+    var dir = migration.dir();
+    var theirs = standing(other);
+    boolean isPeer = migration.peer().equals(other);
     if (isPeer && theirs.has(side.other(), dir)) {
-      sentences.add("It waits for %s, which is waiting, too.".formatted(other));
+      say("It waits for r%s, which is waiting, too.", other);
       return;
     }
-    int since =
-        chronicle.since(
-            rank,
-            last,
-            mds -> side.entry(mds, dir).filter(it -> awaited(it).contains(other)).isPresent());
-    sentences.add("It has waited for %s since %s.".formatted(other, chronicle.cite(since)));
-    standing.states(List.of(other)).forEach(fact -> sentences.add(rank + " " + fact + "."));
-    List<String> facts = new ArrayList<>();
+    int since = since(rank, mds -> awaited(mds, side, dir).contains(other));
+    say("It has waited for r%s since %s.", other, trace.cite(since));
+    standing(rank.rank()).view(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
+    var facts = new ArrayList<String>();
     if (isPeer) {
-      facts.add(theirs.tell(side.other(), dir));
+      facts.add(theirs.migration(side.other(), dir));
     }
-    facts.addAll(theirs.states(List.of(other)));
+    theirs.view(other).ifPresent(facts::add);
     if (!facts.isEmpty()) {
-      sentences.add(other + " " + Chronicle.and(facts) + ".");
+      say("r%s %s.", other, Words.and(facts));
     }
-    mail(rank, other, dir);
-    mail(other, rank, dir);
+    messages(Node.of(rank.rank()), Node.of(other), dir);
+    messages(Node.of(other), Node.of(rank.rank()), dir);
   }
 
-  /// What one has taken or dropped last of what the other sent about the dirfrag.
-  private void mail(Node to, Node from, String dir) {
-    List<Integer> taken =
-        IntStream.rangeClosed(1, last)
-            .filter(step -> isMail(chronicle.scene(step), to, from))
-            .filter(step -> chronicle.subject(step).equals(dir))
-            .filter(step -> isOfMigration(chronicle.scene(step)))
-            .boxed()
-            .toList();
-    List<Integer> dropped =
-        taken.stream().filter(step -> chronicle.call(step).action().equals("DropStale")).toList();
+  /// Lists the messages of a migration that a rank dropped, or else the last one that it received.
+  private void messages(Node to, Node from, Dir dir) {
+    var received =
+        trace
+            .received(to, from)
+            .filterValues(it -> it.isOfMigration() && it.label().dir().equals(dir))
+            .map((step, it) ->
+                Tuple.of(step, it.name() + " of step " + it.sentIn() + ", in step " + step));
+    var dropped = received.filterKeys(step -> trace.event(step) instanceof Event.DropStale);
     if (!dropped.isEmpty()) {
-      List<String> messages = dropped.stream().map(step -> message(chronicle.scene(step))).toList();
-      sentences.add(
-          "%s dropped what %s had sent: %s.".formatted(to, from, Chronicle.and(messages)));
-    } else if (taken.isEmpty()) {
-      sentences.add("%s has received nothing from %s about %s.".formatted(to, from, dir));
+      say("%s dropped what %s had sent: %s.", to, from, Words.and(dropped.values()));
+    } else if (received.isEmpty()) {
+      say("%s has received nothing from %s about %s.", to, from, dir);
     } else {
-      int step = taken.getLast();
-      sentences.add(
-          "The last message that %s received from %s about %s was %s."
-              .formatted(to, from, dir, message(chronicle.scene(step))));
+      say(
+          "The last message that %s received from %s about %s was %s.",
+          to, from, dir, received.last()._2);
     }
-  }
-
-  private static boolean isMail(Scene scene, Node to, Node from) {
-    Scene.Arrival arrival = scene.arrival();
-    return scene.actor().equals(to) && arrival != null && arrival.from().equals(from);
-  }
-
-  private static boolean isOfMigration(Scene scene) {
-    Scene.Arrival arrival = scene.arrival();
-    return arrival != null && arrival.message().startsWith("MExportDir");
-  }
-
-  private static String message(Scene scene) {
-    Scene.Arrival arrival = scene.arrival();
-    return arrival == null
-        ? ""
-        : "%s of step %d, in step %d"
-            .formatted(arrival.message(), arrival.sentIn(), scene.number());
   }
 }

@@ -17,7 +17,7 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
-import tern.kernel.session.Client;
+import tern.words.story.Node;
 
 /// What holds of happens-before in random walks, and of what is left of them.
 final class CausalityProperties {
@@ -45,11 +45,8 @@ final class CausalityProperties {
   }
 
   /// What is known at a place.
-  private static Object known(Cluster cluster, Place at) {
-    if (at.isRank()) {
-      return cluster.mds().get(at.rank());
-    }
-    return at.client().isEmpty() ? "" : cluster.clients().get(new Client(at.client()));
+  private static Object known(Cluster cluster, Node at) {
+    return at.isMonitor() ? "" : at.isClient() ? at.clientState(cluster) : at.mds(cluster);
   }
 
   private static Cluster take(Model model, Cluster cluster, Event event) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.words.codec.SmallModel;
+import tern.words.story.Node;
 
 final class CausalityTest {
   private static final Causality CANCEL = Causality.of(Schedules.path(Schedules.UNKNOWN_CANCEL));
@@ -39,15 +40,15 @@ final class CausalityTest {
 
   @Test
   void whatANodeHadHeardOfAnotherIsTheLastOfItsStepsInThePast() {
-    assertEquals(0, CANCEL.lastKnown(Place.of(R1), 3));
-    assertEquals(1, CANCEL.lastKnown(Place.of(R0), 6));
-    assertEquals(3, CANCEL.lastKnown(Place.of(R0), 7));
+    assertEquals(0, CANCEL.lastKnown(Node.of(R1), 3));
+    assertEquals(1, CANCEL.lastKnown(Node.of(R0), 6));
+    assertEquals(3, CANCEL.lastKnown(Node.of(R0), 7));
   }
 
   @Test
   void aVectorClockCountsThePastNodeByNode() {
-    assertEquals(Map.of(Place.of(R0), 3, Place.of(R1), 3, Place.MONITOR, 1), CANCEL.clock(7));
-    assertEquals(Map.of(Place.of(R0), 3), CANCEL.clock(3));
+    assertEquals(Map.of(Node.of(R0), 3, Node.of(R1), 3, Node.MONITOR, 1), CANCEL.clock(7));
+    assertEquals(Map.of(Node.of(R0), 3), CANCEL.clock(3));
   }
 
   @Test

@@ -2,11 +2,11 @@ package tern.words.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -185,15 +185,40 @@ final class TraceProperties {
   }
 
   @Property(tries = 20)
-  void aStateOfAnotherFormIsRefused(@ForAll("walks") Walk walk) {
-    TreeMap<Value, Value> variables = new TreeMap<>(Fields.mappings(walk.behaviour().last()));
-    variables.put(Value.of("mds"), Value.tuple(Value.of("not a rank")));
-    Value broken = Value.function(variables);
-    assertThrows(
-        BadTrace.class,
-        () ->
-            Story.of(
-                new Behaviour(walk.behaviour().last(), List.of(new Behaviour.Move(null, broken)))));
+  void aStateOfAnotherFormIsShownFieldByField(@ForAll("walks") Walk walk) {
+    Value before = with(walk.behaviour().last(), "monitor", Value.of("idle"));
+    Value rank = Value.record(Map.of("assertion", Value.of("Novel")));
+    Value after = with(before, "mds", Value.function(Map.of(Int.of(0), rank)));
+    var edited =
+        new Behaviour(
+            before,
+            List.of(
+                new Behaviour.Move(
+                    new Call("PublishEpoch"), with(before, "monitor", Value.of("busy"))),
+                new Behaviour.Move(null, after)));
+    Story story = Story.of(edited);
+    assertEquals("PublishEpoch", story.scenes().getFirst().title());
+    assertEquals(List.of("monitor: \"idle\" → \"busy\""), story.scenes().getFirst().changes());
+    String diagram =
+        Diagram.of(story, Legend.of(HEAD, "", edited), Endings.of(edited, ""), Paper.PLAIN);
+    assertTrue(diagram.contains("do not match the kernel's"), diagram);
+    assertTrue(diagram.endsWith("✗ r0 aborts on assertion Novel.\n"), diagram);
+  }
+
+  @Property(tries = 20)
+  void aStateThatLacksARankIsShownFieldByField(@ForAll("walks") Walk walk) {
+    Value before = walk.behaviour().last();
+    Value first = Fields.at(Fields.field(before, "mds"), 0);
+    Value after = with(before, "mds", Value.function(Map.of(Int.of(0), first)));
+    Story story = Story.of(new Behaviour(before, List.of(new Behaviour.Move(null, after))));
+    String change = story.scenes().getFirst().changes().getFirst();
+    assertTrue(change.startsWith("mds[1]: ") && change.endsWith(" → absent"), change);
+  }
+
+  private static Value with(Value state, String variable, Value value) {
+    TreeMap<Value, Value> variables = new TreeMap<>(Fields.mappings(state));
+    variables.put(Value.of(variable), value);
+    return Value.function(variables);
   }
 
   /// As other tools write.

@@ -2,6 +2,7 @@ package tern.words.situation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -13,13 +14,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import tern.checker.value.Value;
 import tern.kernel.Dir;
 import tern.kernel.Message;
 import tern.kernel.Rank;
@@ -27,18 +26,15 @@ import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
-import tern.tla.trace.Fields;
-import tern.words.codec.ClusterCodec;
 import tern.words.codec.Names;
 import tern.words.codec.SmallModel;
-import tern.words.story.Mail;
-import tern.words.story.Words;
+import tern.words.story.DeliveryLog;
 
 /// Of every type of message that the kernel has, each part of a claim is either true of a message
 /// or refused.
 final class SituationMessageTest {
   private static final Cluster START = Cluster.initial(SmallModel.of("client").model());
-  private static final ClusterCodec CODEC = new ClusterCodec();
+
   private static final Rank R0 = new Rank(0);
   private static final Rank R1 = new Rank(1);
   private static final Client C1 = new Client("c1");
@@ -67,20 +63,9 @@ final class SituationMessageTest {
     REFUSED
   }
 
-  private static Answer ask(Value state, String text) {
+  private static Answer ask(Cluster state, String text) {
     try {
-      View view =
-          new View() {
-            @Override
-            public Value state() {
-              return state;
-            }
-
-            @Override
-            public boolean holds(String property) {
-              throw new AssertionError(property);
-            }
-          };
+      View view = new View(state, property -> fail(property));
       return Situation.parse(text, VOCABULARY).test().test(view) ? Answer.TRUE : Answer.FALSE;
     } catch (Situation.BadSituation _) {
       return Answer.REFUSED;
@@ -91,11 +76,12 @@ final class SituationMessageTest {
   @MethodSource("types")
   void whatTheTerminalSaysThatItIsAboutItIsAbout(Class<?> type) throws Exception {
     Object message = new Sample(true).of(type);
-    Value state = underWay(message);
+    Cluster state = underWay(message);
     String name = "message " + type.getSimpleName();
     assertEquals(Answer.TRUE, ask(state, name));
     List<String> told =
-        DIR.matcher(Words.about(value(state, message)).replaceAll(", bounds .*", ""))
+        DIR.matcher(
+                new DeliveryLog(state).inFlight().getFirst().about().replaceAll(", bounds .*", ""))
             .results()
             .map(dir -> dir.group())
             .toList();
@@ -108,8 +94,8 @@ final class SituationMessageTest {
   @ParameterizedTest
   @MethodSource("types")
   void itSaysYesAndNoOrNeither(Class<?> type) throws Exception {
-    Value yes = underWay(new Sample(true).of(type));
-    Value no = underWay(new Sample(false).of(type));
+    Cluster yes = underWay(new Sample(true).of(type));
+    Cluster no = underWay(new Sample(false).of(type));
     String saying = "message " + type.getSimpleName() + " saying ";
     Answer answer = ask(yes, saying + "yes");
     if (answer == Answer.REFUSED) {
@@ -126,7 +112,7 @@ final class SituationMessageTest {
   @ParameterizedTest
   @MethodSource("types")
   void itIsFromSomebodyToSomebody(Class<?> type) throws Exception {
-    Value state = underWay(new Sample(true).of(type));
+    Cluster state = underWay(new Sample(true).of(type));
     String name = "message " + type.getSimpleName();
     List<String> found = new ArrayList<>();
     for (String from : List.of("r0", "r1", "c1")) {
@@ -150,7 +136,7 @@ final class SituationMessageTest {
   }
 
   /// A message from r0 to r1, or between r0 and c1, as the only one that is under way.
-  private static Value underWay(Object message) {
+  private static Cluster underWay(Object message) {
     var net = START.net();
     var calls = START.calls();
     switch (message) {
@@ -159,30 +145,12 @@ final class SituationMessageTest {
       case Call c -> calls = line(new Calls.Line(Vector.empty(), Vector.of(c)));
       default -> throw new AssertionError(message);
     }
-    return CODEC.encode(
-        new Cluster(
-            START.mds(),
-            net,
-            START.maps(),
-            START.monitor(),
-            START.clients(),
-            calls,
-            START.budget()));
+    return new Cluster(
+        START.mds(), net, START.maps(), START.monitor(), START.clients(), calls, START.budget());
   }
 
   private static TreeMap<Client, TreeMap<Rank, Calls.Line>> line(Calls.Line line) {
     return START.calls().put(C1, START.calls().get(C1).get().put(R0, line));
-  }
-
-  private static Value value(Value state, Object message) {
-    return new Mail(state)
-        .underWay().stream()
-            .map(Mail.Letter::message)
-            .filter(it ->
-                Fields.get(it, "type")
-                    .equals(Optional.of(Value.of(message.getClass().getSimpleName()))))
-            .findFirst()
-            .orElseThrow();
   }
 
   /// Makes values of the kernel's types, each directory another one: with all that there can be, or

@@ -22,7 +22,6 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.codec.ClusterCodec;
 import tern.words.codec.SmallModel;
 
 /// Predicates from the grammar of `find`, as they are and as people change them.
@@ -39,14 +38,17 @@ final class SituationProperties {
   private static final List<String> BETWEEN =
       List.of(" ", "  ", "\u00A0", "\u202F", "\t", "\n", " \u201C", "\u201D ", "' ", "\u200B ");
 
+  private static View view(Cluster cluster) {
+    return new View(cluster, name -> Vocabulary.property(name).holds(MODEL, cluster));
+  }
+
   private static List<View> walks() {
     List<View> states = new ArrayList<>();
-    ClusterCodec codec = ClusterCodec.remembering();
     for (int seed = 0; seed < 4; seed++) {
       Random random = new Random(seed);
       Cluster cluster = Cluster.initial(MODEL);
       for (int i = 0; i < 30; i++) {
-        states.add(new KernelView(MODEL, cluster, () -> codec));
+        states.add(view(cluster));
         var steps = cluster.steps(MODEL);
         cluster = steps.isEmpty() ? cluster : steps.get(random.nextInt(steps.size())).next();
       }

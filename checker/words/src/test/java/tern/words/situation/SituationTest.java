@@ -5,43 +5,109 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import tern.checker.value.Value;
-import tern.tla.trace.ValueReader;
+import tern.kernel.Assertion;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Dirfrag;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Calls;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.exporting.Export;
+import tern.kernel.importing.Import;
+import tern.kernel.session.Call;
+import tern.kernel.session.Cap;
+import tern.kernel.session.Client;
 import tern.words.codec.Names;
+import tern.words.codec.SmallModel;
 
 /// The language of `find`, on one state: r0 exports /a to r1 and warns, r1 has died, a cancel is
 /// under way.
 final class SituationTest {
-  private static final Value STATE =
-      ValueReader.parse(
-          """
-          [ mds |-> (0 :>
-              [ cache |-> ("/" :> [dirAuth |-> <<0, -2>>, auth |-> TRUE, freeze |-> "", frozen |-> FALSE] @@
-                          "/a" :> [dirAuth |-> <<0, 1>>, auth |-> TRUE, freeze |-> "/a", frozen |-> TRUE] @@
-                          "/a/b" :> [dirAuth |-> <<-1, -2>>, auth |-> FALSE, freeze |-> "/a", frozen |-> FALSE]),
-                exports |-> ("/a" :> [state |-> "WARNING", peer |-> 1]),
-                imports |-> <<>>,
-                map |-> [state |-> (0 :> "stopping" @@ 1 :> "active")],
-                assertion |-> ""] @@ 1 :>
-              [ cache |-> ("/" :> [dirAuth |-> <<0, -2>>, auth |-> FALSE, freeze |-> "", frozen |-> FALSE]),
-                exports |-> <<>>,
-                imports |-> ("/a/b" :> [state |-> "PREPPED", peer |-> 0]),
-                ambiguousImports |-> ("/a" :> {"/a/b"}),
-                map |-> [state |-> (0 :> "active" @@ 1 :> "active")],
-                assertion |-> "Audit"]),
-            net |-> (0 :> (0 :> <<>> @@ 1 :> <<[type |-> "MExportDirCancel", dir |-> "/a"]>>) @@
-                     1 :> (0 :> <<[type |-> "MDiscover", base |-> "/"],
-                               [type |-> "MExportDirPrepAck", dir |-> "/a", success |-> FALSE]>> @@ 1 :> <<>>)),
-            maps |-> (0 :> <<>> @@ 1 :> <<>>),
-            clients |-> ("c1" :> [gone |-> FALSE] @@ "c2" :> [gone |-> TRUE]),
-            calls |-> ("c1" :> (0 :> [up |-> <<[type |-> "Accept"]>>, down |-> <<>>] @@
-                                1 :> [up |-> <<>>, down |-> <<[type |-> "CapImport", dir |-> "/a"]>>]) @@
-                       "c2" :> (0 :> [up |-> <<>>, down |-> <<>>] @@ 1 :> [up |-> <<>>, down |-> <<>>])) ]
-          """);
+  private static final Cluster START = Cluster.initial(SmallModel.of("client").model());
+  private static final Rank R0 = new Rank(0);
+  private static final Rank R1 = new Rank(1);
+  private static final Dir A = new Dir("/a");
+  private static final Dir B = new Dir("/a/b");
+  private static final Client C1 = new Client("c1");
+  private static final Client C2 = new Client("c2");
+
+  private static Cluster state() {
+    var net =
+        TreeMap.of(
+            R0,
+                TreeMap.of(
+                    R0,
+                    Vector.<Message>empty(),
+                    R1,
+                    Vector.<Message>of(new Message.MExportDirCancel(A, 1))),
+            R1,
+                TreeMap.of(
+                    R0,
+                    Vector.<Message>of(
+                        new Message.MDiscover(Dir.ROOT, true, Dir.NONE),
+                        new Message.MExportDirPrepAck(A, 1, false)),
+                    R1,
+                    Vector.<Message>empty()));
+    var silent = new Calls.Line(Vector.empty(), Vector.empty());
+    var accept = new Calls.Line(Vector.of(new Call.Accept()), Vector.empty());
+    var cap = new Call.CapImport(A, 1, 1, 1, new Cap.Peer(0, 0, 0, R0, 1));
+    var gone =
+        new ClientState(
+            TreeMap.empty(),
+            TreeMap.empty(),
+            TreeMap.empty(),
+            TreeMap.empty(),
+            TreeSet.empty(),
+            true);
+    return new Cluster(
+        TreeMap.of(R0, exporter(), R1, importer()),
+        net,
+        START.maps(),
+        START.monitor(),
+        TreeMap.of(C1, ClientState.NEW, C2, gone),
+        TreeMap.of(
+            C1,
+            TreeMap.of(R0, accept, R1, new Calls.Line(Vector.empty(), Vector.of(cap))),
+            C2,
+            TreeMap.of(R0, silent, R1, silent)),
+        START.budget());
+  }
+
+  private static Mds exporter() {
+    var mds = START.mds().get(R0).get();
+    return mds.withCache(
+            TreeMap.of(
+                Dir.ROOT,
+                Dirfrag.auth(DirAuth.sole(R0), TreeMap.empty()),
+                A,
+                Dirfrag.auth(new DirAuth(R0, R1), TreeMap.empty()).withFreeze(A, true),
+                B,
+                Dirfrag.replica(DirAuth.INHERIT, 1).withFreeze(A, false)))
+        .withExport(A, new Export.Warning(R1, 1, TreeSet.empty(), TreeSet.empty(), TreeSet.empty()))
+        .withMap(mds.map().withState(R0, MdsMap.State.STOPPING));
+  }
+
+  private static Mds importer() {
+    return START
+        .mds()
+        .get(R1)
+        .get()
+        .withCache(TreeMap.of(Dir.ROOT, Dirfrag.replica(DirAuth.sole(R0), 1)))
+        .withImport(B, new Import.Prepped(R0, 1, TreeSet.empty(), TreeSet.empty()))
+        .withAmbiguousImports(TreeMap.of(A, TreeSet.of(B)))
+        .withAssertion(Assertion.Audit);
+  }
 
   private static final Vocabulary VOCABULARY =
       new Vocabulary(
@@ -52,18 +118,7 @@ final class SituationTest {
   private static final String FIRST =
       "expected a rank (r0, r1, any), a client (c1, c2), a directory, message or a property; found ";
 
-  private static final View VIEW =
-      new View() {
-        @Override
-        public Value state() {
-          return STATE;
-        }
-
-        @Override
-        public boolean holds(String property) {
-          return property.equals("SingleWriterInv");
-        }
-      };
+  private static final View VIEW = new View(state(), "SingleWriterInv"::equals);
 
   private static boolean holds(String text) {
     return Situation.parse(text, VOCABULARY).test().test(VIEW);

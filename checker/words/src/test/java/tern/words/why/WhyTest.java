@@ -20,7 +20,8 @@ final class WhyTest {
     var model = bounds.model();
     Behaviour behaviour =
         Replay.run(TraceFile.read(TRACES.resolve(file)), new KernelMachine(model)).behaviour();
-    String why = Why.of(model, behaviour, Breach.at(model, KernelMachine.path(behaviour)));
+    var path = KernelMachine.path(behaviour);
+    String why = Why.of(model, path, Breach.at(model, path));
     assertEquals(expected.replace('\n', ' ').strip(), why);
   }
 

@@ -1,0 +1,173 @@
+package tern.words.story;
+
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
+import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Cluster;
+
+/// Follows the channels through a trace, and records which step sent, received or lost each
+/// message. The maps that the monitor publishes count as messages; a rank may skip some of them.
+public final class DeliveryLog {
+  /// The effect of one step on the channels.
+  ///
+  /// @param event the event of the step, or null if the trace does not give it
+  /// @param taken the message that the step received, or null
+  /// @param lost the other messages that left a channel: skipped maps, and messages lost in a crash
+  public record Delivery(
+      int step,
+      @Nullable Event event,
+      @Nullable InFlight taken,
+      List<InFlight> lost,
+      List<InFlight> sent) {}
+
+  private record Channel(Node from, Node to) {}
+
+  private static final Comparator<Channel> ORDER =
+      Comparator.comparing(Channel::from).thenComparing(Channel::to);
+
+  private final Map<Channel, List<InFlight>> channels = new TreeMap<>(ORDER);
+  private final List<Delivery> deliveries = new ArrayList<>();
+  private Cluster state;
+
+  /// Creates the log of a trace that begins in `initial`.
+  public DeliveryLog(Cluster initial) {
+    state = initial;
+    contents(initial, true).forEach((channel, messages) -> append(channel, messages, 0));
+  }
+
+  /// Returns the log of a whole trace.
+  public static DeliveryLog of(Path<Cluster, Event> path) {
+    var log = new DeliveryLog(path.initial());
+    path.steps().forEach(step -> log.follow(log.deliveries.size() + 1, step.event(), step.next()));
+    return log;
+  }
+
+  /// Records the step that leads to `next`. If `event` is null, the step is assumed to receive from
+  /// the first channel that has shrunk, unless a crash explains the loss.
+  public Delivery follow(int step, @Nullable Event event, Cluster next) {
+    InFlight taken = null;
+    var lost = new ArrayList<InFlight>();
+    var sent = new ArrayList<InFlight>();
+    for (var contents : contents(next, false).entrySet()) {
+      var channel = contents.getKey();
+      var known = queue(channel);
+      int receives = taken == null ? receives(channel, event, next) : 0;
+      while (!isPrefix(known, contents.getValue())) {
+        lost.add(known.removeFirst());
+        taken = receives-- > 0 ? lost.getLast() : taken;
+      }
+      sent.addAll(append(channel, contents.getValue(), step));
+    }
+    lost.remove(taken);
+    state = next;
+    deliveries.add(new Delivery(step, event, taken, lost, sent));
+    return deliveries.getLast();
+  }
+
+  /// Returns the largest number of messages that a step can have received from a channel.
+  private int receives(Channel channel, @Nullable Event event, Cluster next) {
+    if (event == null) {
+      boolean crash =
+          halts(channel.to(), next) || (channel.from().isClient() && halts(channel.from(), next));
+      return crash ? 0 : Integer.MAX_VALUE;
+    }
+    int count = event instanceof Event.Seeing map ? map.k() : 1;
+    return channel.to().equals(Node.at(event)) && channel.from().equals(Node.sender(event))
+        ? count
+        : 0;
+  }
+
+  private boolean halts(Node node, Cluster next) {
+    return node.isHalted(next) && !node.isHalted(state);
+  }
+
+  private static boolean isPrefix(List<InFlight> known, Vector<?> messages) {
+    return known.stream()
+        .map(InFlight::message)
+        .toList()
+        .equals(messages.take(known.size()).toJavaList());
+  }
+
+  /// Records the messages that a channel holds beyond the known ones, and returns them.
+  private List<InFlight> append(Channel channel, Vector<?> messages, int step) {
+    var sent =
+        messages
+            .drop(queue(channel).size())
+            .map(it -> new InFlight(channel.from(), channel.to(), it, step))
+            .toJavaList();
+    queue(channel).addAll(sent);
+    return sent;
+  }
+
+  /// Returns the messages of `next` by channel. Unless `all` is set, the channels of a sender are
+  /// skipped if they are the same object as in the last state, so a step is not quadratic in ranks.
+  @SuppressWarnings("ReferenceEquality")
+  private Map<Channel, Vector<?>> contents(Cluster next, boolean all) {
+    var contents = new TreeMap<Channel, Vector<?>>(ORDER);
+    for (var row : next.net()) {
+      if (all || row._2 != state.net().get(row._1).getOrNull()) {
+        row._2.forEach((to, it) -> contents.put(new Channel(Node.of(row._1), Node.of(to)), it));
+      }
+    }
+    next.maps().forEach((to, maps) -> contents.put(new Channel(Node.MONITOR, Node.of(to)), maps));
+    for (var lines : next.calls()) {
+      for (var line : lines._2) {
+        contents.put(new Channel(Node.of(lines._1), Node.of(line._1)), line._2.up());
+        contents.put(new Channel(Node.of(line._1), Node.of(lines._1)), line._2.down());
+      }
+    }
+    return contents;
+  }
+
+  private List<InFlight> queue(Channel channel) {
+    return channels.computeIfAbsent(channel, _ -> new ArrayList<>());
+  }
+
+  /// Returns the modifiable contents of a channel, for faults that reorder, repeat or lose
+  /// messages.
+  List<InFlight> queue(Node from, Node to) {
+    return queue(new Channel(from, to));
+  }
+
+  /// Returns the messages in flight on one channel, oldest first.
+  public List<InFlight> inFlight(Node from, Node to) {
+    return List.copyOf(queue(from, to));
+  }
+
+  /// Returns all messages in flight, channel by channel, oldest first.
+  public List<InFlight> inFlight() {
+    return channels.values().stream().flatMap(List::stream).toList();
+  }
+
+  /// Describes how the last `wanted` message left the channel between two ranks, such as
+  /// `MExportDirFinish t1 (/a, last) of step 11 was dropped in step 19`; empty if none has left it.
+  public Optional<String> fate(Rank from, Rank to, Predicate<Message> wanted) {
+    for (var delivery : deliveries.reversed()) {
+      var removed = new ArrayList<>(delivery.lost().reversed());
+      Optional.ofNullable(delivery.taken()).ifPresent(removed::add);
+      for (var it : removed) {
+        if (it.from().equals(Node.of(from))
+            && it.to().equals(Node.of(to))
+            && it.message() instanceof Message message
+            && wanted.test(message)) {
+          var received = delivery.event() instanceof Event.DropStale ? "dropped" : "taken";
+          var how = delivery.lost().contains(it) ? "lost" : received;
+          return Optional.of(
+              "%s of step %d was %s in step %d"
+                  .formatted(Labels.brief(message), it.sentIn(), how, delivery.step()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,935 @@
+package tern.words.story;
+
+import io.vavr.collection.Traversable;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.Map;
+import tern.kernel.Context;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.MdsMap;
+import tern.kernel.Message;
+import tern.kernel.Waiter;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.journal.Entry;
+import tern.kernel.queue.Dentry;
+import tern.kernel.session.Call;
+import tern.kernel.session.Cap;
+
+/// The text for every action, message, journal entry and queued context of the kernel.
+///
+/// No switch here has a `default`, so a new kernel type does not compile until it has a label.
+public final class Labels {
+  /// The texts for an action. In `label`, `plain` and `plainRefusal`, `{r}` stands for the value of
+  /// the parameter `r`.
+  ///
+  /// @param label the action in a few everyday words
+  /// @param reason a sentence that says what happens and why
+  /// @param plain the reason without Ceph's terms; empty if there is no simpler sentence
+  /// @param refusal replaces `reason` in a step that declines or cancels
+  /// @param plainRefusal replaces `plain` in a step that declines or cancels
+  record ActionLabel(
+      String label, String reason, String plain, String refusal, String plainRefusal) {}
+
+  /// The texts for a message.
+  ///
+  /// @param name the type and number, such as `MExportDirPrep t1`
+  /// @param dir the dirfrag that the message concerns, or [Dir#NONE]
+  /// @param brief the contents, as reports on waits print them
+  /// @param about the contents, as diagrams print them
+  /// @param says the message in everyday words
+  /// @param refuses whether the message declines or cancels
+  public record MessageLabel(
+      String name, Dir dir, String brief, String about, String says, boolean refuses) {
+    /// Returns the name and the contents, such as `MExportDirPrep t1 (/a)`.
+    public String title() {
+      return titled(name, about);
+    }
+
+    private MessageLabel with(String contents) {
+      return new MessageLabel(name, dir, contents, contents, says, refuses);
+    }
+
+    private MessageLabel detailed(String contents) {
+      return new MessageLabel(name, dir, brief, contents, says, refuses);
+    }
+
+    private MessageLabel refusing(boolean refusal) {
+      return new MessageLabel(name, dir, brief, about, says, refusal);
+    }
+
+    private MessageLabel answering(boolean yes) {
+      return with(dir + (yes ? ": yes" : ": no")).refusing(!yes);
+    }
+  }
+
+  /// The texts for a journal entry.
+  ///
+  /// @param title the kind and the contents, such as `EExport /a`
+  /// @param dir the dirfrag that the entry concerns, or [Dir#NONE]
+  /// @param says the entry in everyday words
+  public record EntryLabel(String title, Dir dir, String says) {}
+
+  private Labels() {}
+
+  /// Returns the texts for the action of an event. The event's parameters are ignored.
+  static ActionLabel of(Event event) {
+    return switch (event) {
+      case Event.DispatchExportDir _ ->
+          new ActionLabel(
+              "Continue the handover",
+              "The export continues after a wait: once it has its locks, it asks the importer.",
+              "",
+              "The export continues after a wait, finds that it cannot proceed, and is cancelled.",
+              "");
+      case Event.HandleExportAuthPin _ ->
+          new ActionLabel(
+              "Answer a request for pins",
+              "Another rank's export needs pins here for its locks: give them, if all can be had at once.",
+              "",
+              "Another rank's export needs pins here for its locks, which cannot be had at once: refuse.",
+              "");
+      case Event.HandleExportAuthPinAck _ ->
+          new ActionLabel(
+              "Read the answer about pins",
+              "An owner has answered the export's request for pins: with all answers, continue.",
+              "",
+              "An owner refuses the pins that the export needs: cancel once all have answered.",
+              "");
+      case Event.HandleExportRequestFinish _ ->
+          action(
+              "Drop the pins of {p}",
+              "Another rank's export needs its locks no longer: drop the pins that it has here.");
+      case Event.HandleExportDiscover _ ->
+          new ActionLabel(
+              "Consider the offer",
+              "Another rank wants to export a directory to this one: record the import, look up the inode.",
+              "{r} answers as soon as it knows where the directory is.",
+              "Another rank wants to export a directory to this one, which cannot take it now: decline.",
+              "{r} cannot take anything now. It says no and keeps no note of it.");
+      case Event.ResumeExportDiscover _ ->
+          new ActionLabel(
+              "Answer the question",
+              "The look-up of the inode has made progress: check again, and answer if it is found.",
+              "{r} has looked up the path, and answers if it has found the directory.",
+              "The look-up of the inode has made progress, but this rank accepts no imports any more: decline.",
+              "{r} can no longer take the directory, and says no.");
+      case Event.HandleExportDiscoverAck _ ->
+          new ActionLabel(
+              "Read the answer",
+              "The importer has found the directory: release the locks, so that the tree can freeze.",
+              "If {r} is still waiting for this yes, it drops its own pins, so that the directory can freeze.",
+              "The importer declines: thaw the tree and drop the export.",
+              "If {r} is still waiting for this answer, it gives up.");
+      case Event.ExportFrozen _ ->
+          new ActionLabel(
+              "Announce the freeze",
+              "No request works in the tree any more: take the locks, and send the paths to its bounds.",
+              "No request is using the directory any more. {r} tells the other server to get ready.",
+              "No request works in the tree any more, but a lock that the export needs is taken: cancel.",
+              "A request holds a lock that {r} needs, so {r} gives up.");
+      case Event.ExportSessionsFlushed _ ->
+          action(
+              "Clients finish writing to {d}",
+              "The clients of the tree have flushed what they had cached.",
+              "The clients have sent {r} all their pending changes.");
+      case Event.HandleExportPrep _ ->
+          new ActionLabel(
+              "Get ready",
+              "The tree is frozen at the exporter: take a replica of its root and open its bounds.",
+              "{r} prepares a place for the directory.",
+              "The tree is frozen at the exporter, but this rank cannot take it now: decline and drop the import.",
+              "{r} cannot take the directory now, and says no.");
+      case Event.ResumeExportPrep _ ->
+          new ActionLabel(
+              "Continue getting ready",
+              "Missing bounds have arrived: check again whether all are open.",
+              "",
+              "Missing bounds have arrived, but this rank cannot take the tree now: decline.",
+              "");
+      case Event.HandleExportPrepAck _ ->
+          new ActionLabel(
+              "Read whether {p} is ready",
+              "The importer is ready: warn every other holder of a replica.",
+              "{r} warns any other server that has a copy, then saves its earlier changes.",
+              "The importer declines: thaw the tree and drop the export.",
+              "{p} has said no, so {r} gives up.");
+      case Event.HandleExportNotify _ ->
+          action(
+              "Note the owner",
+              "Record who may be the authority of the directory now, and acknowledge if asked to.",
+              "{r} notes whom to ask about the directory from now on.");
+      case Event.HandleExportNotifyAck _ ->
+          action(
+              "Tick off {p}",
+              "A holder of a replica has acknowledged; when all have, the export continues.",
+              "{r} goes on once every server with a copy has answered.");
+      case Event.ExportGoSynced _ ->
+          action(
+              "Send the directory",
+              "All bystanders are warned and the journal is flushed: send the tree.",
+              "{r} has saved its earlier changes to disk, so a crash cannot undo anything that it sends.");
+      case Event.HandleExportDir _ ->
+          action(
+              "Take the directory",
+              "The tree has arrived: take it, and journal the start of the import.",
+              "{r} keeps it frozen, and starts writing “I am taking it” to its journal.");
+      case Event.RetryExportDir _ ->
+          action(
+              "Take the directory now",
+              "A client has connected: the import that waited for it continues.");
+      case Event.ImportLoggedStart _ ->
+          action(
+              "Finish writing “I am taking it”",
+              "The journal entry is durable, so a crash cannot lose the tree any more: acknowledge.",
+              "Once this is on disk, {r} remembers it even after a crash, and can say that the directory is safe.");
+      case Event.HandleExportAck _ ->
+          action(
+              "Begin to let go",
+              "The import is durable at the importer: journal the end of the export.",
+              "{r} starts writing “it is gone” to its journal.");
+      case Event.ExportLoggedFinish _ ->
+          action(
+              "Finish writing “it is gone”",
+              "The journal entry is durable: notify the bystanders of the new owner, and let the importer finish.",
+              "Once this is on disk, the handover is final, and {r} says so.");
+      case Event.HandleExportFinish _ ->
+          action(
+              "Take over",
+              "The exporter has finished: serve the tree; with its last message, the import is over.",
+              "With the last message from {p}, {r} lets clients into the directory.");
+      case Event.JournalSafe _ ->
+          action(
+              "Finish writing to the journal",
+              "A journal entry without a waiter is durable.",
+              "One more line of the journal reaches the disk.");
+      case Event.FindStaleExportFreeze _ ->
+          action(
+              "Give up handing over {d}",
+              "The freeze makes no progress, and another rank waits for it, a possible deadlock: cancel.",
+              "Another server is being held up, so {r} gives up and says “never mind”.");
+      case Event.HandleExportCancel _ ->
+          action(
+              "Forget the handover",
+              "The exporter has cancelled: drop the import.",
+              "{r} looks for its note of this handover, to throw it away. It sends no more answers.");
+      case Event.HandleDiscover _ ->
+          action(
+              "Show the path",
+              "Another rank asks for a replica: send it, now or after a wait, or name the owner.",
+              "{r} tells {p} how to find the directory.");
+      case Event.RetryDiscover _ ->
+          action("Show the path now", "The tree has thawed: retry the request that waited for it.");
+      case Event.HandleDiscoverReply _ ->
+          action(
+              "Learn the path",
+              "The reply to a discover: add the replica and wake its waiters, or ask another rank.",
+              "{r} keeps a copy of the directories along the path.");
+      case Event.RetryDiscoverPath _ ->
+          action(
+              "Ask for the path again",
+              "The directory has a single owner again: ask that one for the path.");
+      case Event.HandleCacheExpire _ ->
+          action(
+              "Note the dropped copy",
+              "Another rank has dropped its replica: remove it from the replica map, now or after the export.",
+              "The owner keeps a list of who has a copy. {p} is to be taken off it.");
+      case Event.HandleSnapUpdate _ ->
+          action(
+              "Note the snapshot",
+              "Another rank has made a snapshot: update the replica of the inode, if there is one.");
+      case Event.HandleSlaveAuthPin _ ->
+          action(
+              "Consider the request for a pin",
+              "A request of another rank needs a pin here: give it, or let it wait until the tree has thawed.",
+              "{r} grants the pin, unless the directory is freezing or frozen: then the request waits.");
+      case Event.RetrySlaveAuthPin _ ->
+          action(
+              "Reconsider the request for a pin",
+              "The tree has thawed: retry the request of another rank that waited for it.",
+              "The freeze is over, so the request that was waiting gets another try.");
+      case Event.RetryRequest _ ->
+          action(
+              "Continue the waiting request",
+              "The tree has thawed: the request that waited for it with a pin elsewhere continues.");
+      case Event.HandleSlaveAuthPinAck _ ->
+          action(
+              "Finish the request",
+              "The request has the pin that it needed at another rank: it ends, and drops its own pin.",
+              "The request has both its pins. It does its work and ends.");
+      case Event.HandleResolve _ ->
+          action(
+              "Settle who owns what",
+              "A rank lists its subtrees and its ambiguous imports: accept them, and resolve own ambiguous imports.",
+              "{r} compares this with what it believes. If it was taking a directory that {p} still claims, it gives it back.");
+      case Event.HandleOpenIno _ ->
+          action(
+              "Tell {p} whose file it is",
+              "A recovering rank looks for a file by its inode number: claim it, or name its owner if known.");
+      case Event.HandleOpenInoReply _ ->
+          action(
+              "Read whether the file belongs to {p}",
+              "The owner of a file is found, or the next rank is asked; after the last file, send the rejoins.");
+      case Event.HandleCacheRejoin _ ->
+          action(
+              "Note the copies of {p}",
+              "After the resolve, a rank lists its replicas: add it to the replica maps.",
+              "{r} rebuilds its list of who has a copy.");
+      case Event.HandleCacheRejoinAck _ ->
+          action(
+              "Tick off {p}",
+              "The owner has recorded this rank's replicas: take over their nonces; with all answers, recovery is over.",
+              "When all have answered, {r} can get back to work.");
+      case Event.DropStale _ ->
+          action(
+              "Throw the message away",
+              "The sender or the receiver is an instance that is gone, or this rank has stopped: drop the message.",
+              "Its sender or its receiver has crashed or left since it was sent, so nobody reads it.");
+      case Event.AdvanceQueues _ ->
+          action(
+              "Read a message that was put aside",
+              "The monitor has answered this rank again: look again at a message that it had put aside.");
+      case Event.FailExportDiscover _ ->
+          action(
+              "Look for a directory that has moved",
+              "The exporter has cancelled, and the path of the directory has changed since: look it up in vain.");
+      case Event.HandleAckAfterSplit _ ->
+          action(
+              "Look for a directory that was split",
+              "The export is over, and the directory has been split since: look for the one that the answer names.");
+      case Event.HandleMdsMap _ ->
+          new ActionLabel(
+              "Read the monitor's news",
+              "A new MDS map: handle ranks that are gone, then wake what waits for a map.",
+              "Only now does {r} know this. It starts no handover with a server that is leaving or dead.",
+              "A new MDS map without a rank that was up: cancel migrations that can still be cancelled.",
+              "Only now does {r} know this. It starts no handover with a server that is leaving or dead.");
+      case Event.BootStart _ ->
+          action(
+              "Start up",
+              "A new instance of the rank starts; one that takes over replays its predecessor's journal.",
+              "A fresh machine starts as {r}. It knows only what is in the journal.");
+      case Event.ShutdownExport _ ->
+          action(
+              "Start handing everything over",
+              "This rank is stopping: it queues the export of all that it owns.",
+              "{r} has to leave, so it offers what it owns to another server.");
+      case Event.ShutdownTrimDirfrag _ ->
+          action(
+              "Drop the copy of {d}",
+              "This rank is stopping: it drops an unused replica.",
+              "{r} has to leave, so it clears its memory.");
+      case Event.ShutdownTrimInode _ ->
+          action(
+              "Drop the copy of {d} and its name",
+              "This rank is stopping: it drops an unused inode.",
+              "{r} has to leave, so it clears its memory.");
+      case Event.ShutdownTrimEmptyImport _ ->
+          action(
+              "Return the empty {d}",
+              "This rank is stopping: it returns an empty directory to the owner of its inode.");
+      case Event.ShutdownSessions _ ->
+          action(
+              "Close all sessions",
+              "This rank is stopping and owns nothing any more: it closes its clients' sessions.");
+      case Event.ShutdownPass _ ->
+          action(
+              "Ask to leave",
+              "This rank is stopping and has nothing left: it asks the monitor to mark it stopped.",
+              "{r} holds nothing any more, and asks the monitor to let it go.");
+      case Event.PublishStopped _ ->
+          action(
+              "Let {r} go",
+              "The rank has asked for it: from this map on, it is stopped.",
+              "The monitor announces that {r} has left.");
+      case Event.PublishReplay _ ->
+          action(
+              "Replace {r} with a spare machine",
+              "A standby takes over for the failed rank: from this map on, the rank is up, in replay.",
+              "The spare gets the name {r} and its journal.");
+      case Event.PublishWanted _ ->
+          action(
+              "Let {r} continue its restart",
+              "The rank has asked for the next state of its recovery: from this map on, it is in it.",
+              "A restart has several stages, and the monitor announces each.");
+      case Event.AuthUnpin _ ->
+          action(
+              "End the request in {d}",
+              "The request that worked in the directory has ended.",
+              "The client's change is done, and its pin is gone.");
+      case Event.ReleaseLock _ ->
+          action(
+              "Unlock {d}",
+              "The request that held the lock has ended.",
+              "The request that held the lock ends.");
+      case Event.DirCommitted _ ->
+          action("Finish creating {d}", "The directory's own entry in its parent is on disk.");
+      case Event.HandleClientSession _ ->
+          action(
+              "Attend to the session of {c}",
+              "The client asks to open or close a session, or acknowledges a flush of the session's messages.");
+      case Event.HandleAccept _ ->
+          action(
+              "Send {c} what was waiting",
+              "The client has a new connection: the messages queued for it are sent.");
+      case Event.FindIdleSessions _ ->
+          action(
+              "Stop waiting for {c}",
+              "The client has been silent for too long: its session is stale, and no flush waits for it.");
+      case Event.KillSession _ ->
+          action(
+              "End the session of {c}",
+              "The client does not return to the stale session: journal its end.");
+      case Event.ApplyBlacklist _ ->
+          action(
+              "Learn that {c} is barred",
+              "The client is blacklisted: kill its session, unless an import marks it.");
+      case Event.SessionLogged _ ->
+          action(
+              "Finish writing the session down",
+              "The journal entry is durable: the session is open, or gone with all its caps.");
+      case Event.HandleGatherCaps _ ->
+          action(
+              "Send the caps",
+              "The owner wants the caps that this rank has issued on a replica: send them, if there are any.");
+      case Event.HandleExportCaps _ ->
+          action(
+              "Take the caps",
+              "Caps arrive from a replica: journal the sessions that open; if the tree is freezing, the caps are lost.");
+      case Event.LoggedImportCaps _ ->
+          action(
+              "Finish writing the caps down",
+              "The journal entry is durable: tell the clients of their caps here, or have the replica tell them.");
+      case Event.RejoinOpenSessionsFinish _ ->
+          action(
+              "Finish reopening sessions",
+              "The journal entry is durable: sessions of clients with caps are open, and rejoins can be answered.");
+      case Event.HandleExportCapsAck _ ->
+          action(
+              "Let go of the caps",
+              "The owner has caps that it cannot tell the clients of: do so, and forget them here.");
+      case Event.HandleCapRelease _ ->
+          action(
+              "Take the cap back",
+              "The client releases a cap: remove it, now or when the tree has thawed.");
+      case Event.RetryCapRelease _ ->
+          action(
+              "Take the cap back now",
+              "The tree has thawed: remove the cap that a client has released.");
+      case Event.HandleClientReconnect _ ->
+          action(
+              "Consider the reconnect of {c}",
+              "The client reconnects with its caps: its session continues during reconnect, else it is denied.");
+      case Event.ReconnectTick _ ->
+          action(
+              "Give up on {c}",
+              "The reconnect timeout is over: end the client's session, and evict it.");
+      case Event.ClientHandleSession _ ->
+          action(
+              "Attend to the session with {r}",
+              "The rank has opened or closed the session, or wants a flush acknowledged.");
+      case Event.ClientHandleCaps _ ->
+          action(
+              "Note where the cap is",
+              "A cap of the client has moved to another rank: record which rank issues it now.");
+      case Event.ClientReconnect _ ->
+          action(
+              "Reconnect to {r}",
+              "A new instance of the rank waits for reconnects: send the caps issued by it, if there is a session.");
+      case Event.DropCall _ ->
+          action("Lose the message", "The client is gone: the message to it is lost.");
+      case Event.ExportDir _ ->
+          action(
+              "Hand {d} over to {p}",
+              "The balancer starts the export of a directory to another rank.",
+              "{r} wants to share its load. It asks {p}, and lets no new request into {d}.");
+      case Event.ExportDirNicely _ ->
+          action(
+              "Queue {d} for {p}",
+              "The balancer queues the export of a directory, until fewer exports are in progress.");
+      case Event.ClearExportQueue _ ->
+          action("Clear the queue", "The balancer clears the export queue, to decide anew.");
+      case Event.HandleConfChange _ ->
+          action(
+              "Set the size limit to {n}",
+              "The administrator sets the size from which a tree is too large to be exported whole.");
+      case Event.AuthPin _ ->
+          action(
+              "A client starts a request in {d}",
+              "A client's request begins to work in the directory: it must not freeze.",
+              "The request changes something in {d}, and holds a pin on it until it is done.");
+      case Event.BeginRequest _ ->
+          action(
+              "A request in {d} needs {x}, too",
+              "A client's request works in one directory, and needs a pin in one of another rank, too.",
+              "It holds a pin on {d} while it asks the owner of {x} for another.");
+      case Event.WaitWithPin _ ->
+          action(
+              "A request in {d} waits for {x}",
+              "A request in one directory needs another, which is frozen: it waits, and keeps its pin.");
+      case Event.EmptyDir _ ->
+          action("Clients empty {d}", "Clients remove the last entry of the directory.");
+      case Event.TakeLock _ ->
+          action(
+              "A request locks {d}",
+              "A client's request takes a lock that a migration would need.",
+              "The handover needs the same lock.");
+      case Event.ForceReadonly _ ->
+          action(
+              "A disk write fails",
+              "A write of this rank fails: it becomes read-only, and neither exports nor imports.");
+      case Event.RemoteWaiter _ ->
+          action(
+              "Another server waits for {d}",
+              "Another rank wants to work in the tree, but it is freezing.",
+              "It cannot get in while {d} is freezing. That gives {r} a reason to give up.");
+      case Event.TrimDirfrag _ ->
+          action(
+              "Drop the copy of {d}",
+              "The cache is full: drop an unused replica.",
+              "{r} needs the memory, and tells whoever it takes for the owner.");
+      case Event.TrimInode _ ->
+          action(
+              "Drop the copy of {d} and its name",
+              "The cache is full: drop an unused inode.",
+              "{r} needs the memory.");
+      case Event.TrimEmptyImport _ ->
+          action(
+              "Return the empty {d}",
+              "The directory is empty, and another rank owns its inode: return it to that rank.");
+      case Event.StartSegment _ ->
+          action(
+              "Start a new journal segment",
+              "The journal begins a new segment: write its subtree map, with the ambiguous imports.");
+      case Event.PublishStopping _ ->
+          action(
+              "Tell {r} to leave",
+              "There are too many ranks: the monitor tells the highest to stop.",
+              "Fewer servers are needed. Each server learns this only when it reads the news.");
+      case Event.PublishStarting _ ->
+          action(
+              "Start {r} again",
+              "There are too few ranks: the monitor starts a stopped rank anew, with an empty cache.");
+      case Event.PublishTarget _ ->
+          action(
+              "Announce that {r} exports to {p}",
+              "The monitor publishes a rank as an export target of another.");
+      case Event.PublishEpoch _ ->
+          action(
+              "Publish unrelated news", "The monitor publishes a map that changes nothing here.");
+      case Event.ClientConnect _ ->
+          action("Connect to {r}", "The client needs this rank: it connects and opens a session.");
+      case Event.ClientGone _ ->
+          action(
+              "{c} crashes", "The client crashes; messages in flight to it and from it are lost.");
+      case Event.ClientUnmount _ ->
+          action(
+              "{c} unmounts",
+              "The client unmounts: it drops its caps, and asks to close each session.");
+      case Event.BlacklistClient _ ->
+          action(
+              "Bar {c} from the cluster",
+              "The client is evicted from the cluster; each rank learns of that at its own time.");
+      case Event.ResetSession _ ->
+          action(
+              "The connection to {r} breaks",
+              "The connection breaks: a flush that the rank waits for is lost, and the client reconnects.");
+      case Event.GatherCaps _ ->
+          action(
+              "Gather the caps on {d}",
+              "A quota has changed: gather the caps that other ranks have issued on replicas.");
+      case Event.SendSnapUpdate _ ->
+          action(
+              "Announce a snapshot of {d}",
+              "A snapshot of the directory is durable: tell all ranks.");
+      case Event.Halt _ ->
+          action(
+              "Pull the plug on {r}",
+              "The instance crashes: its memory and the messages in flight to it are lost.",
+              "{r} loses everything in its memory. What its journal has on disk survives.");
+      case Event.PublishFailed _ ->
+          action(
+              "Declare {r} dead",
+              "The monitor has missed the rank's beacons: from this map on, the rank is down.",
+              "The monitor has not heard from {r} for too long. It cannot tell a crash from a slow network.");
+      case Event.SurviveJournal _ ->
+          action(
+              "The last line reached the disk",
+              "The last journal entry of the crashed instance was not acknowledged, but is durable.",
+              "{r} crashed before it learned that this line of its journal was saved.");
+    };
+  }
+
+  private static ActionLabel action(String label, String reason) {
+    return action(label, reason, "");
+  }
+
+  private static ActionLabel action(String label, String reason, String plain) {
+    return new ActionLabel(label, reason, plain, reason, plain);
+  }
+
+  /// Returns the texts for a message between two ranks.
+  public static MessageLabel of(Message message) {
+    return switch (message) {
+      case Message.MExportDirDiscover m -> label(m, m.tid(), m.dir(), "Will you take @?");
+      case Message.MExportDirDiscoverAck m ->
+          label(m, m.tid(), m.dir(), m.success() ? "Yes, I will take @" : "No, I cannot take @")
+              .answering(m.success());
+      case Message.MExportDirPrep m ->
+          label(m, m.tid(), m.dir(), "@ is frozen: get ready")
+              .detailed(m.dir() + listed(", bounds ", m.bounds()));
+      case Message.MExportDirPrepAck m ->
+          label(m, m.tid(), m.dir(), m.success() ? "Ready for @" : "No, not ready for @")
+              .answering(m.success());
+      case Message.MExportDirNotify m -> notification(m);
+      case Message.MExportDirNotifyAck m -> label(m, m.tid(), m.dir(), "Noted");
+      case Message.MExportDir m -> label(m, m.tid(), m.dir(), "Here is @");
+      case Message.MExportDirAck m -> label(m, m.tid(), m.dir(), "@ is safe with me");
+      case Message.MExportDirFinish m ->
+          label(m, m.tid(), m.dir(), m.last() ? "@ is yours" : "@ is yours, but wait")
+              .with(m.dir() + (m.last() ? ", last" : ", not last"));
+      case Message.MExportDirCancel m -> label(m, m.tid(), m.dir(), "Never mind @").refusing(true);
+      case Message.MDiscover m -> discovery(m, m.base(), m.want(), "Where is @?");
+      case Message.MDiscoverReply m -> reply(m);
+      case Message.MCacheExpire m -> label(m, m.dir(), "I dropped my copy of @");
+      case Message.MMDSSnapUpdate m -> label(m, m.dir(), "@ has a new snapshot");
+      case Message.MMDSSlaveAuthPin m -> pin(m, m.dir(), m.want(), "A pin on @, please");
+      case Message.MMDSSlaveAuthPinAck m -> pin(m, m.dir(), m.want(), "You have a pin on @");
+      case Message.MMDSExportAuthPin m ->
+          label(m, m.tid(), m.dir(), "Pins for moving @, please")
+              .detailed(m.dir() + ": pins for " + Words.list(m.wants(), "none"));
+      case Message.MMDSExportAuthPinAck m -> pins(m);
+      case Message.MMDSExportRequestFinish m ->
+          label(m, m.tid(), m.dir(), "Drop my pins for moving @");
+      case Message.MGatherCaps m -> label(m, m.dir(), "Send me your caps on @");
+      case Message.MExportCaps m ->
+          label(m, m.dir(), "Here are my caps on @").detailed(m.dir() + ": " + keys(m.caps()));
+      case Message.MExportCapsAck m ->
+          label(m, m.dir(), "I have the caps on @").detailed(m.dir() + ": " + keys(m.imported()));
+      case Message.MMDSResolve m -> resolve(m);
+      case Message.MMDSOpenIno m -> label(m, m.dir(), "Whose is the file in @?");
+      case Message.MMDSOpenInoReply m -> fileOwner(m);
+      case Message.MMDSCacheRejoin m ->
+          label(m, Dir.NONE, "These are my copies")
+              .detailed((m.strong() ? "strong: " : "weak: ") + keys(m.dirs()));
+      case Message.MMDSCacheRejoinAck m ->
+          label(m, Dir.NONE, "I have noted your copies").detailed(keys(m.dirs()));
+    };
+  }
+
+  /// Returns the texts for a message between a rank and a client.
+  public static MessageLabel of(Call call) {
+    return switch (call) {
+      case Call.SessionOpen m -> label(m, Dir.NONE, "Your session is open");
+      case Call.SessionClose m -> label(m, Dir.NONE, "Your session is closed");
+      case Call.FlushMsg m -> numbered(m, m.seq(), "Send what you have pending");
+      case Call.Reconnect m -> label(m, Dir.NONE, "I am back: reconnect");
+      case Call.CapExport m ->
+          cap(
+              m,
+              m.dir(),
+              m.capId(),
+              "Your cap on @ has left me",
+              peer(m.peer(), " is %s now", " is gone"));
+      case Call.CapImport m ->
+          cap(
+              m,
+              m.dir(),
+              m.capId(),
+              "Your cap on @ is with me",
+              peer(m.peer(), " was %s", ", as before") + (m.release() ? ", to be released" : ""));
+      case Call.RequestOpen m -> label(m, Dir.NONE, "A session, please");
+      case Call.RequestClose m -> numbered(m, m.seq(), "Close my session, please");
+      case Call.FlushMsgAck m -> numbered(m, m.seq(), "Nothing is pending");
+      case Call.Accept m -> label(m, Dir.NONE, "I am connected again");
+      case Call.CapRelease m -> cap(m, m.dir(), m.capId(), "I give up my cap on @", "");
+      case Call.ClientReconnect m -> label(m, Dir.NONE, "These are my caps").with(keys(m.caps()));
+      case Call.Silence m -> label(m, Dir.NONE, "(silence)");
+    };
+  }
+
+  /// Returns the texts for an MDS map. Its everyday words list the ranks that are not active.
+  public static MessageLabel of(MdsMap map) {
+    var others = map.state().rejectValues(MdsMap.State.ACTIVE::equals).toVector();
+    var says = others.map(rank -> "r" + rank._1 + " " + plainly(rank._2));
+    return numbered(map, map.epoch(), Words.list(says, "All servers are at work"));
+  }
+
+  private static String plainly(MdsMap.State state) {
+    return switch (state) {
+      case REPLAY -> "is back and reads its journal";
+      case RESOLVE -> "may settle who owns what";
+      case RECONNECT -> "may call its clients";
+      case REJOIN -> "may compare copies";
+      case STOPPING -> "has to leave";
+      case STOPPED -> "has left";
+      case FAILED -> "is dead";
+      case STARTING, ACTIVE -> "is " + state;
+    };
+  }
+
+  /// Returns the label of a message about `dir`. In `says`, `@` stands for `dir`.
+  private static MessageLabel label(Object message, Dir dir, String says) {
+    return named(name(message), dir, says.replace("@", dir.path()));
+  }
+
+  /// Returns the label of a message that belongs to the export attempt `tid`.
+  private static MessageLabel label(Message message, int tid, Dir dir, String says) {
+    return named(name(message) + " t" + tid, dir, says.replace("@", dir.path()));
+  }
+
+  private static MessageLabel numbered(Object message, int number, String says) {
+    return named(name(message) + " " + number, Dir.NONE, says);
+  }
+
+  private static MessageLabel named(String name, Dir dir, String says) {
+    return new MessageLabel(name, dir, dir.path(), dir.path(), says, false);
+  }
+
+  private static MessageLabel notification(Message.MExportDirNotify m) {
+    var second = m.newAuth().second();
+    var owners = "r" + m.newAuth().first() + (second.isSomebody() ? " or r" + second : "");
+    return label(m, m.tid(), m.dir(), owners + " owns @")
+        .detailed(m.dir() + ": " + Words.auth(m.oldAuth()) + " → " + Words.auth(m.newAuth()));
+  }
+
+  private static MessageLabel discovery(Message m, Dir base, Dir want, String says) {
+    boolean ofBase = want.equals(Dir.NONE);
+    return named(name(m), base, says.replace("@", (ofBase ? base : want).path()))
+        .with(ofBase ? base.path() : "the inode of " + want + ", from " + base);
+  }
+
+  private static MessageLabel reply(Message.MDiscoverReply m) {
+    boolean hints = m.hint().isSomebody();
+    var answer = m.error() ? "I cannot find @" : "This is the path to @";
+    var parts =
+        Vector.of(
+                listed("", m.dirs().keySet()),
+                listed("inode ", m.inodes()),
+                hints ? "ask r" + m.hint() : "",
+                m.error() ? "not here" : "")
+            .reject(String::isEmpty);
+    return discovery(m, m.base(), m.want(), hints ? "Ask r" + m.hint() + " for @" : answer)
+        .detailed(parts.isEmpty() ? "nothing" : parts.mkString("; "));
+  }
+
+  private static MessageLabel pin(Message m, Dir dir, Dir want, String says) {
+    return named(name(m), dir, says.replace("@", want.path()))
+        .with(want.path())
+        .detailed(want + " for a request in " + dir);
+  }
+
+  private static MessageLabel pins(Message.MMDSExportAuthPinAck m) {
+    boolean refused = m.wouldblock() || m.readonly();
+    var refusal = m.readonly() ? "no, read-only" : "no, it would have to wait";
+    var granted = m.pinned().isEmpty() ? "not its own" : listed("has ", m.pinned());
+    var says = refused || m.pinned().isEmpty() ? "No pins" : "You have pins";
+    return label(m, m.tid(), m.dir(), says + " for moving @")
+        .answering(!refused)
+        .detailed(m.dir() + ": " + (refused ? refusal : granted));
+  }
+
+  private static MessageLabel resolve(Message.MMDSResolve m) {
+    var ambiguous = m.ambiguousImports().keySet();
+    var claims =
+        m.subtrees()
+            .toVector()
+            .map(tree -> "all of " + tree._1 + listed(" but ", tree._2))
+            .append(listed("perhaps ", ambiguous))
+            .reject(String::isEmpty);
+    var says = "I own " + (claims.isEmpty() ? "nothing" : claims.mkString(" and "));
+    return named(name(m), Dir.NONE, says)
+        .detailed("owns " + keys(m.subtrees()) + listed("; ambiguous: ", ambiguous));
+  }
+
+  private static MessageLabel fileOwner(Message.MMDSOpenInoReply m) {
+    var other = m.hint().isSomebody() ? "ask r" + m.hint() : "unknown";
+    return label(m, m.dir(), m.found() ? "The file in @ is mine" : "The file in @ is not mine")
+        .detailed(m.dir() + ": " + (m.found() ? "mine" : other));
+  }
+
+  private static MessageLabel cap(Call m, Dir dir, int capId, String says, String more) {
+    return label(m, dir, says).with(dir + ": cap " + capId + more);
+  }
+
+  /// Describes the cap at the other rank, or returns `none` if there is no such cap.
+  private static String peer(Cap.Peer peer, String format, String none) {
+    return peer.capId() == 0
+        ? none
+        : format.formatted("cap " + peer.capId() + " of r" + peer.rank());
+  }
+
+  /// Returns the texts for a journal entry.
+  public static EntryLabel of(Entry entry) {
+    return switch (entry) {
+      case Entry.ExportGo e -> entry(e, e.dir(), "", "All earlier changes to @");
+      case Entry.EImportStart e -> entry(e, e.dir(), "", "I am taking @");
+      case Entry.EExport e -> entry(e, e.dir(), "", "@ is gone");
+      case Entry.EImportFinish e when e.success() -> entry(e, e.dir(), "", "@ is mine");
+      case Entry.EImportFinish e -> entry(e, e.dir(), ", failed", "@ is not mine after all");
+      case Entry.ESession e when e.open() ->
+          entry(e, Dir.NONE, e.client().name(), "A session is open");
+      case Entry.ESession e -> entry(e, Dir.NONE, e.client() + ", closed", "A session is closed");
+      case Entry.ESessions e -> entry(e, e.dir(), "", "Sessions for @ are open");
+      case Entry.ERejoinSessions e -> entry(e, Dir.NONE, "", "Sessions are open again");
+      case Entry.ESubtreeMap e -> entry(e, Dir.NONE, "", "A list of all that I own");
+    };
+  }
+
+  private static EntryLabel entry(Entry entry, Dir dir, String more, String says) {
+    return new EntryLabel(
+        (name(entry) + " " + dir + more).strip(), dir, says.replace("@", dir.path()));
+  }
+
+  /// Returns the dirfrag that a queued context concerns.
+  public static Dir dir(Context context) {
+    return switch (context) {
+      case Context.DispatchExportDir c -> c.dir();
+      case Context.ExportFrozen c -> c.dir();
+      case Context.ResumeExportDiscover c -> c.message().dir();
+      case Context.ResumeExportPrep c -> c.message().dir();
+      case Context.RetryDiscover c -> c.message().base();
+      case Context.RetrySlaveAuthPin c -> c.message().dir();
+      case Context.RetryRequest c -> c.dir();
+      case Context.RetryExportDir c -> c.message().dir();
+      case Context.RetryCapRelease c -> c.message().dir();
+      case Context.RetryDiscoverPath c -> c.dir();
+    };
+  }
+
+  /// Returns the title of a queued context, such as `ExportFrozen /a`.
+  static String title(Context context) {
+    return name(context) + " " + dir(context);
+  }
+
+  /// Returns the condition that a waiter waits for, such as `/a is frozen`.
+  static String condition(Waiter waiter) {
+    var dirs = Words.list(waiter.dirs(), "none");
+    return switch (waiter.on()) {
+      case Frozen -> dirs + " is frozen";
+      case Unfreeze -> dirs + " thaws";
+      case Dentry -> "the inode of " + dirs + " is here";
+      case Dir -> "a replica of " + dirs + " is here";
+      case SingleAuth -> dirs + " has one owner";
+      case Lock -> "the lock of " + dirs + " is free";
+      case Map -> "the next map";
+      case Created -> dirs + " is committed";
+      case Active -> "this rank is active";
+      case Connection -> "a client connects";
+    };
+  }
+
+  /// Returns the title of a message in a report on waits, such as `MExportDirPrep t1 (/a)`.
+  public static String brief(Message message) {
+    var label = of(message);
+    return titled(label.name(), label.brief());
+  }
+
+  /// Returns the title of a context in a report on waits. A retry names the dirfrag that it needs.
+  public static String brief(Context context) {
+    return switch (context) {
+      case Context.RetrySlaveAuthPin c -> name(c) + " " + c.message().want();
+      case Context.RetryRequest c -> name(c) + " " + c.want();
+      case Context.RetryDiscoverPath c -> name(c) + " " + c.want();
+      case Context other -> title(other);
+    };
+  }
+
+  /// Returns the title of a journal entry in a report on waits.
+  public static String brief(Entry entry) {
+    return switch (entry) {
+      case Entry.ExportGo e -> "the sync for " + e.dir();
+      case Entry.ERejoinSessions e -> name(e) + " " + e.sessions().keySet().mkString(", ");
+      case Entry other -> of(other).title();
+    };
+  }
+
+  /// Describes a weakly fair step that is enabled in `state`, such as `r2 receives MExportDirNotify
+  /// t1 (/a) of step 17 from r0`.
+  ///
+  /// @param log the deliveries of a trace that ends in `state`
+  /// @throws IllegalArgumentException if the event is one that never has to happen
+  public static String pending(Event event, Cluster state, DeliveryLog log) {
+    var at = Node.at(event);
+    return switch (event) {
+      case Event.DropStale it -> at + " drops " + next(it, log);
+      case Event.Delivery it -> at + " receives " + next(it, log);
+      case Event.HandleMdsMap it -> at + " receives " + next(it, log);
+      case Event.BootStart it -> "an instance of " + at + " starts with " + next(it, log);
+      case Event.RunsContext _ ->
+          at + " runs " + brief(at.mds(state).contexts().head()) + ", which is queued";
+      case Event.ExportGoSynced _ ->
+          "the journal of " + at + " is flushed, so that the tree can be sent";
+      case Event.Completes _ -> brief(at.mds(state).journal().head()) + " becomes durable at " + at;
+      case Event.ExportSessionsFlushed it -> "the clients of " + at + " flush " + it.d();
+      case Event.AuthUnpin it -> "the client's request at " + at + " that pins " + it.d() + " ends";
+      case Event.ReleaseLock it ->
+          "the client's request at " + at + " that holds the lock of " + it.d() + " ends";
+      case Event.DirCommitted it -> "the dentry of " + it.d() + " is committed at " + at;
+      case Event.FindStaleExportFreeze it ->
+          at + " finds the freeze of " + it.d() + " stale and cancels";
+      case Event.ShutdownExport _ -> at + " queues the export of what it owns";
+      case Event.ShutdownTrimDirfrag it -> at + " drops its replica of " + it.d();
+      case Event.ShutdownTrimInode it -> at + " drops its inode of " + it.d();
+      case Event.ShutdownTrimEmptyImport it ->
+          at + " begins to return " + it.d() + ", which is empty";
+      case Event.ShutdownSessions _ -> at + " closes its clients' sessions";
+      case Event.ShutdownPass _ -> at + " asks the monitor to mark it stopped";
+      case Event.FindIdleSessions it -> at + " finds that " + it.c() + " is gone";
+      case Event.KillSession it -> at + " ends the session of " + it.c();
+      case Event.ApplyBlacklist it -> at + " learns that " + it.c() + " is blacklisted";
+      case Event.Environment _, Event.SurviveJournal _ ->
+          throw new IllegalArgumentException("not a step that must happen: " + event);
+      case Event.ClientReconnect it -> at + " learns that r" + it.r() + " waits for reconnects";
+      case Event.DropCall it ->
+          "the message of r" + it.r() + " to " + at + ", which is gone, is lost";
+      case Event.ReconnectTick it when Node.of(it.c()).isHalted(state) ->
+          at + " stops waiting for " + it.c() + " to reconnect";
+      case Event.Hearing it -> received(log.inFlight(Node.of(it.c()), at).getFirst());
+      case Event.Listening it -> received(log.inFlight(Node.of(it.r()), at).getFirst());
+      case Event.Halt _ -> "the instance of " + at + " crashes";
+      case Event.PublishStopped it -> "the monitor marks r" + it.r() + " stopped";
+      case Event.PublishFailed it -> "the monitor marks r" + it.r() + " failed";
+      case Event.PublishReplay it -> "a standby takes over for r" + it.r();
+      case Event.PublishWanted(var r) ->
+          "the monitor marks r" + r + " " + state.monitor().asked().get(r).get();
+      case Event.PublishTarget it ->
+          "the monitor makes r" + it.p() + " an export target of r" + it.r();
+    };
+  }
+
+  private static String next(Event.Delivery event, DeliveryLog log) {
+    var head = log.inFlight(Node.of(event.p()), Node.of(event.r())).getFirst();
+    return brief((Message) head.message()) + ofStep(head) + " from " + head.from();
+  }
+
+  private static String next(Event.Seeing event, DeliveryLog log) {
+    var map = log.inFlight(Node.MONITOR, Node.of(event.r())).get(event.k() - 1);
+    return "map " + ((MdsMap) map.message()).epoch() + ofStep(map);
+  }
+
+  private static String ofStep(InFlight message) {
+    return message.sentIn() == 0 ? "" : " of step " + message.sentIn();
+  }
+
+  private static String received(InFlight call) {
+    return call.to() + " receives " + name(call.message()) + " from " + call.from();
+  }
+
+  private static String name(Object value) {
+    return value.getClass().getSimpleName();
+  }
+
+  private static String titled(String name, String contents) {
+    return contents.isEmpty() ? name : name + " (" + contents + ")";
+  }
+
+  /// Returns `prefix` and the items, or an empty string if there are no items.
+  private static String listed(String prefix, Traversable<?> items) {
+    return items.isEmpty() ? "" : prefix + items.mkString(", ");
+  }
+
+  private static String keys(TreeMap<?, ?> map) {
+    return Words.list(map.keySet(), "nothing");
+  }
+}

@@ -1,0 +1,274 @@
+package tern.words.story;
+
+import io.vavr.collection.Traversable;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tern.checker.value.Diff;
+import tern.checker.value.Value;
+import tern.kernel.Dir;
+import tern.kernel.Late;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Rank;
+import tern.kernel.Waiter;
+import tern.kernel.cache.Dirfrag;
+import tern.kernel.cache.Pin;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.journal.Entry;
+import tern.kernel.journal.Replay;
+import tern.kernel.pinning.Grant;
+import tern.kernel.queue.ExportQueue;
+import tern.kernel.recovery.Recovery;
+import tern.tla.trace.Fields;
+import tern.words.codec.ClusterCodec;
+
+/// Describes how one step has changed a rank: first its migrations, then its cache, then the rest.
+///
+/// Bookkeeping is omitted: `draining`, `lastTid`, the rank's own nonces, and the flags EXPORTING
+/// and IMPORTING, which follow from the migrations.
+
+final class RankChanges extends Changes<Mds> {
+  private static final ClusterCodec CLUSTERS = new ClusterCodec();
+
+  /// The fields that never get a line of their own. Most steps consume a context, and a request to
+  /// stop is described as a request to the monitor.
+  private static final List<String> OMITTED = List.of("contexts", "draining", "askedToStop");
+
+  private RankChanges(Mds before, Mds after) {
+    super(before, after);
+  }
+
+  static List<String> between(Cluster before, Cluster after, Node rank) {
+    var changes = new RankChanges(rank.mds(before), rank.mds(after));
+    if (changes.after.halted() && !changes.before.halted()) {
+      changes.halt();
+    } else {
+      changes.all();
+    }
+    if (changes.lines.isEmpty() && !changes.before.equals(changes.after)) {
+      Diff.between(encode(before, rank), encode(after, rank)).stream()
+          .filter(it -> OMITTED.stream().noneMatch(it.path()::startsWith))
+          .forEach(it -> changes.say(it.toString()));
+    }
+    var asked = after.monitor().asked().get(changes.after.rank());
+    for (var state :
+        asked.filter(it -> !before.monitor().asked().get(changes.after.rank()).contains(it))) {
+      changes.say(
+          "asks the monitor " + (state == MdsMap.State.STOPPED ? "to let it go" : "for " + state));
+    }
+    return changes.lines;
+  }
+
+  /// Encodes a rank, so that a change for which there is no text can be printed field by field.
+  private static Value encode(Cluster state, Node rank) {
+    return Fields.at(Fields.field(CLUSTERS.encode(state), "mds"), rank.rank());
+  }
+
+  private void halt() {
+    say("✗ its instance ends");
+    lines.addAll(MigrationChanges.between(before, after));
+    after.journal().forEach(it -> say(Labels.of(it).title() + " may still be in the journal"));
+  }
+
+  private void all() {
+    sayIf(differs(Mds::incarnation), "instance " + after.incarnation() + " begins");
+    sayIf(differs(Mds::map), Words.map(after.map()));
+    after
+        .map()
+        .targets()
+        .forEach((r, targets) ->
+            targets
+                .diff(before.map().targetsOf(r))
+                .forEach(it -> say("r" + r + " may export to r" + it + " now")));
+    lines.addAll(MigrationChanges.between(before, after));
+    queue(before.exportQueue(), after.exportQueue());
+    each(
+        Mds::ambiguousImports,
+        (dir, was, is) -> {
+          sayIf(was == null, "import " + dir + ": left in doubt");
+          sayIf(is == null, "import " + dir + ": no longer in doubt");
+        });
+    each(Mds::cache, this::cache);
+    each(Mds::inodes, this::inode);
+    waiters();
+    journal();
+    locks();
+    sessions();
+    each(Mds::delayedExpires, this::expires);
+    recovery();
+    remotePins();
+    sayIf(differs(Mds::readonly), "is read-only from now on");
+    sayIf(differs(Mds::assertion), "✗ aborts on assertion " + after.assertion());
+  }
+
+  /// Describes the export queue. Its counters are omitted, because they follow from the exports.
+  private void queue(ExportQueue old, ExportQueue now) {
+    sayIf(old.maxSize() != now.maxSize(), "too large to be exported whole: " + now.maxSize());
+    for (var split : without(now.splits(), old.splits())) {
+      say(split._2.dir() + " goes in parts, still to end: " + split._2.pending());
+    }
+    for (var split : old.splits().rejectKeys(now.splits()::containsKey)) {
+      say("all parts of " + split._2.dir() + " have ended");
+    }
+    var entries = now.entries().map(it -> it.dir() + " to r" + it.dest());
+    sayIf(!old.entries().equals(now.entries()), "queued: " + Words.list(entries, "nothing"));
+    sayIf(
+        old.gen() != now.gen(),
+        old.splits().isEmpty()
+            ? "what was queued before is forgotten"
+            : "the rest of what goes in parts will not follow");
+  }
+
+  private void cache(Dir dir, @Nullable Dirfrag was, @Nullable Dirfrag is) {
+    if (is == null) {
+      say(dir + " leaves the cache");
+    } else if (was == null) {
+      var frozen = is.frozen() ? ", frozen" : "";
+      say(dir + " comes into the cache" + frozen + ", owner " + Words.auth(is.dirAuth()));
+    } else {
+      lines.addAll(DirfragChanges.between(dir, was, is));
+    }
+  }
+
+  private void inode(Dir dir, @Nullable TreeSet<Pin> was, @Nullable TreeSet<Pin> is) {
+    if (is == null) {
+      say("forgets the inode of " + dir);
+    } else if (was == null) {
+      say("learns of the inode of " + dir);
+    } else {
+      say(
+          "inode of "
+              + dir
+              + (is.isEmpty() ? " no longer pinned" : " pinned: " + is.mkString(", ")));
+    }
+  }
+
+  private void waiters() {
+    var queued = added(Mds::contexts);
+    for (var context : removed(Mds::waiting).map(Waiter::context)) {
+      boolean kept =
+          queued.contains(context) || after.waiting().map(Waiter::context).contains(context);
+      sayIf(!kept, Labels.title(context) + " is called off");
+    }
+    for (var waiter : added(Mds::waiting)) {
+      say(Labels.title(waiter.context()) + " waits until " + Labels.condition(waiter));
+    }
+    queued.forEach(context -> say("queued: " + Labels.title(context)));
+  }
+
+  /// Describes the journal entries, and then what a replay of the journal would conclude.
+  private void journal() {
+    for (var entry : removed(Mds::journal)) {
+      say(
+          entry instanceof Entry.ExportGo
+              ? "the journal is safe"
+              : Labels.of(entry).title() + " is durable");
+    }
+    for (var entry : added(Mds::journal)) {
+      say(
+          entry instanceof Entry.ExportGo
+              ? "waits for its journal to be safe"
+              : "to its journal: " + Labels.of(entry).title());
+    }
+    var now = added(Mds::durable);
+    durable(
+        now.filter(it -> it._2 == Replay.Standing.AMBIGUOUS).map(it -> it._1), "may be its own");
+    durable(removed(mds -> mds.durable().keySet()), "is gone");
+    durable(now.filter(it -> it._2 == Replay.Standing.OWNED).map(it -> it._1), "is its own");
+  }
+
+  private void durable(Vector<Dir> dirs, String conclusion) {
+    sayIf(!dirs.isEmpty(), "by its journal " + dirs.mkString(", ") + " " + conclusion);
+  }
+
+  private void locks() {
+    each(
+        Mds::locked,
+        (dir, was, is) -> {
+          sayIf(is == null, "lock of " + dir + " released");
+          sayIf(was == null, "lock of " + dir + " taken by a request");
+        });
+    sayIf(
+        !removed(Mds::flushes).isEmpty() && !lines.contains(MigrationChanges.FLUSHED),
+        MigrationChanges.FLUSHED + ", but nothing waits for that any more");
+    removed(Mds::uncommitted).forEach(dir -> say(dir + " is committed"));
+  }
+
+  /// Describes the sessions. The rank's total of import marks gets a line only if no session does.
+  private void sessions() {
+    lines.addAll(SessionChanges.between(before.sessionMap(), after.sessionMap()));
+    if (differs(Mds::importing)
+        && lines.stream().noneMatch(it -> it.startsWith(SessionChanges.MARKS))) {
+      say(
+          after.importing() > before.importing()
+              ? "the clients' sessions are marked as importing: none can be closed"
+              : "the clients' sessions are free again");
+    }
+  }
+
+  private void expires(Dir dir, @Nullable Vector<Late> was, @Nullable Vector<Late> is) {
+    if (is == null || is.isEmpty()) {
+      say("expires that waited for " + dir + " are settled");
+      return;
+    }
+    for (var late : was == null ? is : without(is, was)) {
+      say("r" + late.from() + "'s expire has to wait for the end of the export");
+    }
+  }
+
+  private void recovery() {
+    var old = before.recovery();
+    var now = after.recovery();
+    sayIf(
+        differs(Mds::durableError),
+        "replay of its journal would abort on assertion " + after.durableError());
+    awaited(Recovery::resolveGather, "resolves");
+    awaited(Recovery::rejoinGather, "rejoins");
+    awaited(Recovery::rejoinAckGather, "answers to its rejoins");
+    sayIf(now.resolvesPending() && !old.resolvesPending(), "its resolves have to wait");
+    sayIf(now.rejoinsPending() && !old.rejoinsPending(), "its rejoins have to wait");
+    for (var other : now.otherAmbiguousImports()) {
+      var known = old.otherAmbiguousImports().getOrElse(other._1, TreeMap.empty());
+      for (var dir : other._2.keySet().reject(known::containsKey)) {
+        say("knows that r" + other._1 + " is in doubt about " + dir);
+      }
+    }
+  }
+
+  /// Describes a gather set without the rank itself, which is in the set while its sessions open.
+  private void awaited(Function<Recovery, TreeSet<Rank>> gather, String messages) {
+    var now = gather.apply(after.recovery()).remove(after.rank());
+    if (!now.equals(gather.apply(before.recovery()).remove(after.rank()))) {
+      say(
+          now.isEmpty()
+              ? "has all " + messages
+              : "still to come: " + messages + " of " + Words.ranks(now));
+    }
+  }
+
+  /// Describes the auth pins that this rank requests from other ranks, and those that it grants.
+  private void remotePins() {
+    each(
+        Mds::requests,
+        (dir, was, is) -> {
+          sayIf(was == null, "a request in " + dir + " waits for a pin at r" + is);
+          sayIf(is == null, "the request in " + dir + " waits no longer");
+        });
+    Function<Mds, Traversable<String>> grants =
+        mds ->
+            mds.remoteRequests()
+                .granted()
+                .toVector()
+                .sortBy(Grant::dir)
+                .map(it -> "t" + it.tid() + " of r" + it.rank() + " a pin for " + it.dir());
+    added(grants).forEach(pin -> say("gives " + pin));
+    removed(grants).forEach(pin -> say("has no more " + pin));
+    Function<Mds, Traversable<Integer>> aborted = mds -> mds.remoteRequests().aborted().keySet();
+    added(aborted).forEach(tid -> say("the request of t" + tid + " lives on until it is answered"));
+    removed(aborted).forEach(tid -> say("the request of t" + tid + " ends"));
+  }
+}

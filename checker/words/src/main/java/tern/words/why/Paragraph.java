@@ -1,0 +1,49 @@
+package tern.words.why;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import tern.kernel.Mds;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.session.Client;
+import tern.words.story.Node;
+
+/// Collects the sentences that explain the last state of a trace.
+
+abstract class Paragraph {
+  final TraceIndex trace;
+
+  /// The number of the last step.
+  final int last;
+
+  /// The last state.
+  final Cluster end;
+
+  final List<String> sentences = new ArrayList<>();
+
+  Paragraph(TraceIndex trace) {
+    this.trace = trace;
+    this.last = trace.path().length();
+    this.end = trace.path().last();
+  }
+
+  final void say(String format, Object... arguments) {
+    sentences.add(format.formatted(arguments));
+  }
+
+  /// Returns the step since which `reading` has had its final value at a rank; 0 if it always has.
+  final int since(Mds rank, Function<Mds, ?> reading) {
+    return trace.since(last, at(rank, reading));
+  }
+
+  /// Turns a function of a rank's state into a function of the whole state.
+  static <T> Function<Cluster, T> at(Mds rank, Function<Mds, T> reading) {
+    return state -> reading.apply(Node.of(rank.rank()).mds(state));
+  }
+
+  /// Turns a function of a client's state into a function of the whole state.
+  static <T> Function<Cluster, T> at(Client client, Function<ClientState, T> reading) {
+    return state -> reading.apply(Node.of(client).clientState(state));
+  }
+}

@@ -1,0 +1,153 @@
+package tern.words.why;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import tern.checker.engine.Path;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.cluster.Cluster;
+import tern.tla.trace.Fields;
+import tern.words.codec.EventCodec;
+import tern.words.story.Actions;
+import tern.words.story.Commentary;
+import tern.words.story.InFlight;
+import tern.words.story.Labels;
+import tern.words.story.Node;
+import tern.words.story.Scene;
+import tern.words.story.Words;
+
+/// A trace with queries for explanations: what a step concerned, and since when a fact has held.
+///
+/// Steps are numbered from 1; state 0 is the initial state.
+///
+/// @param inFlight the messages in flight in the last state
+
+record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> inFlight) {
+  static TraceIndex of(Path<Cluster, Event> path) {
+    var commentary = new Commentary(path.initial());
+    var scenes = new ArrayList<Scene>();
+    var before = path.initial();
+    for (var step : path.steps()) {
+      scenes.add(commentary.follow(before, Actions.call(step.event()), step.next()));
+      before = step.next();
+    }
+    return new TraceIndex(path, scenes, commentary.inFlight());
+  }
+
+  Scene scene(int step) {
+    return scenes.get(step - 1);
+  }
+
+  Event event(int step) {
+    return path.steps().get(step - 1).event();
+  }
+
+  /// Returns the state after the given number of steps.
+  Cluster state(int steps) {
+    return steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
+  }
+
+  /// Returns the step since which `reading` has had the value that it has after `steps` steps, or 0
+  /// if it has had that value from the start.
+  int since(int steps, Function<Cluster, ?> reading) {
+    var now = reading.apply(state(steps));
+    int since = steps;
+    while (since > 0 && now.equals(reading.apply(state(since - 1)))) {
+      since--;
+    }
+    return since;
+  }
+
+  /// Returns the steps up to `last` that `actor` took, in order.
+  Vector<Integer> stepsOf(Node actor, int last) {
+    return Vector.rangeClosed(1, last).filter(step -> scene(step).actor().equals(actor));
+  }
+
+  /// Returns the messages from `from` that `to` received, by the step that received them.
+  TreeMap<Integer, InFlight> received(Node to, Node from) {
+    var received = TreeMap.<Integer, InFlight>empty();
+    for (int step : stepsOf(to, path.length())) {
+      var arrival = scene(step).arrival();
+      received =
+          arrival != null && arrival.from().equals(from) ? received.put(step, arrival) : received;
+    }
+    return received;
+  }
+
+  /// Returns `step 3 (FindStaleExportFreeze)`, or `the start` for step 0.
+  String cite(int step) {
+    return step == 0 ? "the start" : cite(Vector.of(step));
+  }
+
+  /// Returns `steps 1 (ExportDir) and 2 (RemoteWaiter)`.
+  String cite(Vector<Integer> steps) {
+    var cited = steps.map(step -> step + " (" + EventCodec.name(event(step)) + ")");
+    return (steps.size() == 1 ? "step " : "steps ") + Words.and(cited);
+  }
+
+  /// Cites a step with the message that it received: `step 42 (ClientHandleSession), when it
+  /// received SessionClose from r1, sent in step 39 (HandleClientReconnect)`.
+  String cause(int step) {
+    return cite(step)
+        + message(step)
+            .map(it ->
+                ", when it received "
+                    + it.title()
+                    + " from "
+                    + it.from()
+                    + (it.sentIn() == 0 ? "" : ", sent in " + cite(it.sentIn())))
+            .orElse("");
+  }
+
+  /// Returns the message from a rank or a client that a step received; empty for step 0.
+  Optional<InFlight> message(int step) {
+    var arrival = step == 0 ? null : scene(step).arrival();
+    return Optional.ofNullable(arrival).filter(it -> !it.from().isMonitor());
+  }
+
+  /// Returns the dirfrag that a step concerns: that of its parameter `d`, its message from a rank,
+  /// its context or its journal entry. Returns [Dir#NONE] if there is none.
+  Dir subject(int step) {
+    var dir = Actions.call(event(step)).parameters().get("d");
+    return switch (event(step)) {
+      case Event _ when dir != null -> new Dir(Fields.text(dir));
+      case Event.Delivery _ -> message(step).map(it -> it.label().dir()).orElse(Dir.NONE);
+      case Event.RunsContext it -> Labels.dir(before(it, step).contexts().head());
+      case Event.Completes it -> Labels.of(before(it, step).journal().head()).dir();
+      default -> Dir.NONE;
+    };
+  }
+
+  private Mds before(Event.AtRank event, int step) {
+    return Node.of(event.r()).mds(state(step - 1));
+  }
+
+  /// A journal entry and the step that submitted it.
+  record Written(String title, int step) {}
+
+  /// Returns the journal entry that a step makes durable. The result is empty if the step completes
+  /// no entry, or if the entry was already pending in the initial state.
+  Optional<Written> completed(int step) {
+    if (!(event(step) instanceof Event.Completes event)) {
+      return Optional.empty();
+    }
+    int place = 0;
+    for (int written = step - 1; written > 0; written--) {
+      var earlier = before(event, written).journal();
+      while (!before(event, written + 1).journal().startsWith(earlier)) {
+        earlier = earlier.tail();
+      }
+      if (place >= earlier.size()) {
+        var entry = before(event, step).journal().head();
+        return Optional.of(new Written(Labels.of(entry).title(), written));
+      }
+      place += before(event, written).journal().size() - earlier.size();
+    }
+    return Optional.empty();
+  }
+}
