@@ -56,6 +56,7 @@ final class RecoveryTextTest {
         r1, active, map 2
           import of /a from r0 (t1), ACKING, since step 12 (ImportLoggedStart), waits for
             r0's MMDSResolve, as the import is in doubt, since step 14 (HandleMdsMap)
+              ← suppose that the trace continues with step 15 Halt(r0)
               ← r0's recovery, FAILED, waits for a standby to take its place
               ← none is left
               ✗ nothing: it waits for ever
@@ -90,9 +91,8 @@ final class RecoveryTextTest {
               ← r0's export of /a to r1, EXPORTING, waits for r1's MExportDirAck
               ▶ HandleExportDir(r1, r0): r1 receives MExportDir t1 (/a) of step 7 from r0
             r1's MMDSResolve
-              ← r1 waits for map 4
-              ← r1 is to tell from map 4 on
-              ▶ HandleMdsMap(r1, 3): r1 receives map 4 of step 12
+              ← r1 has not received map 4
+              ▶ HandleMdsMap(r1, 1): r1 receives map 2 of step 9
         Each of them can end.
         """,
         untilResolving(
@@ -121,15 +121,13 @@ final class RecoveryTextTest {
         r1, resolve, map 4
           recovery, RESOLVE, since step 18 (HandleMdsMap), waits for
             r0's MMDSResolve
-              ← r0 waits for map 4
-              ← r0 is to tell from map 4 on
-              ▶ HandleMdsMap(r0, 3): r0 receives map 4 of step 17
+              ← r0 has not received map 4
+              ▶ HandleMdsMap(r0, 1): r0 receives map 2 of step 14
           doubt about /a, since step 16 (BootStart), waits for
             the end of its resolve
               ← r1's recovery, RESOLVE, waits for r0's MMDSResolve
-              ← r0 waits for map 4
-              ← r0 is to tell from map 4 on
-              ▶ HandleMdsMap(r0, 3): r0 receives map 4 of step 17
+              ← r0 has not received map 4
+              ▶ HandleMdsMap(r0, 1): r0 receives map 2 of step 14
         Each of them can end.
         """,
         untilResolving(R1, untilAcking(recovering("one"))));
@@ -238,7 +236,7 @@ final class RecoveryTextTest {
         r0, active, map 1
           export of /a to r1 (t1), DISCOVERING, since step 1 (ExportDir), waits for
             r1's MExportDirDiscoverAck
-              ← r1 runs no more
+              ← r1's recovery, HALTED, waits for the monitor to learn of its end
               ▶ PublishFailed(r1): the monitor marks r1 failed
         r1, no instance runs
           recovery, HALTED, since step 6 (ShutdownPass), waits for

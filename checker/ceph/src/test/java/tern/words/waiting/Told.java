@@ -3,6 +3,7 @@ package tern.words.waiting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.List;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.scenario.Scenario;
@@ -38,6 +39,14 @@ final class Told {
     var report =
         WaitingReport.of(scenario.model(), new Path<>(initial, steps), scenario.happened().size());
     assertEquals(expected, WaitingText.of(report, Paper.PLAIN));
+  }
+
+  /// Returns the waits of all tasks in a report, in order.
+  static List<WaitingReport.OfWait> waits(WaitingReport report) {
+    return report.ranks().stream()
+        .flatMap(rank -> rank.tasks().stream())
+        .flatMap(task -> task.waits().stream())
+        .toList();
   }
 
   /// A cluster in which there may be one export.

@@ -1,112 +1,78 @@
 package tern.words.waiting;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
-import tern.checker.explore.ClusterQuestions;
-import tern.checker.explore.ClusterSystem;
-import tern.kernel.Event;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.MdsMap.State;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// What is said of every wait in every state of a model, against what the graph of the model says:
-/// whether steps that are owed lead from there to a state in which the wait is over.
+/// The definition of "a wait can end", computed in the plainest way as a reference for [Search]:
+/// steps that must eventually happen lead, without an assertion failure, to a state that does not
+/// have the wait.
 final class Verdicts {
-  private final StateGraph<Cluster, Event> graph;
-  private final List<Cluster> states = new ArrayList<>();
-  private final List<List<Integer>> owed = new ArrayList<>();
-  private final Map<String, Map<Integer, Boolean>> said = new TreeMap<>();
+  private final Model model;
+  private final Map<Cluster, State> states = new HashMap<>();
 
-  Verdicts(Model model) {
-    graph =
-        new Explorer(2)
-            .explore(
-                new ClusterSystem(model),
-                ClusterQuestions.all(model),
-                Limits.NONE,
-                ExploreProgress.NONE);
-    for (int state = 0; state < graph.size(); state++) {
-      var cluster = graph.state(state);
-      var steps = new ArrayList<Integer>();
-      graph.forEachStep(
-          state,
-          (event, next) -> {
-            if (cluster.isOwed(event)) {
-              steps.add(next);
-            }
-          });
-      states.add(cluster);
-      owed.add(steps);
+  /// A state with its waits and, once they have been computed, its successors.
+  private final class State {
+    private final Cluster cluster;
+    private final Set<Wait.Key> waits;
+    private @Nullable List<State> successors;
+
+    private State(Cluster cluster) {
+      this.cluster = cluster;
+      this.waits =
+          cluster.isAlive()
+              ? waits(World.of(model, cluster)).stream().map(Wait::key).collect(Collectors.toSet())
+              : Set.of();
+    }
+
+    private List<State> successors() {
+      if (successors == null) {
+        successors =
+            cluster
+                .steps(model)
+                .filter(step -> cluster.isOwed(step.event()))
+                .map(step -> state(step.next()))
+                .toJavaList();
+      }
+      return successors;
     }
   }
 
-  /// The states, by their numbers.
-  List<Cluster> states() {
-    return states;
+  Verdicts(Model model) {
+    this.model = model;
   }
 
-  /// Whether no step is owed in a state.
-  boolean isAtRest(int state) {
-    return owed.get(state).isEmpty();
+  /// Returns the waits of all ranks.
+  static List<Wait> waits(World world) {
+    return world.ranks().stream().flatMap(r -> Waiting.waits(world, r).stream()).toList();
   }
 
-  /// How a state is reached.
-  String way(int state) {
-    return graph.path(state).toString();
+  private State state(Cluster cluster) {
+    return states.computeIfAbsent(cluster, State::new);
   }
 
-  /// Notes that a wait can end, or cannot, by what is said of it in a state.
-  void say(int state, String key, boolean ends) {
-    said.computeIfAbsent(key, _ -> new HashMap<>()).put(state, ends);
-  }
-
-  /// What is said and is not so. Where the way to an end leads to a death only, either is right.
-  List<String> wrong() {
-    var wrong = new ArrayList<String>();
-    said.forEach((key, states) -> {
-      var ends = leadingOut(states.keySet(), true);
-      var dies = leadingOut(states.keySet(), false);
-      states.forEach((state, says) -> {
-        boolean hopes = says && !ends.contains(state) && !dies.contains(state);
-        if (hopes || (!says && ends.contains(state))) {
-          wrong.add(
-              "%s %s, it is said after %s"
-                  .formatted(key, says ? "can end" : "never ends", way(state)));
-        }
-      });
-    });
-    return wrong;
-  }
-
-  /// From which of the states in which a wait is on owed steps lead out of them: to one in which it
-  /// is over or, if not `alive`, to one in which a rank has died.
-  private Set<Integer> leadingOut(Set<Integer> waiting, boolean alive) {
-    var found = new HashSet<Integer>();
-    boolean more = true;
-    while (more) {
-      more = false;
-      for (int state : waiting) {
-        if (!found.contains(state)
-            && owed.get(state).stream().anyMatch(next -> isOut(waiting, found, next, alive))) {
-          more |= found.add(state);
+  /// Whether a wait of the given state can end.
+  boolean canEnd(Cluster cluster, Wait.Key key) {
+    var open = new ArrayDeque<>(List.of(state(cluster)));
+    var seen = new HashSet<>(open);
+    while (!open.isEmpty()) {
+      for (var next : open.removeLast().successors()) {
+        if (next.cluster.isAlive() && seen.add(next)) {
+          if (!next.waits.contains(key)) {
+            return true;
+          }
+          open.add(next);
         }
       }
     }
-    return found;
-  }
-
-  private boolean isOut(Set<Integer> waiting, Set<Integer> found, int next, boolean alive) {
-    if (!states.get(next).isAlive()) {
-      return !alive;
-    }
-    return found.contains(next) || (alive && !waiting.contains(next));
+    return false;
   }
 }

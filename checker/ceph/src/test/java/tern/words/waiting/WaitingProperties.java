@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -20,6 +19,7 @@ import tern.words.codec.SmallModel;
 final class WaitingProperties {
   private static final int LENGTH = 150;
   private static final int ENVIRONMENT = 7;
+  private static final int LIMIT = 200;
 
   private static Model model(String shape) {
     return SmallModel.of(shape)
@@ -49,7 +49,7 @@ final class WaitingProperties {
     var model = model(shape);
     var random = new Random(seed);
     var cluster = Cluster.initial(model);
-    Map<String, Integer> never = new HashMap<>();
+    Map<Wait.Key, Integer> never = new HashMap<>();
     for (int number = 1; number <= LENGTH; number++) {
       var step = draw(random, model, cluster);
       if (step == null) {
@@ -66,20 +66,22 @@ final class WaitingProperties {
     }
   }
 
-  private static void look(Model model, Cluster cluster, int number, Map<String, Integer> never) {
-    var waits =
-        Waiting.tasks(new World(model, cluster, History.of(cluster))).stream()
-            .flatMap(task -> task.waits().stream())
-            .toList();
-    var keys = waits.stream().map(Wait::key).collect(Collectors.toSet());
+  private static void look(Model model, Cluster cluster, int number, Map<Wait.Key, Integer> never) {
+    var keys = Verdicts.waits(World.of(model, cluster)).stream().map(Wait::key).toList();
     never.forEach((key, since) ->
         assertTrue(
             keys.contains(key),
-            () -> "%s, said after step %d, ends in step %d".formatted(key, since, number)));
-    var outlook = new Outlook(waits);
-    waits.stream()
-        .filter(it -> !outlook.ends(it))
-        .forEach(it -> never.putIfAbsent(it.key(), number));
+            () ->
+                "%s, called endless after step %d, ends in step %d".formatted(key, since, number)));
+    var search = new Search(model, LIMIT);
+    for (var key : keys) {
+      if (!never.containsKey(key)) {
+        var answer = search.decide(cluster, key).answer();
+        if (answer != Search.Answer.ENDS && answer != Search.Answer.UNDECIDED) {
+          never.put(key, number);
+        }
+      }
+    }
   }
 
   /// A step that is owed or, now and then, one of the environment.

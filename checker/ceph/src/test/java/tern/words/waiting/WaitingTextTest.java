@@ -49,7 +49,6 @@ final class WaitingTextTest {
               ← r0's export of /a to r1, FREEZING, waits for a freeze of /a: a client's request holds an
                 auth pin on /a/b
               ▶ AuthUnpin(r0, /a/b): the client's request at r0 that pins /a/b ends
-              ▷ or FindStaleExportFreeze(r0, /a): r0 finds the freeze of /a stale and cancels
         Each of them can end.
         """,
         untilFrozen(
@@ -112,6 +111,7 @@ final class WaitingTextTest {
             a freeze of /a: its export of /a/b to r2 holds an auth pin on /a
               ← r0's export of /a/b to r2, DISCOVERING, waits for r2's MExportDirDiscoverAck
               ▶ HandleExportDiscover(r2, r0): r2 receives MExportDirDiscover t1 (/a/b) of step 1 from r0
+              ▷ or FindStaleExportFreeze(r0, /a/b): r0 finds the freeze of /a/b stale and cancels
           export of /a/b to r2 (t1), DISCOVERING, since step 1 (ExportDir), waits for
             r2's MExportDirDiscoverAck
               ▶ HandleExportDiscover(r2, r0): r2 receives MExportDirDiscover t1 (/a/b) of step 1 from r0

@@ -4,114 +4,58 @@ import static tern.kernel.cache.Authority.subtreeRoot;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tern.kernel.Dir;
 import tern.kernel.Event;
-import tern.kernel.Mds;
-import tern.kernel.Rank;
-import tern.kernel.cache.Tree;
-import tern.kernel.importing.Import;
 import tern.kernel.stopping.Shutdown;
 
-/// What of a rank that is to stop is its own, and has to go to others.
-record Belongings(World world, Stops stops, Rank r) {
-
-  private Mds m() {
-    return world.mds(r);
-  }
-
-  private Tree tree() {
-    return world.model().rules().tree();
-  }
-
-  /// Whether it may begin to hand over one more tree.
-  boolean mayDrain() {
-    return world.cluster().budget().drains() > 0;
-  }
-
-  /// What is its own, one by one; what is being handed over is told with its export.
-  List<Wait> own() {
-    return m().cache()
-        .keySet()
+/// The waits of a stopping rank for the export of the dirfrags for which it has authority.
+record Belongings(Stops stop) {
+  /// Returns one wait for each such dirfrag that is not the root of an export in progress.
+  List<Wait> waits() {
+    var m = stop.m();
+    return m.cache()
         .toJavaStream()
-        .filter(d -> m().dirfrag(d).auth() && !m().exports().containsKey(d))
-        .map(this::own)
+        .filter(it -> it._2.auth() && !m.exports().containsKey(it._1))
+        .map(it -> exported(it._1))
         .toList();
   }
 
-  /// The one with which another goes: the root of its subtree or, if it is left, it alone.
-  Wait around(Dir d) {
-    var root = subtreeRoot(tree(), m(), d);
-    return own(isLeft(d, root) ? d : root);
+  /// Returns the wait for the export of the subtree that contains `d`.
+  Wait subtreeOf(Dir d) {
+    return exported(subtreeRoot(stop.world().tree(), stop.m(), d));
   }
 
-  private Wait own(Dir d) {
-    var root = subtreeRoot(tree(), m(), d);
-    return stops.missing(
-        r,
+  private Wait exported(Dir d) {
+    return new Wait(
+        stop.topic(),
         d + ", which is its own, to be handed over",
-        () -> root.equals(d) ? handed(d) : List.of(with(d, root)),
+        () -> blocker(d),
         mayDrain() ? "it may not go" : "the model lets no stopping rank begin one more export");
   }
 
-  private Optional<Way> with(Dir d, Dir root) {
-    return isLeft(d, root) && !mayDrain()
-        ? Optional.empty()
-        : Optional.of(new Way.Through(List.of(own(root))));
+  /// Whether the model's budget allows a stopping rank to start another export.
+  private boolean mayDrain() {
+    return stop.world().cluster().budget().drains() > 0;
   }
 
-  /// What has come since the tree around it began to freeze does not freeze with it, and stays.
-  private boolean isLeft(Dir d, Dir root) {
-    var freeze = m().dirfrag(root).freeze();
-    return !freeze.equals(Dir.NONE) && !m().dirfrag(d).freeze().equals(freeze);
-  }
-
-  private List<Optional<Way>> handed(Dir d) {
-    return List.of(
-        Shutdown.mayDrain(world.model().rules(), m(), d)
-            ? world.step(new Event.ShutdownExport(r))
-            : Optional.empty(),
-        world.step(new Event.ShutdownTrimEmptyImport(r, d)),
-        arriving(d),
-        leaving(d),
-        degraded());
-  }
-
-  /// What is on its way here can go home later, or with what is around it, or back if its exporter
-  /// is lost.
-  private Optional<Way> arriving(Dir d) {
-    if (!m().imports().containsKey(d)) {
-      return Optional.empty();
+  private Optional<Blocker> blocker(Dir d) {
+    var world = stop.world();
+    var m = stop.m();
+    var r = stop.r();
+    if (!subtreeRoot(world.tree(), m, d).equals(d)) {
+      return Blocker.behind(subtreeOf(d));
     }
-    var entry = Imports.of(world, r, d);
-    if (mayDrain() || entry.end().isInDoubt()) {
-      return Optional.of(new Way.Through(List.of(stops.taken(r, d))));
-    }
-    return new Joining(world, stops, entry)
-        .way()
+    var drain = Shutdown.mayDrain(world.model().rules(), m, d);
+    return (drain ? world.step(new Event.ShutdownExport(r)) : Optional.<Blocker>empty())
+        .or(() -> world.step(new Event.ShutdownTrimEmptyImport(r, d)))
         .or(() ->
-            entry.isIn(Import.LoggingStart.class)
-                ? new News(world).loss(r, entry.topic().peer())
-                : Optional.empty());
+            Blocker.behind(stop.migrations(x -> x.equals(d) || x.equals(m.dirfrag(d).freeze()))))
+        .or(() -> mayDrain() && m.map().isDegraded() ? degraded() : Optional.empty());
   }
 
-  /// What is being handed over, by itself or with what is around it; which has to succeed if it is
-  /// the last that may begin.
-  private Optional<Way> leaving(Dir d) {
-    return Stream.of(d, m().dirfrag(d).freeze())
-        .filter(m().exports()::containsKey)
-        .findFirst()
-        .map(x -> Exports.of(world, r, x).handover())
-        .map(e -> mayDrain() ? e.sending() : e.succeeding());
-  }
-
-  /// No export begins while the cluster is degraded, as far as the rank knows.
-  private Optional<Way> degraded() {
-    if (!m().map().isDegraded() || !mayDrain()) {
-      return Optional.empty();
-    }
-    return world.map().isDegraded()
-        ? new Recoveries(world).back(world.ranks().toJavaList())
-        : new News(world).next(r);
+  /// Returns the blocker of a rank that starts no export because its map is degraded.
+  private Optional<Blocker> degraded() {
+    return Blocker.first(stop.world().ranks(), new Recoveries(stop.world())::blocker)
+        .or(() -> stop.world().nextMap(stop.r(), ""));
   }
 }

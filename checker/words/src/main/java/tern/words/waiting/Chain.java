@@ -3,106 +3,48 @@ package tern.words.waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tern.kernel.Event;
+import java.util.stream.Stream;
 
-/// From a wait over what that waits for in turn to its root.
+/// A wait, followed by the waits that it depends on in one state. The chain ends at a pending step,
+/// at a wait that has no blocker, or where it returns to one of its own waits.
 ///
-/// @param links wait after wait, each with what one has to know of its way
-record Chain(List<Link> links, Root root) {
-  public Chain {
-    links = List.copyOf(links);
-  }
-
-  /// A wait, and the fact that leads on from it; may be empty.
-  record Link(Wait missing, String fact) {}
-
-  /// Who finally has to do something.
-  sealed interface Root {
-    /// Somebody, now.
-    record Somebody(Event event) implements Root {}
-
-    /// Nobody: what is missing never comes.
-    record Nobody() implements Root {}
-
-    /// Nobody: these wait for each other.
-    record Deadlock(List<Wait> cycle) implements Root {
-      public Deadlock {
-        cycle = List.copyOf(cycle);
+/// @param waits the waits, each of which depends on the next
+/// @param pending the step that the last wait depends on, if any
+/// @param cycle the waits that depend on each other; empty if the chain has no cycle
+record Chain(List<Wait> waits, Optional<Blocker.Pending> pending, List<Wait> cycle) {
+  /// Follows the blockers of a wait.
+  static Chain of(Wait first) {
+    var waits = new ArrayList<>(List.of(first));
+    while (true) {
+      var blocker = waits.getLast().blocker().get();
+      if (!(blocker.orElse(null) instanceof Blocker.Behind(var next))) {
+        return new Chain(waits, blocker.map(Blocker.Pending.class::cast), List.of());
       }
-    }
-  }
-
-  /// Follows a wait.
-  static Chain of(Outlook outlook, Wait wait) {
-    return (outlook.ends(wait) ? toEnd(outlook, wait, List.of()) : Optional.<Chain>empty())
-        .orElseGet(() -> toNobody(outlook, wait, List.of()));
-  }
-
-  private Chain after(Wait wait, String fact) {
-    var all = new ArrayList<Link>();
-    all.add(new Link(wait, fact));
-    all.addAll(links);
-    return new Chain(all, root);
-  }
-
-  /// The first of the ways that leads out without coming back, the usual ones first.
-  private static Optional<Chain> toEnd(Outlook outlook, Wait wait, List<Wait> before) {
-    var path = join(before, wait);
-    return outlook.ways(wait).all().stream()
-        .filter(outlook::leadsOut)
-        .flatMap(
-            way -> toEnd(outlook, way, path).stream().map(chain -> chain.after(wait, way.fact())))
-        .findFirst();
-  }
-
-  private static Optional<Chain> toEnd(Outlook outlook, Way way, List<Wait> path) {
-    return switch (way) {
-      case Way.Due due -> Optional.of(new Chain(List.of(), new Root.Somebody(due.event())));
-      case Way.Never _ -> Optional.empty();
-      case Way.Through(_, var waits) ->
-          waits.stream()
-              .filter(next -> !isOn(path, next))
-              .flatMap(next -> toEnd(outlook, next, path).stream())
-              .findFirst();
-    };
-  }
-
-  /// The usual way, to what is missing there, or back to where it has come by.
-  private static Chain toNobody(Outlook outlook, Wait wait, List<Wait> before) {
-    var path = join(before, wait);
-    var ways = outlook.ways(wait);
-    if (ways.usual().isEmpty()) {
-      return new Chain(List.of(new Link(wait, ways.never())), new Root.Nobody());
-    }
-    return switch (ways.usual().getFirst()) {
-      case Way.Due due -> throw new IllegalStateException(due + " leads to an end");
-      case Way.Never(var why) -> new Chain(List.of(new Link(wait, why)), new Root.Nobody());
-      case Way.Through(var fact, var waits) ->
-          waits.stream()
-              .filter(next -> !outlook.ends(next))
-              .findFirst()
-              .map(next -> onOrBack(outlook, next, path))
-              .orElseGet(() -> new Chain(List.of(), new Root.Nobody()))
-              .after(wait, fact);
-    };
-  }
-
-  private static Chain onOrBack(Outlook outlook, Wait next, List<Wait> path) {
-    for (int i = 0; i < path.size(); i++) {
-      if (path.get(i).key().equals(next.key())) {
-        return new Chain(List.of(), new Root.Deadlock(path.subList(i, path.size())));
+      int earlier = waits.stream().map(Wait::key).toList().indexOf(next.key());
+      if (earlier >= 0) {
+        return new Chain(waits, Optional.empty(), waits.subList(earlier, waits.size()));
       }
+      waits.add(next);
     }
-    return toNobody(outlook, next, path);
   }
 
-  private static boolean isOn(List<Wait> path, Wait wait) {
-    return path.stream().anyMatch(one -> one.key().equals(wait.key()));
+  /// Returns one line for each wait after the first, and the fact about the pending step.
+  List<String> lines() {
+    return Stream.concat(
+            waits.stream().skip(1).map(it -> it.topic().who() + " waits for " + it.what()),
+            pending.stream().map(Blocker.Pending::fact).filter(fact -> !fact.isEmpty()))
+        .toList();
   }
 
-  private static List<Wait> join(List<Wait> path, Wait wait) {
-    var all = new ArrayList<>(path);
-    all.add(wait);
-    return all;
+  /// Returns the reason of the last wait, if that wait has no blocker.
+  Optional<String> reason() {
+    return pending.isPresent() || !cycle.isEmpty()
+        ? Optional.empty()
+        : Optional.of(waits.getLast().reason().get());
+  }
+
+  /// Returns [#lines] followed by [#reason], for a wait that cannot end.
+  List<String> explanation() {
+    return Stream.concat(lines().stream(), reason().stream()).toList();
   }
 }

@@ -3,168 +3,121 @@ package tern.words.waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.Rank;
 import tern.kernel.exporting.Export;
 import tern.kernel.journal.Entry;
-import tern.kernel.pinning.Grant;
 
-/// Freezes that are not complete: who holds the auth pins.
-record Freezes(World world) {
-
-  /// What has to go before a tree is frozen, pin by pin.
-  List<Wait> waits(Topic topic, Dir root, Supplier<List<Optional<Way>>> otherwise) {
+/// The auth pins that keep a subtree from becoming frozen.
+///
+/// @param topic the activity that waits for the freeze
+/// @param root the root of the subtree
+record Freezes(World world, Topic topic, Dir root) {
+  /// Returns one wait for each holder of an auth pin in the subtree; never an empty list.
+  List<Wait> waits() {
     var waits = new ArrayList<Wait>();
-    var m = world.mds(topic.at());
-    var members = m.cache().filterValues(f -> f.freeze().equals(root)).keySet();
-    for (var d : members) {
-      waits.addAll(pins(topic, root, d, otherwise));
+    for (var dirfrag : world.mds(topic.at()).cache()) {
+      if (dirfrag._2.freeze().equals(root)) {
+        requests(dirfrag._1, waits);
+        migrations(dirfrag._1, waits);
+      }
     }
-    return waits.isEmpty() ? List.of(pinned(topic, root, "", Optional.empty(), otherwise)) : waits;
+    return waits.isEmpty() ? List.of(pin("", Optional::empty)) : waits;
   }
 
-  private List<Wait> pins(Topic topic, Dir root, Dir d, Supplier<List<Optional<Way>>> otherwise) {
-    var waits = new ArrayList<Wait>();
+  /// Adds a wait for each auth pin on `d` that a request, a lock or an import of caps holds.
+  private void requests(Dir d, List<Wait> waits) {
     var r = topic.at();
     var m = world.mds(r);
     if (m.clientPins().contains(d)) {
-      waits.add(
-          pinned(
-              topic,
-              root,
-              ": a client's request holds an auth pin on " + d,
-              world.step(new Event.AuthUnpin(r, d)),
-              otherwise));
+      var holder = ": a client's request holds an auth pin on " + d;
+      waits.add(pin(holder, () -> world.step(new Event.AuthUnpin(r, d))));
     }
-    m.requests()
-        .get(d)
-        .forEach(q ->
-            waits.add(
-                pinned(
-                    topic,
-                    root,
-                    ": a request holds an auth pin on %s, and waits for %s"
-                        .formatted(d, q.equals(r) ? "a thaw" : "one at r" + q),
-                    q.equals(r) ? thaw(topic, d) : new RemotePins(world).answer(r, q, d),
-                    otherwise)));
-    m.locked()
-        .filter((x, pins) -> pins && world.model().rules().tree().parentOf(x).equals(d))
-        .keySet()
-        .forEach(x -> waits.add(byLock(topic, root, x, otherwise)));
-    if (m.journal().exists(entry -> brings(entry, d))) {
-      waits.add(
-          pinned(
-              topic,
-              root,
-              ": caps that come from a replica hold an auth pin on " + d,
-              new Journals(world).entry(r, entry -> brings(entry, d)),
-              otherwise));
+    for (var q : m.requests().get(d)) {
+      var holder =
+          ": a request holds an auth pin on %s, and waits for %s"
+              .formatted(d, q.equals(r) ? "a thaw" : "one at r" + q);
+      waits.add(pin(holder, () -> q.equals(r) ? localPin(d) : remotePin(q, d)));
     }
-    m.remoteRequests()
-        .granted()
-        .filter(grant -> world.model().rules().tree().parentOf(grant.dir()).equals(d))
-        .forEach(grant -> waits.add(byGrant(topic, root, d, grant, otherwise)));
-    m.remoteRequests()
-        .aborted()
-        .filterValues(request -> request.pins().contains(d))
-        .forEach((tid, request) ->
-            waits.add(
-                pinned(
-                    topic,
-                    root,
-                    ": the request of its former export of %s (t%d) holds an auth pin on %s"
-                        .formatted(request.dir(), tid, d),
-                    Optional.of(new ExportPins(world).ending(r, tid, request)),
-                    otherwise)));
-    m.exports()
-        .filter((x, e) -> !x.equals(topic.dir()) && (e.pins().contains(d) || pinsRoot(x, e, d)))
-        .keySet()
-        .forEach(x -> waits.add(byExport(topic, root, d, x, otherwise)));
-    return waits;
+    for (var x : m.locked().filter((x, pins) -> pins && isChild(x, d)).keySet()) {
+      var holder =
+          ": a client's request holds the lock of %s, and so an auth pin on %s".formatted(x, d)
+              + (world.model().rules().revocationEnds(x)
+                  ? ""
+                  : "; the lock waits for a client that does not return its cap");
+      waits.add(pin(holder, () -> world.step(new Event.ReleaseLock(r, x))));
+    }
+    Predicate<Entry> importsCaps = e -> e instanceof Entry.ESessions it && it.dir().equals(d);
+    if (m.journal().exists(importsCaps)) {
+      var holder = ": caps that come from a replica hold an auth pin on " + d;
+      waits.add(pin(holder, () -> world.journal(r, importsCaps)));
+    }
   }
 
-  /// How a request of this rank that keeps its pin comes to what it waits for.
-  private Optional<Way> thaw(Topic topic, Dir d) {
+  /// Adds a wait for each auth pin on `d` that another export, or its request, holds.
+  private void migrations(Dir d, List<Wait> waits) {
+    var r = topic.at();
+    var m = world.mds(r);
+    var pins = new ExportPins(world);
+    for (var grant : m.remoteRequests().granted().filter(it -> isChild(it.dir(), d))) {
+      var holder =
+          ": r%s's request (t%d) holds an auth pin on %s".formatted(grant.rank(), grant.tid(), d);
+      waits.add(pin(holder, () -> pins.grant(r, grant).blocker()));
+    }
+    for (var old : m.remoteRequests().aborted().filterValues(it -> it.pins().contains(d))) {
+      var holder =
+          ": the request of its former export of %s (t%d) holds an auth pin on %s"
+              .formatted(old._2.dir(), old._1, d);
+      waits.add(pin(holder, () -> pins.request(r, old._1, old._2).blocker()));
+    }
+    for (var e : m.exports().remove(topic.dir())) {
+      if (e._2.pins().contains(d) || (e._1.equals(d) && pinsItsRoot(e._2))) {
+        var export = Exports.of(world, r, e._1);
+        var holder = ": its %s holds an auth pin on %s".formatted(export.topic().title(), d);
+        waits.add(pin(holder, () -> export.task().blocker()));
+      }
+    }
+  }
+
+  private boolean isChild(Dir x, Dir d) {
+    return world.tree().parentOf(x).equals(d);
+  }
+
+  private static boolean pinsItsRoot(Export e) {
+    return e instanceof Export.Locking
+        || e instanceof Export.Discovering
+        || e instanceof Export.Cancelling;
+  }
+
+  /// Returns the blocker of a request that pins `d` and needs another auth pin at the same rank.
+  private Optional<Blocker> localPin(Dir d) {
     return new Continuations(world)
-        .through(topic, c -> c instanceof Context.RetryRequest it && it.dir().equals(d));
+        .blocker(topic, c -> c instanceof Context.RetryRequest it && it.dir().equals(d));
   }
 
-  private static boolean brings(Entry entry, Dir d) {
-    return entry instanceof Entry.ESessions it && it.dir().equals(d);
+  /// Returns the blocker of a request that pins `d` and needs another auth pin at rank `q`: the
+  /// reply or the request is in flight, or the target is frozen.
+  private Optional<Blocker> remotePin(Rank q, Dir d) {
+    var r = topic.at();
+    Predicate<Context> deferred =
+        c ->
+            c instanceof Context.RetrySlaveAuthPin(var from, var message)
+                && from.equals(r)
+                && message.dir().equals(d);
+    return world
+        .inFlight(q, r, m -> m instanceof Message.MMDSSlaveAuthPinAck it && it.dir().equals(d))
+        .or(() ->
+            world.inFlight(
+                r, q, m -> m instanceof Message.MMDSSlaveAuthPin it && it.dir().equals(d)))
+        .or(() -> new Continuations(world).blocker(Topic.ofReply(world.mds(q), r), deferred));
   }
 
-  private static boolean pinsRoot(Dir x, Export e, Dir d) {
-    return x.equals(d)
-        && switch (e) {
-          case Export.Locking _, Export.Discovering _, Export.Cancelling _ -> true;
-          case Export.Freezing _,
-              Export.Prepping _,
-              Export.Warning _,
-              Export.Exporting _,
-              Export.LoggingFinish _,
-              Export.Notifying _ ->
-              false;
-        };
-  }
-
-  /// The locks in the tree of an export that wait for a client which does not answer.
-  List<Wait> unanswered(Topic topic, Supplier<List<Optional<Way>>> otherwise) {
-    var rules = world.model().rules();
-    var m = world.mds(topic.at());
-    return m.locked()
-        .filter((x, pins) -> pins && !rules.revocationEnds(x))
-        .keySet()
-        .toJavaStream()
-        .filter(x -> m.dirfrag(rules.tree().parentOf(x)).freeze().equals(topic.dir()))
-        .map(x -> byLock(topic, topic.dir(), x, otherwise))
-        .toList();
-  }
-
-  private Wait byLock(Topic topic, Dir root, Dir x, Supplier<List<Optional<Way>>> otherwise) {
-    var rules = world.model().rules();
-    var stuck =
-        rules.revocationEnds(x) ? "" : "; the lock waits for a client that does not return its cap";
-    return pinned(
-        topic,
-        root,
-        ": a client's request holds the lock of %s, and so an auth pin on %s%s"
-            .formatted(x, rules.tree().parentOf(x), stuck),
-        world.step(new Event.ReleaseLock(topic.at(), x)),
-        otherwise);
-  }
-
-  private Wait byGrant(
-      Topic topic, Dir root, Dir d, Grant grant, Supplier<List<Optional<Way>>> otherwise) {
-    return pinned(
-        topic,
-        root,
-        ": r%s's request (t%d) holds an auth pin on %s".formatted(grant.rank(), grant.tid(), d),
-        Optional.of(new ExportPins(world).release(topic.at(), grant)),
-        otherwise);
-  }
-
-  private Wait byExport(
-      Topic topic, Dir root, Dir d, Dir other, Supplier<List<Optional<Way>>> otherwise) {
-    var export = Exports.of(world, topic.at(), other);
-    return pinned(
-        topic,
-        root,
-        ": its %s holds an auth pin on %s".formatted(export.topic().title(), d),
-        Optional.of(export.way()),
-        otherwise);
-  }
-
-  private Wait pinned(
-      Topic topic,
-      Dir root,
-      String why,
-      Optional<Way> way,
-      Supplier<List<Optional<Way>>> otherwise) {
-    return world.awaits(
-        topic,
-        "a freeze of " + root + why,
-        () -> new Ways().or(way).unless(otherwise.get()).orNever("nothing drops the last pin"));
+  private Wait pin(String holder, Supplier<Optional<Blocker>> blocker) {
+    return new Wait(topic, "a freeze of " + root + holder, blocker, "nothing drops the last pin");
   }
 }

@@ -2,88 +2,90 @@ package tern.words.waiting;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.kernel.Event;
-import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
+import tern.words.story.DeliveryLog;
+import tern.words.story.Node;
 
-/// How a state has come about. Steps have the numbers 1 up; state 0 is the first that is known.
+/// The trace that led to a state. Steps are numbered from 1, and state 0 is the first known state.
 final class History {
   private final Path<Cluster, Event> path;
-  private final Post post;
+
+  /// The fate of each message, computed on first use.
+  private @Nullable DeliveryLog log;
 
   private History(Path<Cluster, Event> path) {
     this.path = path;
-    this.post = new Post(path.initial());
-    for (int number = 1; number <= path.length(); number++) {
-      post.follow(number, path.steps().get(number - 1));
-    }
   }
 
-  /// Of the state after so many steps of a behaviour.
+  /// Returns the history that consists of the first `steps` steps of a trace.
   static History of(Path<Cluster, Event> path, int steps) {
     return new History(new Path<>(path.initial(), path.steps().subList(0, steps)));
   }
 
-  /// Of a state of which no more is known.
+  /// Returns the empty history of a state whose past is unknown.
   static History of(Cluster cluster) {
     return new History(new Path<>(cluster, List.of()));
   }
 
-  /// How many steps there are.
+  /// Returns this history followed by the steps of `more`.
+  History then(Path<Cluster, Event> more) {
+    var steps = Stream.concat(path.steps().stream(), more.steps().stream()).toList();
+    return new History(new Path<>(path.initial(), steps));
+  }
+
+  /// Returns the number of steps.
   int steps() {
     return path.length();
   }
 
-  /// The state after so many steps.
+  /// Returns the state after the given number of steps.
   Cluster state(int steps) {
     return steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
   }
 
-  /// The step since which something has been so; 0 if it has been so from the start.
-  int since(Predicate<Integer> isSoAfter) {
+  /// Returns the log of the messages that were sent and delivered in this history.
+  DeliveryLog log() {
+    if (log == null) {
+      log = DeliveryLog.of(path);
+    }
+    return log;
+  }
+
+  /// Returns the step since which a condition that holds now has held, or 0 if it always has.
+  ///
+  /// @param holdsAfter tests the condition after a given number of steps
+  int since(Predicate<Integer> holdsAfter) {
     int since = steps();
-    while (since > 0 && isSoAfter.test(since - 1)) {
+    while (since > 0 && holdsAfter.test(since - 1)) {
       since--;
     }
     return since;
   }
 
-  /// The step since which a reading of a rank has been what it is.
-  int since(Rank r, Function<Mds, Object> reading) {
-    var now = reading.apply(state(steps()).mds().get(r).get());
-    return since(step -> reading.apply(state(step).mds().get(r).get()).equals(now));
-  }
-
-  /// `step 3 (FindStaleExportFreeze)`; of 0, `the start`.
+  /// Returns a reference such as `step 3 (FindStaleExportFreeze)`, or `the start` for step 0.
   String cite(int step) {
     return step == 0
         ? "the start"
-        : "step "
-            + step
-            + " ("
-            + path.steps().get(step - 1).event().getClass().getSimpleName()
-            + ")";
+        : "step %d (%s)"
+            .formatted(step, path.steps().get(step - 1).event().getClass().getSimpleName());
   }
 
-  /// `of step 3`, for the message at a place of a channel; nothing for what was there at the start.
+  /// Returns a suffix such as ` of step 3` that names the step that sent the message at a position
+  /// in a channel. The suffix is empty if that step is unknown.
   String ofStep(Rank from, Rank to, int place) {
-    int sentIn = post.sentIn(from, to, place);
+    int sentIn = steps() == 0 ? 0 : log().inFlight(Node.of(from), Node.of(to)).get(place).sentIn();
     return sentIn == 0 ? "" : " of step " + sentIn;
   }
 
-  /// `of step 3`, for a map; nothing for one of before the start.
-  String ofMap(int epoch) {
-    int published = since(step -> state(step).monitor().map().epoch() >= epoch);
-    return published == 0 ? "" : " of step " + published;
-  }
-
-  /// What has become of the last message of this kind that is not under way any more.
+  /// Describes the last wanted message that has left a channel: received, dropped or lost.
   Optional<String> fate(Rank from, Rank to, Predicate<Message> wanted) {
-    return post.fate(from, to, wanted);
+    return steps() == 0 ? Optional.empty() : log().fate(from, to, wanted);
   }
 }

@@ -1,118 +1,67 @@
 package tern.words.waiting;
 
+import static tern.kernel.cache.Authority.bounds;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tern.kernel.Context;
 import tern.kernel.Dir;
+import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// What an import waits for, phase by phase.
-///
-/// @param m the rank's side of it
+/// The waits of one import, in each of its phases.
 record Imports(World world, Topic topic, Migration m) {
-
-  /// Of an import that there is.
+  /// Returns the import of `d` at rank `r`, which must exist.
   static Imports of(World world, Rank r, Dir d) {
     var topic = Topic.ofImport(world.mds(r), d);
     return new Imports(world, topic, new Migration(world, topic));
   }
 
-  /// The import that an export is the other end of, if it is there.
-  static Optional<Imports> of(Exports handed) {
-    var world = handed.world();
-    var topic = handed.topic();
-    boolean there =
-        world.isKnown(topic.at(), topic.peer())
-            && world
-                .mds(topic.peer())
-                .imports()
-                .get(topic.dir())
-                .exists(e -> handed.m().isOtherEnd(e.peer(), e.tid()));
-    return there ? Optional.of(of(world, topic.peer(), topic.dir())) : Optional.empty();
-  }
-
-  /// All that it needs before it goes on.
-  List<Wait> waits() {
-    return switch (entry()) {
-      case Import.Discovering _ -> lookUp();
-      case Import.Discovered _ -> List.of(prep());
-      case Import.Prepping _ -> bounds();
-      case Import.Prepped _ -> List.of(arrival().tree());
-      case Import.LoggingStart _ -> List.of(durable());
-      case Import.Acking _ when end().isInDoubt() -> List.of(end().resolve());
-      case Import.Acking _ -> List.of(finish());
-      case Import.Finishing _ -> List.of(lastFinish());
-      case Import.Aborting e ->
-          e.bystanders()
-              .toJavaStream()
-              .map(q -> m.notified(q, "abort", _ -> true, List::of))
-              .toList();
-    };
-  }
-
-  /// The task.
+  /// Returns the import with everything that it waits for.
   Task task() {
     return new Task(topic, waits());
   }
 
-  /// The way of whoever waits for it to go on.
-  Way way() {
-    return new Way.Through(waits());
-  }
-
-  /// How the tree comes.
-  Arrival arrival() {
-    return new Arrival(this);
-  }
-
-  /// How it ends.
-  ImportEnd end() {
-    return new ImportEnd(this);
-  }
-
-  /// Where it stands.
-  Import entry() {
-    return world.mds(topic.at()).importOf(topic.dir());
-  }
-
-  /// Whether it is in this phase.
-  boolean isIn(Class<? extends Import> phase) {
-    return phase.isInstance(entry());
-  }
-
-  /// Its other end, if it is in one of these phases.
-  Optional<Exports> exporter(Class<?>... phases) {
-    return Exports.of(this).filter(e -> e.isIn(phases));
+  private List<Wait> waits() {
+    var mds = world.mds(topic.at());
+    return switch (mds.importOf(topic.dir())) {
+      case Import.Discovering _ -> lookUp();
+      case Import.Discovered _ -> List.of(prep());
+      case Import.Prepping _ -> bounds();
+      case Import.Prepped _ -> List.of(subtree());
+      case Import.LoggingStart _ -> List.of(durable());
+      case Import.Acking _ when mds.ambiguousImports().containsKey(topic.dir()) ->
+          List.of(resolve());
+      case Import.Acking _ -> List.of(fromExporter("MExportDirFinish", this::isFinish));
+      case Import.Finishing _ -> List.of(fromExporter("last MExportDirFinish", this::isLastFinish));
+      case Import.Aborting e ->
+          e.bystanders().toJavaStream().map(q -> m.notifyAck(q, "abort", _ -> true)).toList();
+    };
   }
 
   private List<Wait> lookUp() {
+    var reason =
+        world.mds(topic.at()).state() == State.ACTIVE
+            ? Continuations.NO_CONTEXT
+            : "it has declined, which leaves the import as it is; " + Continuations.NO_CONTEXT;
     return new Continuations(world)
-        .waits(topic, this::isLookUp, "a look-up of the inode of " + topic.dir(), end()::forgotten);
-  }
-
-  /// Whether it is this import that a context looks up an inode for.
-  boolean isLookUp(Context context) {
-    return context instanceof Context.ResumeExportDiscover(var from, var message)
-        && from.equals(topic.peer())
-        && m.is(message.dir(), message.tid());
+        .waits(
+            topic,
+            c ->
+                c instanceof Context.ResumeExportDiscover(var from, var message)
+                    && from.equals(topic.peer())
+                    && m.is(message.dir(), message.tid()),
+            new Wait(topic, "a look-up of the inode of " + topic.dir(), this::cancel, reason));
   }
 
   private Wait prep() {
-    return m.peerSays(
-        new Exchange("MExportDirPrep", this::isPrep),
-        () ->
-            exporter(Export.Discovering.class, Export.Freezing.class)
-                .map(e -> e.handover().freezing()),
-        end()::forgotten);
-  }
-
-  /// Whether a message names its bounds.
-  boolean isPrep(Message message) {
-    return message instanceof Message.MExportDirPrep it && it.dir().equals(topic.dir());
+    return fromExporter(
+        "MExportDirPrep",
+        x -> x instanceof Message.MExportDirPrep it && it.dir().equals(topic.dir()));
   }
 
   private List<Wait> bounds() {
@@ -123,43 +72,73 @@ record Imports(World world, Topic topic, Migration m) {
                 c instanceof Context.ResumeExportPrep(var from, var message)
                     && from.equals(topic.peer())
                     && m.is(message.dir(), message.tid()),
-            "its bounds",
-            end()::forgotten);
+            "its bounds");
+  }
+
+  /// Returns the wait for `MExportDir`. With `mds_inject_migrator_session_race` set, the importer
+  /// defers that message until a client connects.
+  private Wait subtree() {
+    Predicate<Message> subtree =
+        x -> x instanceof Message.MExportDir it && it.dir().equals(topic.dir());
+    Predicate<Context> deferred =
+        c -> c instanceof Context.RetryExportDir(_, var it) && m.is(it.dir(), it.tid());
+    return m.reply(
+        topic.peer(),
+        world.model().rules().settings().injectSessionRace()
+            ? "MExportDir, and a client that connects then"
+            : "MExportDir",
+        subtree,
+        _ -> false,
+        () -> new Continuations(world).blocker(topic, deferred).or(this::exporter));
   }
 
   private Wait durable() {
-    return m.logged(
+    return m.durable(
         "its EImportStart to be durable",
-        e -> e instanceof Entry.EImportStart it && it.dir().equals(topic.dir()),
-        m::withoutPeer,
-        "there is none in its journal");
+        e -> e instanceof Entry.EImportStart it && it.dir().equals(topic.dir()));
   }
 
-  private Wait finish() {
-    return m.peerSays(
-        new Exchange("MExportDirFinish", this::isFinish), this::exporting, m::withoutPeer);
+  /// Returns the wait of an ambiguous import, whose exporter was lost before its finish arrived.
+  private Wait resolve() {
+    var resolves = new Resolves(world);
+    return new Wait(
+        topic,
+        "r%s's MMDSResolve, as the import is in doubt".formatted(topic.peer()),
+        () -> resolves.resolve(topic.at(), topic.peer()),
+        () ->
+            resolves.silence(topic.at(), topic.peer(), Message.MMDSResolve.class)
+                + world
+                    .history()
+                    .fate(topic.peer(), topic.at(), this::isFinish)
+                    .map(fate -> "; " + fate)
+                    .orElse(""));
   }
 
-  /// Whether a message tells its end.
-  boolean isFinish(Message message) {
+  private boolean isFinish(Message message) {
     return message instanceof Message.MExportDirFinish it && it.dir().equals(topic.dir());
   }
 
-  /// Whether a message tells it for good.
-  boolean isLastFinish(Message message) {
+  private boolean isLastFinish(Message message) {
     return isFinish(message) && message instanceof Message.MExportDirFinish it && it.last();
   }
 
-  /// The exporter is about to tell it.
-  Optional<Way> exporting() {
-    return exporter(Export.Exporting.class, Export.LoggingFinish.class, Export.Notifying.class)
-        .map(Exports::way);
+  private Wait fromExporter(String name, Predicate<Message> wanted) {
+    return m.reply(topic.peer(), name, wanted, _ -> false, this::exporter);
   }
 
-  private Wait lastFinish() {
-    return m.peerSays(
-        new Exchange("last MExportDirFinish", this::isLastFinish),
-        () -> exporter(Export.Notifying.class).map(Exports::way),
-        m::withoutPeer);
+  /// Returns a dependency on the matching export or, if the peer has none, on its cancel.
+  private Optional<Blocker> exporter() {
+    var peer = topic.peer();
+    var entry = world.mds(peer).exports().get(topic.dir());
+    return world.isKnown(peer, topic.at()) && entry.exists(e -> m.isOtherEnd(e.peer(), e.tid()))
+        ? cancel().or(() -> Exports.of(world, peer, topic.dir()).task().blocker())
+        : cancel();
+  }
+
+  private Optional<Blocker> cancel() {
+    return world.inFlight(
+        topic.peer(),
+        topic.at(),
+        x -> x instanceof Message.MExportDirCancel it && m.is(it.dir(), it.tid()));
   }
 }

@@ -1,134 +1,96 @@
 package tern.words.waiting;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import tern.kernel.Dir;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
-/// What exports and imports have in common: a peer to talk with, others that are told and can be
-/// lost, and a journal.
+/// The waits that exports and imports have in common: for a message from another rank, and for a
+/// journal entry.
 ///
-/// @param topic the one that waits
+/// @param topic the export, import or request that waits
 record Migration(World world, Topic topic) {
-
-  /// How mail that the peer has sent comes here.
-  Optional<Way> heard(Predicate<Message> wanted) {
-    return mail(topic.peer(), topic.at(), wanted);
-  }
-
-  /// How mail from one rank comes to another.
-  private Optional<Way> mail(Rank from, Rank to, Predicate<Message> wanted) {
-    return new Letters(world).underWay(from, to, wanted);
-  }
-
-  /// Whether a message is about this tree and this attempt.
+  /// Whether a directory and an attempt number are those of this migration.
   boolean is(Dir dir, int tid) {
     return dir.equals(topic.dir()) && tid == topic.attempt();
   }
 
-  /// Whether an entry of the peer's is the other end of this one.
+  /// Whether an entry at the peer, with the given peer and attempt, belongs to this migration.
   boolean isOtherEnd(Rank peer, int tid) {
     return peer.equals(topic.at()) && tid == topic.attempt();
   }
 
-  /// How it ends without another rank.
-  private Optional<Way> without(Rank who) {
-    return new News(world).loss(topic.at(), who);
-  }
-
-  /// How it ends without its peer.
-  List<Optional<Way>> withoutPeer() {
-    return List.of(without(topic.peer()));
-  }
-
-  /// Something that the peer has to say.
+  /// Returns the wait for a bystander's ack of an `MExportDirNotify`.
   ///
-  /// @param at how the peer gets there
-  /// @param otherwise how it ends if the peer does not say so
-  Wait peerSays(
-      Exchange exchange, Supplier<Optional<Way>> at, Supplier<List<Optional<Way>>> otherwise) {
-    return says(topic.peer(), exchange, at, otherwise);
-  }
-
-  /// The answer of another rank to what it is told about the owner.
-  ///
-  /// @param news what that is
-  /// @param counts which owners an answer may name
-  /// @param otherwise how it ends without the answer while that rank is there
-  Wait notified(
-      Rank q, String news, Predicate<DirAuth> counts, Supplier<List<Optional<Way>>> otherwise) {
-    var exchange =
-        new Exchange(
-            "MExportDirNotifyAck to the " + news,
-            x ->
-                x instanceof Message.MExportDirNotifyAck it
-                    && it.dir().equals(topic.dir())
-                    && counts.test(it.newAuth()),
-            x ->
-                x instanceof Message.MExportDirNotify it
-                    && it.dir().equals(topic.dir())
-                    && it.wantsAck()
-                    && counts.test(it.newAuth()));
-    return says(
+  /// @param purpose the purpose of the notification, such as "warning"
+  /// @param counts selects the authorities that a valid ack may name
+  Wait notifyAck(Rank q, String purpose, Predicate<DirAuth> counts) {
+    return reply(
         q,
-        exchange,
-        Optional::empty,
-        () -> Stream.concat(Stream.of(without(q)), otherwise.get().stream()).toList());
+        "MExportDirNotifyAck to the " + purpose,
+        x ->
+            x instanceof Message.MExportDirNotifyAck it
+                && it.dir().equals(topic.dir())
+                && counts.test(it.newAuth()),
+        x ->
+            x instanceof Message.MExportDirNotify it
+                && it.dir().equals(topic.dir())
+                && it.wantsAck()
+                && counts.test(it.newAuth()),
+        Optional::empty);
   }
 
-  /// The answer is under way, or the question is, or the other rank is at it.
-  Wait says(
+  /// Returns the wait for a message from rank `q`.
+  ///
+  /// @param name the name of the message in the report
+  /// @param reply selects the message
+  /// @param request selects the message that asks for it
+  /// @param sender finds the work that `q` has to finish before it sends the message
+  Wait reply(
       Rank q,
-      Exchange exchange,
-      Supplier<Optional<Way>> at,
-      Supplier<List<Optional<Way>>> otherwise) {
-    return world.awaits(
+      String name,
+      Predicate<Message> reply,
+      Predicate<Message> request,
+      Supplier<Optional<Blocker>> sender) {
+    var r = topic.at();
+    return new Wait(
         topic,
-        "r%s's %s".formatted(q, exchange.what()),
+        "r%s's %s".formatted(q, name),
         () ->
-            new Ways()
-                .or(mail(q, topic.at(), exchange.answer()))
-                .or(mail(topic.at(), q, exchange.question()))
-                .or(at.get())
-                .unless(otherwise.get())
-                .orNever(lost(q, exchange)));
-  }
-
-  /// Why another rank will not say something.
-  private String lost(Rank who, Exchange exchange) {
-    var map = world.mds(topic.at()).map();
-    if (!map.isUp(who)) {
-      int since = world.history().since(topic.at(), m -> m.map().stateOf(who));
-      return "r%s is %s in r%s's map since %s: it neither receives nor sends"
-          .formatted(who, map.stateOf(who), topic.at(), world.history().cite(since));
-    }
-    return world
-        .history()
-        .fate(who, topic.at(), exchange.answer())
-        .or(() ->
             world
-                .history()
-                .fate(topic.at(), who, exchange.question())
-                .map(fate -> fate + ", and r" + who + " will not answer any more"))
-        .orElse("r" + who + " will not answer it any more");
+                .inFlight(q, r, reply)
+                .or(() -> world.inFlight(r, q, request))
+                .or(sender)
+                .or(() -> new Recoveries(world).loss(r, q)),
+        () -> silence(q, reply, request));
   }
 
-  /// An entry of the journal that has to be durable.
-  Wait logged(
-      String what, Predicate<Entry> entry, Supplier<List<Optional<Way>>> otherwise, String never) {
-    return world.awaits(
-        topic,
-        what,
-        () ->
-            new Ways()
-                .or(new Journals(world).entry(topic.at(), entry))
-                .unless(otherwise.get())
-                .orNever(never));
+  /// Explains why rank `q` never sends a reply.
+  private String silence(Rank q, Predicate<Message> reply, Predicate<Message> request) {
+    var r = topic.at();
+    var history = world.history();
+    var map = world.mds(r).map();
+    if (!map.isUp(q)) {
+      int since =
+          history.since(
+              step -> history.state(step).mds().get(r).get().map().stateOf(q) == map.stateOf(q));
+      return "r%s is %s in r%s's map since %s: it neither receives nor sends"
+          .formatted(q, map.stateOf(q), r, history.cite(since));
+    }
+    return history
+        .fate(q, r, reply)
+        .or(() ->
+            history.fate(r, q, request).map(it -> it + ", and r" + q + " will not answer any more"))
+        .orElse("r" + q + " will not answer it any more");
+  }
+
+  /// Returns the wait for a journal entry to become durable.
+  Wait durable(String what, Predicate<Entry> entry) {
+    return new Wait(
+        topic, what, () -> world.journal(topic.at(), entry), "there is none in its journal");
   }
 }

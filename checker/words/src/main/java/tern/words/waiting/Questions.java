@@ -1,85 +1,72 @@
 package tern.words.waiting;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.kernel.Context;
 import tern.kernel.Dir;
-import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 
-/// Replicas that a rank has asked others for.
+/// The waits of a rank for replicas that it has requested with `MDiscover`.
 record Questions(World world) {
-
-  /// How the inode of a dirfrag comes to a rank.
-  List<Optional<Way>> inode(Rank r, Dir d) {
-    var above = world.model().rules().tree().parentOf(d);
-    Predicate<Message.MDiscover> question =
-        m -> m.base().equals(above) && leadsTo(above, m.want(), d);
-    Predicate<Message.MDiscoverReply> answer =
-        m -> m.inodes().contains(d) || (m.base().equals(above) && leadsTo(above, m.want(), d));
-    var ways = ways(r, question, answer);
-    ways.add(
-        new Continuations(world)
-            .through(
-                new Topic(Topic.Kind.QUESTION, r, world.mds(r).incarnation(), d, Rank.NONE, 0, ""),
-                c ->
-                    c instanceof Context.RetryDiscoverPath(var dir, var want)
-                        && dir.equals(above)
-                        && leadsTo(above, want, d)));
-    ways.addAll(askedAgain(r));
-    return ways;
+  /// Returns the wait for a replica of the inode of `d`.
+  Wait inode(Topic topic, Dir d) {
+    var r = topic.at();
+    var above = world.tree().parentOf(d);
+    Predicate<Message.MDiscover> request = m -> m.base().equals(above) && leadsTo(m.want(), d);
+    Predicate<Message.MDiscoverReply> reply =
+        m -> m.inodes().contains(d) || (m.base().equals(above) && leadsTo(m.want(), d));
+    Predicate<Context> deferred =
+        c ->
+            c instanceof Context.RetryDiscoverPath(var dir, var want)
+                && dir.equals(above)
+                && leadsTo(want, d);
+    var asking = Topic.of(Topic.Kind.QUESTION, world.mds(r), d);
+    return new Wait(
+        topic,
+        "the inode of " + d,
+        () ->
+            discover(r, request, reply)
+                .or(() -> new Continuations(world).blocker(asking, deferred))
+                .or(() -> new Recoveries(world).beforeRejoin(r)),
+        "no discover for it is in flight");
   }
 
-  private boolean leadsTo(Dir from, Dir want, Dir next) {
-    var tree = world.model().rules().tree();
-    return !want.equals(Dir.NONE)
-        && !want.equals(from)
-        && tree.isWithin(want, from)
-        && tree.toward(from, want).equals(next);
+  /// Whether the path to `want` passes through `d`.
+  private boolean leadsTo(Dir want, Dir d) {
+    return !want.equals(Dir.NONE) && world.tree().isWithin(want, d);
   }
 
-  /// How a replica of a dirfrag comes to a rank.
-  List<Optional<Way>> dirfrag(Rank r, Dir d) {
-    Predicate<Message.MDiscover> question = m -> m.base().equals(d) && m.wantsBaseDir();
-    Predicate<Message.MDiscoverReply> answer =
+  /// Returns the wait for a replica of the dirfrag `d`.
+  Wait dirfrag(Topic topic, Dir d) {
+    var r = topic.at();
+    Predicate<Message.MDiscover> request = m -> m.base().equals(d) && m.wantsBaseDir();
+    Predicate<Message.MDiscoverReply> reply =
         m -> m.dirs().containsKey(d) || (m.base().equals(d) && m.wantsBaseDir());
-    var ways = ways(r, question, answer);
-    ways.addAll(askedAgain(r));
-    return ways;
+    return new Wait(
+        topic,
+        "a replica of " + d,
+        () -> discover(r, request, reply).or(() -> new Recoveries(world).beforeRejoin(r)),
+        "no discover for it is in flight");
   }
 
-  /// The answer is under way, or the question is, or it has been put aside.
-  private List<Optional<Way>> ways(
-      Rank r, Predicate<Message.MDiscover> question, Predicate<Message.MDiscoverReply> answer) {
-    var ways = new ArrayList<Optional<Way>>();
-    var letters = new Letters(world);
-    for (var q : world.others(r)) {
-      ways.add(
-          letters.underWay(q, r, m -> m instanceof Message.MDiscoverReply it && answer.test(it)));
-    }
-    for (var q : world.others(r)) {
-      ways.add(asked(r, q, question));
-      ways.add(new Continuations(world).answer(q, r, question));
-    }
-    return ways;
-  }
-
-  /// A rank that recovers does not listen before it rejoins.
-  private Optional<Way> asked(Rank r, Rank q, Predicate<Message.MDiscover> question) {
-    var way =
-        new Letters(world)
-            .underWay(r, q, m -> m instanceof Message.MDiscover it && question.test(it));
-    var state = world.mds(q).state();
-    boolean deaf = state == MdsMap.State.REPLAY || state == MdsMap.State.RESOLVE;
-    return way.isPresent() && deaf && world.runs(q) ? new Recoveries(world).way(q) : way;
-  }
-
-  /// A rank that comes back far enough to answer is asked again. Ceph: `MDCache::kick_discovers`.
-  private List<Optional<Way>> askedAgain(Rank r) {
-    var recoveries = new Recoveries(world);
-    return world.others(r).toJavaStream().map(q -> recoveries.answersAgain(r, q)).toList();
+  /// Finds the reply in flight, the request in flight, or the rank that has deferred the request.
+  private Optional<Blocker> discover(
+      Rank r, Predicate<Message.MDiscover> request, Predicate<Message.MDiscoverReply> reply) {
+    Predicate<Context> deferred =
+        c ->
+            c instanceof Context.RetryDiscover(var from, var m)
+                && from.equals(r)
+                && request.test(m);
+    return Blocker.first(
+        world.others(r),
+        q ->
+            world
+                .inFlight(q, r, m -> m instanceof Message.MDiscoverReply it && reply.test(it))
+                .or(() ->
+                    world.inFlight(
+                        r, q, m -> m instanceof Message.MDiscover it && request.test(it)))
+                .or(() ->
+                    new Continuations(world).blocker(Topic.ofReply(world.mds(q), r), deferred)));
   }
 }

@@ -7,12 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tern.checker.engine.Path;
 import tern.kernel.Effect;
 import tern.kernel.Event;
-import tern.kernel.MdsMap;
+import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Budget;
@@ -20,9 +21,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Network;
 import tern.kernel.session.Client;
-import tern.words.codec.EventCodec;
+import tern.words.causality.Causality;
 import tern.words.story.Actions;
-import tern.words.waiting.Chain.Root;
+import tern.words.story.Labels;
 import tern.words.waiting.WaitingReport.Death;
 import tern.words.waiting.WaitingReport.Ending;
 import tern.words.waiting.WaitingReport.OfRank;
@@ -31,21 +32,25 @@ import tern.words.waiting.WaitingReport.OfWait;
 import tern.words.waiting.WaitingReport.Since;
 import tern.words.waiting.WaitingReport.Verdict;
 
-/// Makes a report.
+/// Builds the [WaitingReport] for the last state of a history.
 final class Reporter {
   private final Model model;
   private final History history;
   private final World world;
-  private final Map<Integer, Set<String>> keys = new HashMap<>();
-  private final EventCodec events = new EventCodec();
+  private final Search search;
 
-  Reporter(Model model, History history) {
+  /// The tasks that each rank had in earlier states, cached for the "since" of the report.
+  private final Map<Rank, Map<Integer, List<Task>>> earlier = new HashMap<>();
+
+  Reporter(Model model, History history, Search search) {
     this.model = model;
     this.history = history;
     this.world = new World(model, withoutDead(history.state(history.steps())), history);
+    this.search = search;
   }
 
-  /// A rank that has died is as if it had halted, a client as if it had gone away.
+  /// Removes assertion failures, which would disable every step: a failed rank becomes a crashed
+  /// rank, and a failed client becomes a client that is gone.
   private Cluster withoutDead(Cluster cluster) {
     var now = cluster;
     for (var m : cluster.mds().values()) {
@@ -79,28 +84,30 @@ final class Reporter {
             cluster.clients().mapValues(ClientState::revived),
             cluster.calls(),
             cluster.budget().with(Budget.Kind.GONE, cluster.budget().gone() + 1));
-    return living.apply(model, new Event.ClientGone(c))
-            instanceof Cluster.Outcome.Happened(var next)
-        ? next
-        : living;
+    return World.of(model, living).after(new Event.ClientGone(c)).orElse(living);
   }
 
   WaitingReport report() {
+    int steps = history.steps();
+    var ranks = world.ranks().stream().map(this::rank).toList();
+    return new WaitingReport(steps, history.cite(steps), deaths(history.state(steps)), ranks);
+  }
+
+  private static List<Death> deaths(Cluster state) {
     var died = new ArrayList<Death>();
-    for (var m : history.state(history.steps()).mds().values()) {
+    for (var m : state.mds().values()) {
       var assertion = m.assertion();
       if (assertion != null) {
         died.add(new Death("r" + m.rank(), m.rank().number(), assertion));
       }
     }
-    for (var client : history.state(history.steps()).clients()) {
+    for (var client : state.clients()) {
       var assertion = client._2.assertion();
       if (assertion != null) {
         died.add(new Death(client._1.name(), -1, assertion));
       }
     }
-    var ranks = world.ranks().toJavaStream().map(this::rank).toList();
-    return new WaitingReport(history.steps(), history.cite(history.steps()), died, ranks);
+    return died;
   }
 
   private OfRank rank(Rank r) {
@@ -108,25 +115,24 @@ final class Reporter {
     return new OfRank(r.number(), standing(r), tasks);
   }
 
-  /// `active, map 3`, and what the monitor says if that is not the same.
+  /// Returns a text such as `active, map 3`, with the monitor's view of the rank if that differs.
   private String standing(Rank r) {
     var m = world.mds(r);
-    var said = world.standing(r);
+    var published = world.standing(r);
     return switch (world.instance(r)) {
-      case HALTED -> said == MdsMap.State.STOPPED ? "stopped" : "no instance runs";
+      case HALTED -> published == State.STOPPED ? "stopped" : "no instance runs";
       case UNBOOTED -> "no instance runs yet";
       case STOPPED -> "stopped";
       case RUNS ->
           m.state()
               + ", map "
               + m.map().epoch()
-              + (said == m.state() ? "" : ", " + said + " in the monitor's map");
+              + (published == m.state() ? "" : ", " + published + " in the monitor's map");
     };
   }
 
   private OfTask task(Task task) {
     var topic = task.topic();
-    var outlook = new Outlook(task.waits());
     return new OfTask(
         topic.kind().name().toLowerCase(Locale.ROOT),
         topic.label(),
@@ -134,97 +140,154 @@ final class Reporter {
         topic.peer().number(),
         topic.attempt(),
         topic.phase(),
-        since(topic.key()),
-        task.waits().stream().map(missing -> missing(outlook, missing)).toList());
+        since(topic.at(), it -> it.topic().equals(topic)),
+        task.waits().stream().map(this::decide).toList());
   }
 
-  private OfWait missing(Outlook outlook, Wait missing) {
-    var chain = Chain.of(outlook, missing);
-    return new OfWait(
-        missing.what(),
-        since(missing.key()),
-        lines(chain),
-        ending(chain.root()),
-        others(outlook.ways(missing), chain.root()));
-  }
-
-  /// Who can end it at once in another way.
-  private List<Ending> others(Ways ways, Root root) {
-    return ways.otherwise().stream()
-        .filter(Way.Due.class::isInstance)
-        .map(way -> new Root.Somebody(((Way.Due) way).event()))
-        .filter(other -> !other.equals(root))
-        .map(this::ending)
-        .distinct()
-        .toList();
-  }
-
-  /// The links but the first, which is the wait itself.
-  private static List<String> lines(Chain chain) {
-    var lines = new ArrayList<String>();
-    var first = chain.links().getFirst();
-    if (!first.fact().isEmpty()) {
-      lines.add(first.fact());
-    }
-    for (var link : chain.links().subList(1, chain.links().size())) {
-      lines.add(link.missing().who() + " waits for " + link.missing().what());
-      if (!link.fact().isEmpty()) {
-        lines.add(link.fact());
+  private OfWait decide(Wait wait) {
+    var key = wait.key();
+    var result = search.decide(world.cluster(), key);
+    var path = result.path();
+    var chain = Chain.of(wait);
+    return switch (result.answer()) {
+      case ENDS -> {
+        var next = nextStep(path);
+        var others =
+            Vector.of(next)
+                .appendAll(search.endingSteps(world.cluster(), key))
+                .distinctBy(Event::getClass)
+                .tail();
+        yield new OfWait(
+            wait.what(),
+            since(key),
+            chain.lines(),
+            step(next),
+            others.map(this::step).toJavaList());
       }
-    }
-    return lines;
-  }
+      case STUCK, ABORTS -> {
+        var last = Chain.of(later(path, key));
+        var ending =
+            last.cycle().isEmpty()
+                ? result.aborted().map(Reporter::abort).orElse(never())
+                : deadlock(last.cycle());
+        yield endless(wait, continuation(path), last.explanation(), ending);
+      }
 
-  private Ending ending(Root root) {
-    return switch (root) {
-      case Root.Somebody(var event) ->
-          new Ending(
-              Verdict.SOMEBODY,
-              Doer.kind(event).toString(),
-              call(event),
-              new Doer(world).text(event),
-              List.of());
-      case Root.Nobody _ ->
-          new Ending(Verdict.NOBODY, "", "", "nothing: it waits for ever", List.of());
-      case Root.Deadlock(var cycle) ->
-          new Ending(
-              Verdict.DEADLOCK,
-              "",
-              "",
-              "nothing, a deadlock: "
-                  + cycle.stream().map(Wait::who).distinct().collect(Collectors.joining(" → "))
-                  + " → "
-                  + cycle.getFirst().who(),
-              cycle.stream().map(Reporter::name).distinct().toList());
+      case LOOPS -> {
+        var reason = "the cluster keeps taking steps, and none of them ends the wait";
+        yield endless(wait, chain.lines(), List.of(reason), never());
+      }
+      case UNDECIDED -> {
+        var guess = chain.reason().map(it -> "possible cause: " + it).stream().toList();
+        var text =
+            "could not decide: the search reached its limit of " + search.limit() + " states";
+        yield endless(wait, chain.lines(), guess, Ending.without(Verdict.UNDECIDED, text));
+      }
     };
   }
 
-  /// The rank or the client that waits, of `r0's export of /a to r1`.
-  private static String name(Wait missing) {
-    return missing.who().replaceFirst("\\W.*", "");
+  /// Returns the report on a wait for which the search has found no end.
+  private OfWait endless(Wait wait, List<String> first, List<String> then, Ending ending) {
+    var lines = Stream.concat(first.stream(), then.stream()).toList();
+    return new OfWait(wait.what(), since(wait.key()), lines, ending, List.of());
   }
 
-  private String call(Event event) {
-    var call = events.encode(event);
-    return Actions.call(call.name(), call.parameters()).toString();
+  /// Returns the first step of a path on which its last step causally depends.
+  private static Event nextStep(Path<Cluster, Event> path) {
+    var causality = Causality.of(path);
+    int step = 1;
+    while (!causality.isBefore(step, path.length())) {
+      step++;
+    }
+    return path.steps().get(step - 1).event();
   }
 
-  private Since since(String key) {
-    int since = history.since(step -> keys(step).contains(key));
+  /// Returns a wait as it is at the end of a path that continues the history.
+  private Wait later(Path<Cluster, Event> path, Wait.Key key) {
+    return Waiting.waits(new World(model, path.last(), history.then(path)), key.topic().at())
+        .stream()
+        .filter(it -> it.key().equals(key))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /// Returns a line that lists the steps of a path that continues the history, if it has any.
+  private List<String> continuation(Path<Cluster, Event> path) {
+    var steps = new ArrayList<String>();
+    for (var step : path.steps()) {
+      steps.add("step " + (history.steps() + steps.size() + 1) + " " + Actions.call(step.event()));
+    }
+    return steps.isEmpty()
+        ? List.of()
+        : List.of("suppose that the trace continues with " + String.join(", ", steps));
+  }
+
+  private Ending step(Event event) {
+    return new Ending(
+        Verdict.SOMEBODY,
+        actor(event),
+        Actions.call(event).toString(),
+        Labels.pending(event, world.cluster(), history.log()),
+        List.of());
+  }
+
+  /// Returns the kind of actor that takes a step, as the JSON field `kind` names it.
+  private static String actor(Event event) {
+    return switch (event) {
+      case Event.Delivery _ -> "message";
+      case Event.Seeing _ -> "map";
+      case Event.RunsContext _ -> "context";
+      case Event.Completes _ -> "journal";
+      case Event.ExportSessionsFlushed _,
+          Event.AuthUnpin _,
+          Event.ReleaseLock _,
+          Event.DirCommitted _,
+          Event.Hearing _,
+          Event.AtClient _ ->
+          "client";
+      case Event.AtMonitor _ -> "monitor";
+      case Event.AtRank _ -> "rank";
+    };
+  }
+
+  private static Ending never() {
+    return Ending.without(Verdict.NOBODY, "nothing: it waits for ever");
+  }
+
+  private static Ending abort(Cluster state) {
+    var death = deaths(state).getFirst();
+    return Ending.without(
+        Verdict.ABORT,
+        "only an abort ends it: %s aborts on %s".formatted(death.who(), death.assertion()));
+  }
+
+  private static Ending deadlock(List<Wait> cycle) {
+    var topics = cycle.stream().map(Wait::topic).toList();
+    return new Ending(
+        Verdict.DEADLOCK,
+        "",
+        "",
+        "nothing, a deadlock: "
+            + topics.stream().map(Topic::who).distinct().collect(Collectors.joining(" → "))
+            + " → "
+            + topics.getFirst().who(),
+        topics.stream().map(topic -> "r" + topic.at()).distinct().toList());
+  }
+
+  private Since since(Wait.Key key) {
+    return since(
+        key.topic().at(), task -> task.waits().stream().anyMatch(w -> w.key().equals(key)));
+  }
+
+  /// Returns the step since which a rank has had a wanted task without interruption.
+  private Since since(Rank r, Predicate<Task> wanted) {
+    var tasks = earlier.computeIfAbsent(r, _ -> new HashMap<>());
+    int since =
+        history.since(step ->
+            tasks
+                .computeIfAbsent(step, _ -> Waiting.tasks(World.of(model, history.state(step)), r))
+                .stream()
+                .anyMatch(wanted));
     return new Since(since, history.cite(since));
-  }
-
-  /// What there was after so many steps.
-  private Set<String> keys(int step) {
-    return keys.computeIfAbsent(
-        step,
-        _ -> {
-          var state = history.state(step);
-          return Waiting.tasks(new World(model, state, History.of(state))).stream()
-              .flatMap(task ->
-                  Stream.concat(
-                      Stream.of(task.topic().key()), task.waits().stream().map(Wait::key)))
-              .collect(Collectors.toSet());
-        });
   }
 }

@@ -3,107 +3,102 @@ package tern.words.waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Instance;
+import tern.kernel.journal.Entry;
+import tern.kernel.session.Client;
 
-/// What a rank waits for that is to stop, in the order of its passes. Ceph:
+/// The waits of a stopping rank, in the order in which its shutdown passes check them. Ceph:
 /// `MDCache::shutdown_pass`.
-record Stops(World world) {
-
-  /// All that is left to do; none if the rank is not to stop.
-  Optional<Task> task(Rank r) {
-    boolean told = world.standing(r) == State.STOPPING || world.mds(r).state() == State.STOPPING;
-    return told && world.instance(r) == Instance.RUNS && world.standing(r) != State.FAILED
-        ? Optional.of(new Task(topic(r), waits(r)))
+record Stops(World world, Rank r) {
+  /// Returns the stop of the rank, or empty if it is not stopping.
+  Optional<Task> task() {
+    boolean stopping = world.standing(r) == State.STOPPING || m().state() == State.STOPPING;
+    return stopping && world.instance(r) == Instance.RUNS && world.standing(r) != State.FAILED
+        ? Optional.of(new Task(topic(), waits()))
         : Optional.empty();
   }
 
-  /// The way of whoever waits for it.
-  Optional<Way> way(Rank r) {
-    return task(r).map(task -> new Way.Through(task.waits()));
+  Topic topic() {
+    return Topic.of(Topic.Kind.STOP, m(), "");
   }
 
-  private Topic topic(Rank r) {
-    return Topic.of(Topic.Kind.STOP, r, world.mds(r).incarnation(), "");
+  Mds m() {
+    return world.mds(r);
   }
 
-  private List<Wait> waits(Rank r) {
-    var m = world.mds(r);
-    if (m.state() != world.standing(r)) {
-      return List.of(
-          missing(
-              r,
-              "the map in which it is " + world.standing(r),
-              () -> List.of(new News(world).next(r)),
-              "no map is in flight to it"));
+  private List<Wait> waits() {
+    if (m().state() != world.standing(r)) {
+      return List.of(new Recoveries(world).ownMap(topic()));
     }
     if (world.cluster().monitor().asked().get(r).contains(State.STOPPED)) {
       return List.of(
-          missing(
-              r,
-              "the monitor to let it go",
-              () -> List.of(world.step(new Event.PublishStopped(r))),
-              "the monitor does not"));
+          step("the monitor to let it go", new Event.PublishStopped(r), "the monitor does not"));
     }
-    var left = left(r, m);
-    return left.isEmpty() ? List.of(pass(r)) : left;
-  }
-
-  private Wait pass(Rank r) {
-    return missing(
-        r,
-        "its next pass, with nothing left",
-        () -> List.of(world.step(new Event.ShutdownPass(r))),
-        "it has asked already");
-  }
-
-  private List<Wait> left(Rank r, Mds m) {
-    var all = new ArrayList<Wait>();
-    m.exports().keySet().forEach(d -> all.add(export(r, d)));
-    m.imports().keySet().forEach(d -> all.add(taken(r, d)));
-    all.addAll(new Belongings(world, this, r).own());
-    all.addAll(new Replicas(world, this, r).waits());
-    var ends = new SessionEnds(world, this, r);
-    m.sessionMap().sessions().keySet().forEach(c -> all.add(ends.end(c)));
-    if (!m.journal().isEmpty()) {
+    var all = new ArrayList<>(migrations(_ -> true));
+    all.addAll(new Belongings(this).waits());
+    all.addAll(new Replicas(this).waits());
+    m().sessionMap().sessions().keySet().forEach(c -> all.add(session(c)));
+    if (!m().journal().isEmpty()) {
+      all.add(durable("its journal to be durable", _ -> true));
+    }
+    if (all.isEmpty()) {
       all.add(
-          missing(
-              r,
-              "its journal to be durable",
-              () -> List.of(new Journals(world).entry(r, _ -> true)),
-              "its journal is empty"));
+          step(
+              "its next pass, with nothing left",
+              new Event.ShutdownPass(r),
+              "it has asked already"));
     }
     return all;
   }
 
-  /// One thing that a stop waits for.
-  Wait missing(Rank r, String what, Supplier<List<Optional<Way>>> ways, String never) {
-    return missing(r, what, () -> new Ways().or(ways.get()).orNever(never));
+  private Wait step(String what, Event event, String reason) {
+    return new Wait(topic(), what, () -> world.step(event), reason);
   }
 
-  /// The same with ways of other kinds.
-  Wait missing(Rank r, String what, Supplier<Ways> ways) {
-    return world.awaits(topic(r), what, ways);
+  /// Returns the wait for a wanted journal entry to become durable.
+  Wait durable(String what, Predicate<Entry> wanted) {
+    return new Wait(topic(), what, () -> world.journal(r, wanted), "its journal is empty");
   }
 
-  /// The end of an export.
-  Wait export(Rank r, Dir d) {
-    var export = Exports.of(world, r, d);
-    return missing(
-        r,
-        "the end of its " + export.topic().label(),
-        () -> List.of(Optional.of(export.handover().sending())),
-        "it does not end");
+  /// Returns one wait for the end of each export and import whose root `roots` selects.
+  List<Wait> migrations(Predicate<Dir> roots) {
+    return Waiting.migrations(world, r).stream()
+        .filter(it -> roots.test(it.topic().dir()))
+        .map(it -> Wait.forEnd(topic(), it.topic().label(), it))
+        .toList();
   }
 
-  /// The end of an import.
-  Wait taken(Rank r, Dir d) {
-    var entry = Imports.of(world, r, d);
-    return missing(r, "the end of its " + entry.topic().label(), entry.end()::ways);
+  /// Returns the wait for the end of a client's session, which also releases the client's caps.
+  Wait session(Client c) {
+    var what = "the session of " + c + " to end";
+    return switch (m().sessionMap().sessions().get(c).get().state()) {
+      case CLOSED, OPENING, OPEN, STALE ->
+          new Wait(
+              topic(),
+              what,
+              this::closingSessions,
+              "an import that is over has left its mark on a session");
+      case CLOSING, KILLING ->
+          new Wait(
+              topic(),
+              what,
+              () -> world.journal(r, e -> e instanceof Entry.ESession it && it.client().equals(c)),
+              "that it ends is in no journal");
+    };
+  }
+
+  /// Returns the blocker of closing the sessions, which a rank does once it has no subtrees left.
+  private Optional<Blocker> closingSessions() {
+    return world
+        .step(new Event.ShutdownSessions(r))
+        .or(() -> Blocker.behind(new Belongings(this).waits()))
+        .or(() -> Blocker.behind(migrations(_ -> true)))
+        .or(() -> world.journal(r, _ -> true));
   }
 }

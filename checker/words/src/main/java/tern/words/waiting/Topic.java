@@ -54,9 +54,19 @@ record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attemp
     }
   }
 
-  /// One that is not about a tree.
-  static Topic of(Kind kind, Rank at, int incarnation, String phase) {
-    return new Topic(kind, at, incarnation, Dir.NONE, Rank.NONE, 0, phase);
+  /// Returns an activity of a rank that concerns no particular subtree or peer.
+  static Topic of(Kind kind, Mds m, String phase) {
+    return new Topic(kind, m.rank(), m.incarnation(), Dir.NONE, Rank.NONE, 0, phase);
+  }
+
+  /// Returns an activity of a rank that concerns one directory and has no phases.
+  static Topic of(Kind kind, Mds m, Dir d) {
+    return new Topic(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
+  }
+
+  /// Returns the deferred reply of a rank to a request from rank `to`.
+  static Topic ofReply(Mds m, Rank to) {
+    return new Topic(Kind.ANSWER, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
   }
 
   /// That of an export.
@@ -95,10 +105,5 @@ record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attemp
   String who() {
     return kind.subject.formatted("r" + at, dir, "r" + peer)
         + (phase.isEmpty() ? "" : ", " + phase + ",");
-  }
-
-  /// The same for the same topic in the same phase in other states, and for no other one.
-  String key() {
-    return "r%s#%d %s t%d %s".formatted(at, incarnation, title(), attempt, phase);
   }
 }

@@ -1,11 +1,32 @@
 package tern.words.waiting;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 
-/// One thing that is missing.
+/// One thing that an activity needs before it can continue.
 ///
-/// @param key the same for the same wait in other states, and for no other one
-/// @param who waits, as the subject of a sentence
-/// @param what is waited for, as the object of "waits for"
-/// @param ways how it can end, the usual one first; looked for only when asked
-record Wait(String key, String who, String what, Supplier<Ways> ways) {}
+/// @param topic the activity that waits
+/// @param what the missing thing, as the object of "waits for"
+/// @param blocker finds the step or other wait that this wait depends on, if there is one
+/// @param reason explains why the missing thing cannot come. The text is valid only if there is no
+///   blocker and [Search] has found that the wait cannot end
+record Wait(
+    Topic topic, String what, Supplier<Optional<Blocker>> blocker, Supplier<String> reason) {
+  /// The identity of a wait across states. A wait has ended when its key has disappeared.
+  record Key(Topic topic, String what) {}
+
+  Wait(Topic topic, String what, Supplier<Optional<Blocker>> blocker, String reason) {
+    this(topic, what, blocker, () -> reason);
+  }
+
+  /// Returns the wait of one activity for the end of a migration at the same rank.
+  ///
+  /// @param name the name of the migration in the report
+  static Wait forEnd(Topic topic, String name, Task migration) {
+    return new Wait(topic, "the end of its " + name, migration::blocker, "it does not end");
+  }
+
+  Key key() {
+    return new Key(topic, what);
+  }
+}

@@ -8,28 +8,18 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 
-/// All that is under way in a state of the cluster.
+/// Lists the unfinished activities of a rank.
 final class Waiting {
   private Waiting() {}
 
-  /// What every rank is busy with, rank by rank.
-  static List<Task> tasks(World world) {
-    var tasks = new ArrayList<Task>();
-    for (var r : world.ranks()) {
-      tasks.addAll(tasks(world, r));
-    }
-    return tasks;
-  }
-
-  /// What a rank is busy with.
+  /// Returns the tasks of a rank, in the order of the report.
   static List<Task> tasks(World world, Rank r) {
     var m = world.mds(r);
     var tasks = new ArrayList<Task>();
     new Recoveries(world).task(r).ifPresent(tasks::add);
     if (world.runs(r)) {
-      new Stops(world).task(r).ifPresent(tasks::add);
-      m.exports().keySet().forEach(d -> tasks.add(Exports.of(world, r, d).task()));
-      m.imports().keySet().forEach(d -> tasks.add(Imports.of(world, r, d).task()));
+      new Stops(world, r).task().ifPresent(tasks::add);
+      tasks.addAll(migrations(world, r));
       m.remoteRequests()
           .aborted()
           .forEach((tid, it) -> tasks.add(new ExportPins(world).request(r, tid, it)));
@@ -40,53 +30,59 @@ final class Waiting {
     return tasks;
   }
 
+  /// Returns the waits of all tasks of a rank.
+  static List<Wait> waits(World world, Rank r) {
+    return tasks(world, r).stream().flatMap(task -> task.waits().stream()).toList();
+  }
+
+  /// Returns the exports of a rank, followed by its imports.
+  static List<Task> migrations(World world, Rank r) {
+    var tasks = new ArrayList<Task>();
+    world.mds(r).exports().keySet().forEach(d -> tasks.add(Exports.of(world, r, d).task()));
+    world.mds(r).imports().keySet().forEach(d -> tasks.add(Imports.of(world, r, d).task()));
+    return tasks;
+  }
+
+  /// Adds the tasks that a rank has because of its own recovery or that of another rank.
   private static void recovery(World world, Mds m, List<Task> tasks) {
+    var resolves = new Resolves(world);
     m.ambiguousImports()
         .keySet()
         .filter(d -> !m.imports().containsKey(d))
-        .forEach(d -> tasks.add(doubt(world, m, d)));
+        .forEach(d -> tasks.add(ambiguousImport(world, m, d)));
     if (m.recovery().resolvesPending()) {
-      tasks.add(new Resolves(world).pending(m.rank()));
+      tasks.add(resolves.deferredResolves(m.rank()));
     }
     if (m.state().isRecovering()) {
       return;
     }
     if (m.recovery().rejoinsPending()) {
-      tasks.add(new Resolves(world).kept(m.rank()));
+      tasks.add(resolves.deferredRejoins(m.rank()));
     }
     if (!m.recovery().rejoinAckGather().isEmpty()) {
-      tasks.add(new Recoveries(world).unanswered(m.rank()));
+      tasks.add(resolves.unacked(m.rank()));
     }
   }
 
-  /// Whether an import that replay has left in doubt has succeeded is settled at the end of
-  /// resolve, to which a rank does not come that is alone.
-  private static Task doubt(World world, Mds m, Dir d) {
-    var topic = new Topic(Topic.Kind.DOUBT, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
-    boolean settles = !m.state().isAtLeast(State.REJOIN) && !m.recovery().recoverySet().isEmpty();
-    var way = settles ? new Recoveries(world).settled(m.rank()) : Optional.<Way>empty();
-    return new Task(
-        topic,
-        List.of(
-            world.awaits(
-                topic,
-                "the end of its resolve",
-                () -> new Ways().or(way).orNever("it does not resolve, as it is alone"))));
+  /// Returns the task of an import that replay has left ambiguous. Such an import is settled when
+  /// resolve ends, and a rank that recovers alone skips resolve.
+  private static Task ambiguousImport(World world, Mds m, Dir d) {
+    return Task.of(
+        Topic.of(Topic.Kind.DOUBT, m, d),
+        "the end of its resolve",
+        () ->
+            m.state().isAtLeast(State.REJOIN) || m.recovery().recoverySet().isEmpty()
+                ? Optional.empty()
+                : new Recoveries(world).blocker(m.rank()),
+        "it does not resolve, as it is alone");
   }
 
-  /// Expires that have been put aside wait for the migration of their tree.
+  /// Returns the task of the cache expires that a rank defers until the migration of `d` ends.
   private static Task expires(World world, Mds m, Dir d) {
-    var topic = new Topic(Topic.Kind.EXPIRES, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
-    return new Task(
-        topic, List.of(world.awaits(topic, "the end of the migration", () -> ending(world, m, d))));
-  }
-
-  private static Ways ending(World world, Mds m, Dir d) {
-    if (m.exports().containsKey(d)) {
-      return new Ways().or(Optional.of(Exports.of(world, m.rank(), d).handover().sending()));
-    }
-    return m.imports().containsKey(d)
-        ? Imports.of(world, m.rank(), d).end().ways()
-        : new Ways().orNever("there is none");
+    return Task.of(
+        Topic.of(Topic.Kind.EXPIRES, m, d),
+        "the end of the migration",
+        () -> new Continuations(world).migration(m.rank(), d),
+        "there is none");
   }
 }

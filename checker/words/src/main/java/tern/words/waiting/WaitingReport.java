@@ -89,6 +89,11 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     public Ending {
       circle = List.copyOf(circle);
     }
+
+    /// Returns an ending that names no step and no cycle.
+    static Ending without(Verdict verdict, String text) {
+      return new Ending(verdict, "", "", text, List.of());
+    }
   }
 
   /// Whether a wait ends.
@@ -98,11 +103,15 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     /// Nobody can.
     NOBODY,
     /// Nobody can, as some wait for each other.
-    DEADLOCK
+    DEADLOCK,
+    /// The wait cannot end, and the cluster cannot come to rest without an assertion failure.
+    ABORT,
+    /// The search reached its state limit before it found an answer.
+    UNDECIDED
   }
 
   /// The report after so many steps of a behaviour of a model.
   public static WaitingReport of(Model model, Path<Cluster, Event> path, int steps) {
-    return new Reporter(model, History.of(path, steps)).report();
+    return new Reporter(model, History.of(path, steps), new Search(model, Search.LIMIT)).report();
   }
 }

@@ -42,9 +42,15 @@ public final class WaitingText {
             .flatMap(rank -> rank.tasks().stream())
             .flatMap(task -> task.waits().stream())
             .toList();
-    long never = waits.stream().filter(it -> it.ending().verdict() != Verdict.SOMEBODY).count();
+    long open = waits.stream().filter(it -> it.ending().verdict() == Verdict.UNDECIDED).count();
+    long never =
+        waits.stream().filter(it -> it.ending().verdict() != Verdict.SOMEBODY).count() - open;
     if (waits.isEmpty()) {
       return "Nothing waits.";
+    }
+    if (open > 0) {
+      return "%d of %d will never end, and %d could not be decided."
+          .formatted(never, waits.size(), open);
     }
     return never == 0
         ? "Each of them can end."
@@ -84,7 +90,8 @@ public final class WaitingText {
     switch (ending.verdict()) {
       case SOMEBODY ->
           print("      ▶ %s: %s".formatted(ending.event(), ending.text()), Ink.NORMAL, 8);
-      case NOBODY, DEADLOCK -> print("      ✗ " + ending.text(), Ink.BAD, 8);
+      case NOBODY, DEADLOCK, ABORT -> print("      ✗ " + ending.text(), Ink.BAD, 8);
+      case UNDECIDED -> print("      ? " + ending.text(), Ink.NORMAL, 8);
     }
   }
 

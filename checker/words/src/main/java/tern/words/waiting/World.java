@@ -1,135 +1,186 @@
 package tern.words.waiting;
 
-import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.cache.Tree;
+import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Network;
+import tern.kernel.journal.Entry;
+import tern.words.story.Labels;
 
-/// A state of the cluster to ask questions about.
+/// A state of the cluster in which no assertion has failed, with the queries that the descriptions
+/// of waits share.
 ///
-/// @param history how it has come about, as far as that is known
+/// @param history the steps that led to the state, as far as they are known
 record World(Model model, Cluster cluster, History history) {
+  /// Returns a state whose history is unknown.
+  static World of(Model model, Cluster cluster) {
+    return new World(model, cluster, History.of(cluster));
+  }
 
-  /// What a rank knows.
   Mds mds(Rank r) {
     return cluster.mds().get(r).get();
   }
 
-  /// The monitor's map.
+  Tree tree() {
+    return model.rules().tree();
+  }
+
+  /// Returns the monitor's current map.
   MdsMap map() {
     return cluster.monitor().map();
   }
 
-  /// What the monitor's map says of a rank.
+  /// Returns the state of a rank in the monitor's map.
   MdsMap.State standing(Rank r) {
     return map().stateOf(r);
   }
 
-  /// How the instance of a rank stands.
+  /// Returns whether the rank's process runs, has halted, has stopped or has yet to boot.
   Instance instance(Rank r) {
     return Instance.of(mds(r), map());
   }
 
-  /// Whether an instance of a rank runs, whatever the monitor has heard of it.
+  /// Whether the rank's process runs, whatever the monitor's map says.
   boolean runs(Rank r) {
     return Instance.of(mds(r)) == Instance.RUNS;
   }
 
-  /// Whether a rank's map has this instance of another.
+  /// Whether the map of rank `to` has the current incarnation of rank `r`.
   boolean isKnown(Rank r, Rank to) {
     return mds(to).map().incarnationOf(r) == mds(r).incarnation();
   }
 
-  /// All ranks.
-  TreeSet<Rank> ranks() {
-    return TreeSet.ofAll(cluster.mds().keySet());
+  /// Returns all ranks, in ascending order.
+  List<Rank> ranks() {
+    return cluster.mds().keysIterator().toJavaList();
   }
 
-  /// All ranks but one.
-  TreeSet<Rank> others(Rank r) {
-    return ranks().remove(r);
+  /// Returns all ranks except `r`.
+  List<Rank> others(Rank r) {
+    return ranks().stream().filter(q -> !q.equals(r)).toList();
   }
 
-  /// What is under way from one rank to another.
-  Vector<Message> mail(Rank from, Rank to) {
+  /// Returns the messages in flight from one rank to another, oldest first.
+  Vector<Message> channel(Rank from, Rank to) {
     return Network.channel(cluster.net(), from, to);
   }
 
-  /// The maps that a rank has not seen.
+  /// Returns the maps in flight to a rank, oldest first.
   Vector<MdsMap> unseen(Rank r) {
     return cluster.maps().get(r).get();
   }
 
-  /// Whether an event can happen now.
-  boolean can(Event event) {
-    return can(cluster, event);
-  }
-
-  private boolean can(Cluster now, Event event) {
-    return now.apply(model, event) instanceof Outcome.Happened;
-  }
-
-  /// The way of an event that can happen, or could if its rank were not at its queue.
-  Optional<Way> step(String fact, Event event) {
-    if (can(event)) {
-      return Optional.of(new Way.Due(fact, event));
+  /// Returns a list of events that includes every enabled step that must eventually happen.
+  List<Event> candidates() {
+    var all = new ArrayList<Event>();
+    for (var r : ranks()) {
+      for (var p : ranks()) {
+        channel(p, r).take(1).forEach(head -> Enabled.deliveries(r, p, head).forEach(all::add));
+      }
+      Enabled.hearings(cluster, r).forEach(all::add);
+      Enabled.protocol(mds(r)).forEach(all::add);
+      Enabled.maps(mds(r), unseen(r).size()).forEach(all::add);
+      Enabled.blacklistings(mds(r), cluster.blacklisted()).forEach(all::add);
+      Enabled.halt(mds(r), standing(r), Budget.NONE).forEach(all::add);
     }
-    return event instanceof Event.AtRank at && mds(at.r()).draining() && can(idle(at.r()), event)
-        ? Optional.of(new Way.Through(fact, List.of(turn(at.r()))))
+    Enabled.clients(model.rules(), cluster).forEach(all::add);
+    Enabled.monitor(cluster.monitor(), cluster.instances(), cluster.budget()).forEach(all::add);
+    return all.stream().filter(cluster::isOwed).toList();
+  }
+
+  /// Returns the state after an event, or empty if the event is not enabled.
+  Optional<Cluster> after(Event event) {
+    return cluster.applyAlive(model, event) instanceof Outcome.Happened(var next)
+        ? Optional.of(next)
         : Optional.empty();
   }
 
-  /// The same if there is nothing to know of it.
-  Optional<Way> step(Event event) {
-    return step("", event);
+  /// Returns the first of the events that is enabled and must eventually happen, as a blocker.
+  ///
+  /// @param fact see [Blocker.Pending]
+  Optional<Blocker> step(String fact, Iterable<? extends Event> events) {
+    return Blocker.first(
+        events,
+        event ->
+            cluster.isOwed(event) && after(event).isPresent()
+                ? Optional.of(new Blocker.Pending(fact, event))
+                : Optional.empty());
   }
 
-  private Cluster idle(Rank r) {
-    return new Cluster(
-        cluster.mds().put(r, mds(r).withDraining(false)),
-        cluster.net(),
-        cluster.maps(),
-        cluster.monitor(),
-        cluster.clients(),
-        cluster.calls(),
-        cluster.budget());
+  /// Returns [#step(String, Iterable)] for events that need no explanation.
+  Optional<Blocker> step(Event... events) {
+    return step("", List.of(events));
   }
 
-  /// Something that a topic waits for. All but a recovery ends with the rank's instance, too.
-  Wait awaits(Topic topic, String what, Supplier<Ways> ways) {
-    return new Wait(
-        topic.key() + ": " + what,
-        topic.who(),
-        what,
-        () ->
-            topic.kind() == Topic.Kind.RECOVERY
-                ? ways.get()
-                : ways.get().unless(new News(this).ownEnd(topic.at())));
+  /// Returns the step that runs the first context in a rank's queue, if there is one.
+  Optional<Blocker> queue(Rank r, String fact) {
+    return step(fact, mds(r).contexts().take(1).map(context -> Enabled.run(r, context)));
   }
 
-  /// A rank that has begun with its queue does nothing else before the queue is empty.
-  private Wait turn(Rank r) {
-    return new Wait(
-        "r" + r + ": the end of its queue",
-        "r" + r,
-        "the end of its queue of contexts",
-        () -> new Ways().or(Optional.of(queued(r))));
+  /// Returns the next context of a rank that takes no other step until its queue is empty.
+  Optional<Blocker> busy(Rank r) {
+    return mds(r).draining()
+        ? queue(r, "r" + r + " waits for the end of its queue of contexts")
+        : Optional.empty();
   }
 
-  /// The way of a context that is in a rank's queue.
-  Way queued(Rank r) {
-    return new Way.Due(Enabled.run(r, mds(r).contexts().head()));
+  /// Returns the step in which a rank receives its next map, if a map is in flight to it.
+  Optional<Blocker> nextMap(Rank r, String fact) {
+    return unseen(r).isEmpty()
+        ? Optional.empty()
+        : step(fact, Enabled.maps(mds(r), unseen(r).size())).or(() -> busy(r));
+  }
+
+  /// Returns the next map of rank `r`, if its current map is out of date about rank `q`.
+  Optional<Blocker> outdatedMap(Rank r, Rank q) {
+    var known = mds(r).map();
+    boolean current =
+        known.stateOf(q) == standing(q) && known.incarnationOf(q) == map().incarnationOf(q);
+    return current
+        ? Optional.empty()
+        : nextMap(r, "r%s is %s in map %d".formatted(q, standing(q), map().epoch()));
+  }
+
+  /// Returns the next journal write of a rank, if a wanted entry is not durable yet.
+  Optional<Blocker> journal(Rank r, Predicate<Entry> wanted) {
+    var journal = mds(r).journal();
+    int place = journal.indexWhere(wanted);
+    if (place < 0) {
+      return Optional.empty();
+    }
+    var fact =
+        place == 0 ? "" : Labels.brief(journal.get(place)) + " stands behind others in the journal";
+    return step(fact, List.of(Enabled.complete(r, journal.head()))).or(() -> busy(r));
+  }
+
+  /// Returns the step that a wanted message needs next, if one is in flight on the channel.
+  Optional<Blocker> inFlight(Rank from, Rank to, Predicate<Message> wanted) {
+    var channel = channel(from, to);
+    int place = channel.indexWhere(wanted);
+    if (place < 0) {
+      return Optional.empty();
+    }
+    var fact =
+        "%s%s is in flight to r%s"
+            .formatted(Labels.brief(channel.get(place)), history.ofStep(from, to, place), to);
+    return step(
+            place == 0 ? "" : fact + ", behind other messages",
+            Enabled.deliveries(to, from, channel.head()))
+        .or(() -> busy(to))
+        .or(() -> nextMap(to, fact + ", which needs a newer map first"));
   }
 }

@@ -1,16 +1,16 @@
-/// What everyone waits for in a state of the cluster: each migration, each recovery and each stop,
-/// from what is missing there over what that waits for in turn to who finally has to do something,
-/// or to nobody.
+/// The report of `--waiting`: the things that each migration, recovery and stop waits for in one
+/// state of the cluster, and whether each wait can end.
 ///
 /// ```text
-/// Task  = Topic Wait*                   an export, say, and all that it needs before it goes on
-/// Wait  = what Way*                     one thing that is missing: any of the ways will do
-/// Way   = Due event                     somebody can do it now
-///       | Through Wait*                 all of these have to end first
-///       | Never                         it would be that, but it will not come
+/// Task    = Topic Wait*       an activity, such as an export, and everything that it needs
+/// Wait    = what Blocker?     one missing thing
+/// Blocker = Pending event     a step that is enabled, such as the delivery of a message
+///         | Behind Wait       another wait
 /// ```
 ///
-/// [Outlook] tells which waits can end; [Chain] follows one of them to its root.
+/// [Waiting] and the classes that it calls describe only the given state, and predict nothing.
+/// [Chain] follows the blockers of a wait. [Search] runs the kernel forward to decide whether the
+/// wait can end, and [Reporter] combines the chain and the verdict.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

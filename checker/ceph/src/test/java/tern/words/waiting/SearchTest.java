@@ -1,0 +1,91 @@
+package tern.words.waiting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.engine.Path;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Witness;
+import tern.harness.Paper;
+import tern.kernel.cluster.Cluster;
+import tern.words.codec.SmallModel;
+import tern.words.waiting.WaitingReport.OfWait;
+import tern.words.waiting.WaitingReport.Verdict;
+
+/// Checks the verdicts that cannot be seen from the present state alone, and the state limit.
+final class SearchTest {
+  private static Witness finding(String name) {
+    var finding =
+        Findings.of(SmallModel.SPEC).all().stream()
+            .filter(it -> it.name().equals(name))
+            .findFirst()
+            .orElseThrow();
+    var model = Witness.model(SmallModel.SPEC, finding);
+    return Witness.read(SmallModel.SPEC.resolve("findings"), finding, model);
+  }
+
+  private static WaitingReport report(Witness witness, int step, int limit) {
+    var model = Witness.model(SmallModel.SPEC, witness.finding());
+    var history = History.of(new Path<>(Cluster.initial(model), witness.steps()), step);
+    return new Reporter(model, history, new Search(model, limit)).report();
+  }
+
+  /// Returns the last wait of the first task of a kind at a rank.
+  private static OfWait waitOf(WaitingReport report, int rank, String kind) {
+    var tasks = report.ranks().get(rank).tasks().stream();
+    return tasks.filter(it -> it.kind().equals(kind)).findFirst().orElseThrow().waits().getLast();
+  }
+
+  /// In each of these states steps are still enabled, and no order of them ends the wait.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          crossed-requests | 0 | import |  6 |  9 | DEADLOCK | r1's answer to r0 waits for /b to thaw
+          crossed-requests | 1 | import |  8 |  9 | DEADLOCK | r0's answer to r1 waits for /a to thaw
+          crossed-requests | 0 | export |  9 |  9 | DEADLOCK | r0's answer to r1 waits for /a to thaw
+          cancelled-other  | 2 | export | 21 | 24 | NOBODY   | r1 will not answer any more
+          denied-flush     | 1 | export | 45 | 50 | NOBODY   | c1 has lost the question
+          denied-flush     | 0 | import | 46 | 50 | NOBODY   | c1 has lost the question
+          """)
+  void aWaitIsStuckBeforeTheClusterComesToRest(
+      String name, int rank, String kind, int first, int last, Verdict verdict, String reason) {
+    var finding = finding(name);
+    for (int step = first; step <= last; step++) {
+      var wait = waitOf(report(finding, step, Search.LIMIT), rank, kind);
+      assertEquals(verdict, wait.ending().verdict(), wait::toString);
+      assertTrue(wait.chain().getLast().contains(reason), wait::toString);
+    }
+  }
+
+  @Test
+  void aDeadlockThatIsInevitableNamesTheStepsThatCompleteIt() {
+    var wait = waitOf(report(finding("crossed-requests"), 9, Search.LIMIT), 0, "export");
+    assertEquals(
+        "suppose that the trace continues with step 10 HandleExportDiscoverAck(r1, r0)",
+        wait.chain().getFirst());
+    assertEquals(List.of("r0", "r1"), wait.ending().circle());
+  }
+
+  @Test
+  void aWaitThatOnlyAnAbortEndsNamesTheAssertion() {
+    var ending = waitOf(report(finding("cancelled-prep"), 38, Search.LIMIT), 0, "export").ending();
+    assertEquals(Verdict.ABORT, ending.verdict());
+    assertEquals("only an abort ends it: r1 aborts on HandleExportPrepEntry", ending.text());
+  }
+
+  @Test
+  void aSearchThatReachesItsLimitSaysSo() {
+    var report = report(finding("crossed-requests"), 6, 3);
+    var ending = waitOf(report, 0, "import").ending();
+    assertEquals(Verdict.UNDECIDED, ending.verdict());
+    assertEquals("could not decide: the search reached its limit of 3 states", ending.text());
+    assertTrue(WaitingJson.of("m", "seed", report).contains("\"verdict\":\"undecided\""));
+    assertTrue(WaitingText.of(report, Paper.PLAIN).endsWith("could not be decided.\n"));
+  }
+}
