@@ -1,5 +1,7 @@
 package tern.checker.check;
 
+import tern.tla.UserError;
+
 /// Quantities as a person reads them.
 public final class Units {
   private static final int STEP = 1024;
@@ -24,5 +26,13 @@ public final class Units {
     return whole < 3600
         ? "%d:%02d".formatted(whole / 60, whole % 60)
         : "%d:%02d:%02d".formatted(whole / 3600, whole / 60 % 60, whole % 60);
+  }
+
+  /// Returns the value of an option; throws a [UserError] unless it is from `least` to `most`.
+  public static int within(String option, int value, int least, int most) {
+    if (value < least || value > most) {
+      throw new UserError("%s must be from %,d to %,d: %d".formatted(option, least, most, value));
+    }
+    return value;
   }
 }

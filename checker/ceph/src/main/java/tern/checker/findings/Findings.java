@@ -11,6 +11,8 @@ import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
+import tern.tla.UserError;
+import tern.tla.config.Nearest;
 
 /// All findings, as `spec/findings.json` has them, and why each repair is needed.
 ///
@@ -159,5 +161,14 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         .filter(repair -> repair.toString().equals(json.string()))
         .findFirst()
         .orElseThrow(() -> json.error("no such repair"));
+  }
+
+  /// Returns the finding with this name; throws a [UserError] that suggests similar names.
+  public Finding named(String name) {
+    var names = all.stream().map(Finding::name).toList();
+    if (!names.contains(name)) {
+      throw new UserError("no finding " + name + Nearest.hint(name, names, "tern findings lists"));
+    }
+    return all.get(names.indexOf(name));
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tern.checker.check.Units;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.Rules.Wish;
@@ -13,7 +14,6 @@ import tern.kernel.Settings;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Shape;
 import tern.kernel.session.Client;
-import tern.tla.UserError;
 
 /// A generated cluster. Each rank owns a home `/hN` that is full of projects `/hN/pM` of ten
 /// directories. The first projects of a home, and one directory in each, migrate among its rank and
@@ -24,15 +24,9 @@ public record Size(int ranks, int directories, int clients) {
   private static final Pattern NAME = Pattern.compile("cluster-(\\d{1,9})-(\\d{1,9})-(\\d{1,9})");
 
   public Size {
-    require("--ranks", ranks, 2, 256);
-    require("--directories", directories, 2 * ranks + 1, 1_000_000);
-    require("--clients", clients, 0, 10_000);
-  }
-
-  private static void require(String option, int number, int least, int most) {
-    if (number < least || number > most) {
-      throw new UserError("%s must be from %,d to %,d: %d".formatted(option, least, most, number));
-    }
+    Units.within("--ranks", ranks, 2, 256);
+    Units.within("--directories", directories, 2 * ranks + 1, 1_000_000);
+    Units.within("--clients", clients, 0, 10_000);
   }
 
   /// The one that a trace names as its model, if it names such a one.

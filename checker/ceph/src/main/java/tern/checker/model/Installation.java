@@ -14,4 +14,19 @@ public final class Installation {
   public static Path home() {
     return Path.of(System.getProperty("tern.home", "."));
   }
+
+  /// Returns the directory of the TLA+ spec.
+  public static Path spec() {
+    return home().resolve("spec");
+  }
+
+  /// Returns the directory of the models.
+  public static Path models() {
+    return spec().resolve("models");
+  }
+
+  /// Reads the manifest of the models.
+  public static Manifest manifest() {
+    return Manifest.read(models().resolve("manifest.json"));
+  }
 }

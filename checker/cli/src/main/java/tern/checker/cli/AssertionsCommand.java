@@ -1,14 +1,10 @@
 package tern.checker.cli;
 
-import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import tern.checker.cli.ListOptions.Entry;
 import tern.kernel.Assertion;
+import tern.kernel.journal.Entry;
 
 /// `tern assertions`.
 @Command(
@@ -22,17 +18,10 @@ import tern.kernel.Assertion;
       "  tern assertions",
       "  tern find cancel \"any aborted on HandleExportCancelUnknown\"",
     })
-final class AssertionsCommand implements Callable<Integer> {
-  @Mixin private ListOptions list = new ListOptions();
-  @Spec private CommandSpec spec;
-
+final class AssertionsCommand extends ListCommand {
   @Override
-  public Integer call() {
-    list.print(
-        Arrays.stream(Assertion.values())
-            .map(it -> new Entry(it.toString(), it.sentence(), Map.of("ceph", it.ceph())))
-            .toList(),
-        spec.commandLine().getOut());
-    return Main.HOLDS;
+  Stream<Entry> entries() {
+    return Stream.of(Assertion.values())
+        .map(it -> new Entry(it.toString(), it.sentence(), Map.of("ceph", it.ceph())));
   }
 }

@@ -3,15 +3,12 @@ package tern.checker.cli;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.check.Case;
 import tern.checker.check.CaseList;
 import tern.checker.check.Checker;
@@ -55,9 +52,7 @@ import tern.tla.UserError;
       "  tern check --all --shard 3/16 --fresh   a sixteenth of all models, ignoring the cache",
       "  tern check --junit-xml tern.xml         and a report for a build server",
     })
-final class CheckCommand implements Callable<Integer> {
-  /// As many cases at a time.
-  private static final int CORES = Runtime.getRuntime().availableProcessors();
+final class CheckCommand extends Subcommand {
 
   /// The system property with Tern's cache directory. Only the launcher sets it, so tests and other
   /// programs never use the user's cache.
@@ -126,10 +121,9 @@ final class CheckCommand implements Callable<Integer> {
 
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     if (fresh && kernelOnly) {
       throw new UserError("--fresh runs TLC and --kernel-only does not: give only one of them");
     }
@@ -141,22 +135,17 @@ final class CheckCommand implements Callable<Integer> {
     var selected = CaseList.of(ModelOptions.spec(), wanted);
     var cases = shard == null ? selected : Shard.parse(shard).of(selected);
     if (all && !kernelOnly) {
-      Forecast.of(ModelOptions.spec(), cases, CORES).ifPresent(this::note);
+      Forecast.of(ModelOptions.spec(), cases, CORES).ifPresent(err()::println);
     }
     var reports = json ? json(cases, deadline) : table(cases, deadline);
     if (junitXml != null) {
       OutputFile.write(junitXml, JUnitXml.of(reports));
     }
-    return exitCode(reports);
-  }
-
-  private void note(String text) {
-    spec.commandLine().getErr().println(text);
-    spec.commandLine().getErr().flush();
+    return allHold(reports);
   }
 
   private List<Report> json(List<Case> cases, Deadline deadline) {
-    return check(cases, deadline, _ -> {}, report -> print(List.of(ReportJson.line(report))));
+    return check(cases, deadline, _ -> {}, report -> print(ReportJson.line(report)));
   }
 
   private List<Report> table(List<Case> cases, Deadline deadline) {
@@ -166,14 +155,8 @@ final class CheckCommand implements Callable<Integer> {
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()
-        .ifPresent(
-            it -> PageHint.of(it.work().words(), it.violations(), spec.commandLine().getOut()));
+        .ifPresent(it -> PageHint.of(it.work().words(), it.violations(), out()));
     return reports;
-  }
-
-  private void print(List<String> lines) {
-    lines.forEach(spec.commandLine().getOut()::println);
-    spec.commandLine().getOut().flush();
   }
 
   private List<Report> check(
@@ -184,7 +167,7 @@ final class CheckCommand implements Callable<Integer> {
       reports = new Checker(tlc.jar(), use, CORES, deadline, progress).check(cases, first, inOrder);
     }
     if (use instanceof TlcUse.Cached(var cache, _)) {
-      cache.problem().ifPresent(problem -> note("tern: " + Plain.of(problem)));
+      cache.problem().ifPresent(problem -> err().println("tern: " + Plain.of(problem)));
     }
     return reports;
   }
@@ -199,10 +182,10 @@ final class CheckCommand implements Callable<Integer> {
         : new TlcUse.Cached(new TlcCache(Path.of(directory, "tlc")), fresh);
   }
 
-  private int exitCode(List<Report> reports) {
+  private boolean allHold(List<Report> reports) {
     var verdicts = reports.stream().map(Report::verdict).toList();
     if (verdicts.contains(Verdict.DIFFERENT) || verdicts.contains(Verdict.VIOLATED)) {
-      return Main.VIOLATED;
+      return false;
     }
     long unfinished = verdicts.stream().filter(Verdict.UNFINISHED::equals).count();
     if (unfinished > 0) {
@@ -210,6 +193,6 @@ final class CheckCommand implements Callable<Integer> {
           "%d of %d ran out of time: give more with --time, or name fewer models"
               .formatted(unfinished, verdicts.size()));
     }
-    return Main.HOLDS;
+    return true;
   }
 }

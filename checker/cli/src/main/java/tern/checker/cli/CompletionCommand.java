@@ -1,10 +1,7 @@
 package tern.checker.cli;
 
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `tern completion`.
 @Command(
@@ -15,15 +12,12 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample, for the shell that is open:%n",
     footer = "  eval \"$(checker/tern completion)\"")
-final class CompletionCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class CompletionCommand extends Subcommand {
 
   @Override
-  public Integer call() {
+  boolean run() {
     var tern = spec.parent();
-    var out = spec.commandLine().getOut();
-    out.print(AutoComplete.bash(tern.name(), tern.commandLine()));
-    out.flush();
-    return Main.HOLDS;
+    out().print(AutoComplete.bash(tern.name(), tern.commandLine()));
+    return true;
   }
 }

@@ -1,13 +1,10 @@
 package tern.checker.cli;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.check.Case;
 import tern.checker.check.Conforming;
 import tern.checker.conform.Outcome;
@@ -30,7 +27,7 @@ import tern.tla.trace.TraceHead;
       "  tern conform attempts",
       "  tern conform handover --protocol sound --set MaxPins=2",
     })
-final class ConformCommand implements Callable<Integer> {
+final class ConformCommand extends Subcommand {
   @Parameters(
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
@@ -43,24 +40,21 @@ final class ConformCommand implements Callable<Integer> {
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     var chosen = models.chooseForSpec(name, TraceHead.UNKNOWN);
     var conforming = compare(chosen);
-    var out = spec.commandLine().getOut();
     if (json) {
-      out.println(conforming.json());
+      out().println(conforming.json());
     } else {
-      conforming.lines().forEach(out::println);
-      PageHint.of(chosen.head().words(), conforming.violations(), out);
+      conforming.lines().forEach(out()::println);
+      PageHint.of(chosen.head().words(), conforming.violations(), out());
     }
-    out.flush();
     return switch (conforming.outcome()) {
       case Outcome.Equal _ when !conforming.complete() -> throw tooLittleTime();
-      case Outcome.Equal _ -> conforming.violations().isEmpty() ? Main.HOLDS : Main.VIOLATED;
-      case Outcome.Different _ -> Main.VIOLATED;
+      case Outcome.Equal _ -> conforming.violations().isEmpty();
+      case Outcome.Different _ -> false;
       case Outcome.Alone _ -> throw new IllegalStateException("not compared");
       case Outcome.Unfinished _ -> throw tooLittleTime();
     };
@@ -84,9 +78,8 @@ final class ConformCommand implements Callable<Integer> {
             false,
             chosen.file().properties(),
             null);
-    int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new Progress()) {
-      return Conforming.run(work, tlc.jar(), threads, time.deadline(), progress);
+      return Conforming.run(work, tlc.jar(), CORES, time.deadline(), progress);
     }
   }
 }

@@ -3,13 +3,10 @@ package tern.checker.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.diff.DiffReport;
 import tern.checker.diff.DiffStory;
 import tern.checker.engine.Explorer;
@@ -43,7 +40,7 @@ import tern.words.story.KernelMachine;
       "  tern diff cancel seed seed+MatchCancel      what one repair changes",
       "  tern diff cancel sound-MatchCancel sound    what it changes among the others",
     })
-final class DiffCommand implements Callable<Integer> {
+final class DiffCommand extends Subcommand {
   @Parameters(
       arity = "0..*",
       hideParamSyntax = true,
@@ -59,10 +56,9 @@ final class DiffCommand implements Callable<Integer> {
 
   @Mixin private SetOption set = new SetOption();
   @Mixin private FormatOptions formats = new FormatOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     formats.check();
     if (words.size() < 2) {
       throw new UserError("expected two protocols, such as seed sound (see tern diff --help)");
@@ -84,7 +80,7 @@ final class DiffCommand implements Callable<Integer> {
     if (!one && !json) {
       print(DiffReport.table(reports));
     }
-    return reports.stream().allMatch(report -> report.diff().equal()) ? Main.HOLDS : Main.VIOLATED;
+    return reports.stream().allMatch(report -> report.diff().equal());
   }
 
   private static NamedProtocol protocol(String word) {
@@ -108,7 +104,7 @@ final class DiffCommand implements Callable<Integer> {
     var diff = GraphDiff.of(explore(before), explore(after));
     var report = new DiffReport<>(name, left.text(), right.text(), diff);
     if (json) {
-      print(List.of(report.json(new KernelMachine(before.model())::behaviour)));
+      print(report.json(new KernelMachine(before.model())::behaviour));
     } else if (words.size() == 3) {
       tell(report, before, after);
     }
@@ -116,9 +112,8 @@ final class DiffCommand implements Callable<Integer> {
   }
 
   private static StateGraph<Cluster, Event> explore(ChosenModel chosen) {
-    int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new Progress()) {
-      return new Explorer(threads)
+      return new Explorer(CORES)
           .explore(
               new ClusterSystem(chosen.model()),
               List.of(),
@@ -137,7 +132,7 @@ final class DiffCommand implements Callable<Integer> {
       print(report.lines());
     }
     var story = new DiffStory(before.model(), after.model(), report.left(), report.right());
-    var out = spec.commandLine().getOut();
+    var out = out();
     int told = formats.forReader() ? changes.size() : Math.min(1, changes.size());
     for (int i = 0; i < told; i++) {
       var change = changes.get(i);
@@ -148,10 +143,5 @@ final class DiffCommand implements Callable<Integer> {
       }
       formats.print(i == 0 ? account : account.withoutLegend(), out);
     }
-  }
-
-  private void print(List<String> lines) {
-    lines.forEach(spec.commandLine().getOut()::println);
-    spec.commandLine().getOut().flush();
   }
 }

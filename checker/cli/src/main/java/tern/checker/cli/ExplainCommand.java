@@ -5,14 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.TraceEnding;
 import tern.tla.UserError;
@@ -46,7 +43,7 @@ import tern.words.why.Reduction;
       "  tern explain stuck.ndjson --waiting --at 12 --json",
       "  tern explain cancel.ndjson --format tla --output Cancel.tla",
     })
-final class ExplainCommand implements Callable<Integer> {
+final class ExplainCommand extends Subcommand {
   @Parameters(paramLabel = "FILE", description = "The trace.")
   private Path file = Path.of("");
 
@@ -85,10 +82,9 @@ final class ExplainCommand implements Callable<Integer> {
   @Mixin private WaitingOptions waiting = new WaitingOptions();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     formats.check();
     waiting.check(formats, json);
     if (json && !waiting.wanted()) {
@@ -101,7 +97,7 @@ final class ExplainCommand implements Callable<Integer> {
     try {
       trace = TraceFile.read(file);
       tell(trace);
-      return Main.HOLDS;
+      return true;
     } catch (BadTrace e) {
       var message = String.valueOf(e.getMessage());
       throw new UserError(message.contains(file.toString()) ? message : place(trace) + message, e);
@@ -114,7 +110,7 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private void tell(Trace trace) {
-    var out = spec.commandLine().getOut();
+    var out = out();
     var name = model != null ? model : trace.head().model();
     if (name == null) {
       formats.print(withoutModel(trace), out);
@@ -143,7 +139,7 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private void note(String text) {
-    spec.commandLine().getErr().println("tern: " + text);
+    err().println("tern: " + text);
   }
 
   private Account withoutModel(Trace trace) {

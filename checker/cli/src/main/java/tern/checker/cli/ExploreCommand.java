@@ -2,16 +2,13 @@ package tern.checker.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.check.Exploring;
-import tern.checker.engine.CheckpointException;
+import tern.checker.check.Units;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
 import tern.checker.model.Manifest.Expected;
@@ -37,7 +34,7 @@ import tern.words.format.Dot;
       "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint bound.ckpt",
       "  tern explore --resume bound.ckpt",
     })
-final class ExploreCommand implements Callable<Integer> {
+final class ExploreCommand extends Subcommand {
   /// More than any machine has use for.
   private static final int MOST_THREADS = 1024;
 
@@ -61,7 +58,7 @@ final class ExploreCommand implements Callable<Integer> {
       names = "--threads",
       paramLabel = "NUMBER",
       description = "How many threads explore; all processors if not given.")
-  private int threads = Runtime.getRuntime().availableProcessors();
+  private int threads = CORES;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -69,29 +66,18 @@ final class ExploreCommand implements Callable<Integer> {
   @Mixin private ExploreLimits limits = new ExploreLimits();
   @Mixin private CheckpointOptions saving = new CheckpointOptions();
   @Mixin private ModelOptions models = new ModelOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
-    try {
-      return run();
-    } catch (CheckpointException e) {
-      throw new UserError(String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  private int run() {
+  boolean run() {
     var within = limits.limits();
-    if (threads < 1 || threads > MOST_THREADS) {
-      throw new UserError("--threads must be from 1 to " + MOST_THREADS + ": " + threads);
-    }
+    Units.within("--threads", threads, 1, MOST_THREADS);
     OutputFile.checkAny(dot);
     var chosen = saving.choose(models, name);
     if (dot != null) {
       draw(chosen, dot);
     }
-    saving.begin(chosen, spec.commandLine().getErr());
-    PrintWriter out = spec.commandLine().getOut();
+    saving.begin(chosen, err());
+    PrintWriter out = out();
     if (!json) {
       chosen.expected().ifPresent(expected -> out.println(forecast(chosen, expected)));
       out.flush();
@@ -108,7 +94,7 @@ final class ExploreCommand implements Callable<Integer> {
       PageHint.of(chosen.head().words(), exploring.violations(), out);
     }
     out.flush();
-    return exploring.violations().isEmpty() ? Main.HOLDS : Main.VIOLATED;
+    return exploring.violations().isEmpty();
   }
 
   private static void draw(ChosenModel chosen, Path file) {
@@ -136,7 +122,7 @@ final class ExploreCommand implements Callable<Integer> {
     var all = chosen.expected().stream().mapToLong(Expected::distinct).findFirst();
     try (var progress = new Progress()) {
       var line = new ExploreLine(progress, chosen.file().name(), all);
-      var checkpoints = saving.checkpoints(progress, spec.commandLine().getErr());
+      var checkpoints = saving.checkpoints(progress, err());
       return Exploring.run(chosen.model(), within, threads, line, checkpoints);
     } catch (OutOfMemoryError e) {
       throw new UserError("out of memory. " + onward(chosen, Stop.MEMORY), e);

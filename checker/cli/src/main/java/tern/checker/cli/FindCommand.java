@@ -2,14 +2,11 @@ package tern.checker.cli;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.search.Finder;
 import tern.harness.OneLine;
@@ -40,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
       "  tern find cancel \"any aborted on ShutdownPassMigration\" --fewest-faults",
       "  tern find bystander \"r0 exporting /a is WARNING\" --waiting",
     })
-final class FindCommand implements Callable<Integer> {
+final class FindCommand extends Subcommand {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   @Parameters(
@@ -72,10 +69,9 @@ final class FindCommand implements Callable<Integer> {
   @Mixin private WaitingOptions waiting = new WaitingOptions();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     formats.check();
     OutputFile.checkAny(trace);
     waiting.check(formats, json);
@@ -87,13 +83,13 @@ final class FindCommand implements Callable<Integer> {
     var result = search(chosen, situation);
     if (result.way().isEmpty()) {
       notReachable(chosen, result);
-      return Main.VIOLATED;
+      return false;
     }
     var way = result.way().get();
     if (trace != null) {
       OutputFile.write(trace, NdjsonTrace.write(chosen.head(), way, false));
     }
-    var out = spec.commandLine().getOut();
+    var out = out();
     if (waiting.wanted()) {
       waiting.print(chosen, way, formats, json, out);
     } else if (json) {
@@ -102,7 +98,7 @@ final class FindCommand implements Callable<Integer> {
     } else {
       formats.print(account(chosen, situation, result, way), out);
     }
-    return Main.HOLDS;
+    return true;
   }
 
   private Situation parse(ChosenModel chosen) {
@@ -114,7 +110,6 @@ final class FindCommand implements Callable<Integer> {
   }
 
   private Finder.Result search(ChosenModel chosen, Situation situation) {
-    int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new Progress()) {
       ExploreProgress shown =
           (states, waiting, _, depth) ->
@@ -122,14 +117,13 @@ final class FindCommand implements Callable<Integer> {
                   "%s: %,d states, %,d to look at, %d steps away"
                       .formatted(chosen.file().name(), states, waiting, depth - 1));
       return fewestFaults
-          ? Finder.fewestFaults(chosen.model(), situation, threads, shown)
-          : Finder.find(chosen.model(), situation, threads, shown);
+          ? Finder.fewestFaults(chosen.model(), situation, CORES, shown)
+          : Finder.find(chosen.model(), situation, CORES, shown);
     }
   }
 
   private void notReachable(ChosenModel chosen, Finder.Result result) {
-    spec.commandLine()
-        .getOut()
+    out()
         .println(
             json
                 ? json(chosen, result).strip()

@@ -4,14 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Findings.Need;
@@ -24,7 +21,6 @@ import tern.kernel.Repair;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 import tern.tla.UserError;
-import tern.tla.config.Nearest;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHead;
@@ -49,7 +45,7 @@ import tern.words.why.Endings;
       "  tern findings unknown-cancel     one of them as a sequence diagram",
       "  tern findings --write            search the models for the shortest traces, and write them",
     })
-final class FindingsCommand implements Callable<Integer> {
+final class FindingsCommand extends Subcommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
@@ -66,10 +62,9 @@ final class FindingsCommand implements Callable<Integer> {
   private boolean json;
 
   @Mixin private FormatOptions formats = new FormatOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     formats.check();
     if (name == null || write) {
       formats.checkTable("name a finding, without --write");
@@ -77,7 +72,7 @@ final class FindingsCommand implements Callable<Integer> {
     var findings = Findings.of(ModelOptions.spec());
     var directory = ModelOptions.spec().resolve("findings");
     if (write) {
-      var chosen = chosen(findings);
+      var chosen = name == null ? findings.all() : List.of(findings.named(name));
       for (var finding : chosen) {
         if (finding.changes().isEmpty()) {
           OutputFile.check(Witness.trace(directory, finding));
@@ -85,34 +80,18 @@ final class FindingsCommand implements Callable<Integer> {
         OutputFile.check(Witness.text(directory, finding));
       }
       chosen.forEach(finding -> write(directory, finding));
-      return Main.HOLDS;
+      return true;
     }
     if (name != null) {
-      var finding = chosen(findings).getFirst();
+      var finding = findings.named(name);
       var model = choose(finding);
-      formats.print(
-          account(model, Witness.read(directory, finding, model.model())),
-          spec.commandLine().getOut());
-      return Main.HOLDS;
+      formats.print(account(model, Witness.read(directory, finding, model.model())), out());
+      return true;
     }
     return list(findings);
   }
 
-  private List<Finding> chosen(Findings findings) {
-    if (name == null) {
-      return findings.all();
-    }
-    var wanted = name;
-    var one = findings.all().stream().filter(f -> f.name().equals(wanted)).toList();
-    if (one.isEmpty()) {
-      var names = findings.all().stream().map(Finding::name).toList();
-      throw new UserError(
-          "no finding " + wanted + Nearest.hint(wanted, names, "tern findings lists"));
-    }
-    return one;
-  }
-
-  private int list(Findings findings) {
+  private boolean list(Findings findings) {
     if (!json) {
       print(FindingsText.list(findings));
       print(
@@ -131,15 +110,14 @@ final class FindingsCommand implements Callable<Integer> {
             .filter(need -> witnesses.stream().noneMatch(w -> w.shows(need)) && !isNeeded(need))
             .toList();
     unneeded.forEach(need ->
-        spec.commandLine()
-            .getErr()
+        err()
             .println(
                 "tern: with all repairs but %s, %s is not violated in %d steps in %s"
                     .formatted(need.repair(), need.property(), need.steps(), need.model())));
     if (!json) {
-      print(List.of("%d findings, %d repairs".formatted(witnesses.size(), Repair.values().length)));
+      print("%d findings, %d repairs".formatted(witnesses.size(), Repair.values().length));
     }
-    return unneeded.isEmpty() ? Main.HOLDS : Main.VIOLATED;
+    return unneeded.isEmpty();
   }
 
   private static ChosenModel choose(Finding finding) {
@@ -160,12 +138,11 @@ final class FindingsCommand implements Callable<Integer> {
 
   private static Finder.Result search(ChosenModel chosen, String situation) {
     var model = chosen.model();
-    int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new Progress()) {
       return Finder.find(
           model,
           Situation.parse(situation, Vocabulary.of(model)),
-          threads,
+          CORES,
           (states, waiting, _, depth) ->
               progress.show(() ->
                   "%s: %,d states, %,d to look at, %d steps away"
@@ -186,7 +163,7 @@ final class FindingsCommand implements Callable<Integer> {
       files.put(Witness.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
     }
     OutputFile.write(files);
-    print(List.of("%s: %d steps".formatted(finding.name(), way.moves().size())));
+    print("%s: %d steps".formatted(finding.name(), way.moves().size()));
   }
 
   private static Behaviour shortest(Finding finding, ChosenModel chosen) {
@@ -212,10 +189,5 @@ final class FindingsCommand implements Callable<Integer> {
                 .filter(_ -> violated.equals(finding.property()));
     var ending = Endings.of(chosen.model(), behaviour, repairs, finding.consequence());
     return chosen.account(behaviour, ending.with(FindingsText.notes(finding)));
-  }
-
-  private void print(List<String> lines) {
-    lines.forEach(spec.commandLine().getOut()::println);
-    spec.commandLine().getOut().flush();
   }
 }

@@ -4,12 +4,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.fuzz.Plan;
-import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.fuzz.Trial;
 import tern.checker.fuzz.TrialReport;
-import tern.tla.UserError;
-import tern.tla.config.Nearest;
 
 /// `fuzz --findings`: the benchmark on the known findings.
 final class FindingsTrials {
@@ -18,20 +15,14 @@ final class FindingsTrials {
   /// Tries the findings with these names, or all; returns whether each is found by the median.
   static boolean run(List<String> names, FuzzOptions options, PrintWriter out) {
     var strategy = options.plan(1, Plan.STEPS).strategy();
-    var all = Findings.of(ModelOptions.spec()).all();
-    var known = all.stream().map(Finding::name).toList();
-    for (var name : names) {
-      if (!known.contains(name)) {
-        throw new UserError(
-            "no finding " + name + Nearest.hint(name, known, "tern findings lists"));
-      }
-    }
+    var findings = Findings.of(ModelOptions.spec());
+    var named = names.stream().map(findings::named).toList();
     if (!options.json()) {
       out.println(TrialReport.head());
     }
     var trials = new ArrayList<Trial>();
-    for (var finding : all) {
-      if (names.isEmpty() || names.contains(finding.name())) {
+    for (var finding : findings.all()) {
+      if (names.isEmpty() || named.contains(finding)) {
         trials.add(Trial.of(ModelOptions.spec(), finding, options.events(Trial.EVENTS), strategy));
         out.println(
             options.json()

@@ -6,15 +6,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
+import tern.checker.check.Units;
 import tern.checker.engine.fuzz.Plan;
 import tern.checker.large.Size;
 import tern.checker.model.ModelFile;
@@ -42,7 +40,7 @@ import tern.words.situation.Vocabulary;
       "  tern fuzz --ranks 128 --directories 100000 --clients 1000",
       "  tern fuzz --findings",
     })
-final class FuzzCommand implements Callable<Integer> {
+final class FuzzCommand extends Subcommand {
   private static final int MOST_SCALE = 1_000_000;
 
   @Parameters(
@@ -79,17 +77,14 @@ final class FuzzCommand implements Callable<Integer> {
   private FuzzOptions options = new FuzzOptions();
 
   @Mixin private ModelOptions models = new ModelOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
-    if (scale < 1 || scale > MOST_SCALE) {
-      throw new UserError("--scale must be from 1 to %,d: %d".formatted(MOST_SCALE, scale));
-    }
-    var out = spec.commandLine().getOut();
+  boolean run() {
+    Units.within("--scale", scale, 1, MOST_SCALE);
+    var out = out();
     if (findings) {
-      only("--findings", "--events --scheduler --json");
-      return FindingsTrials.run(words, options, out) ? Main.HOLDS : Main.VIOLATED;
+      allowOnly("--findings", "--events --scheduler --json");
+      return FindingsTrials.run(words, options, out);
     }
     OutputFile.checkAny(log);
     boolean found =
@@ -97,20 +92,20 @@ final class FuzzCommand implements Callable<Integer> {
             .size()
             .map(size -> finds(size, out))
             .orElseGet(() -> FuzzOptions.withCorpus(() -> finds(out)));
-    return found ? Main.VIOLATED : Main.HOLDS;
+    return !found;
   }
 
   private boolean finds(Size size, PrintWriter out) {
     if (!words.isEmpty()) {
       throw new UserError("--ranks generates a cluster: it goes without " + words.getFirst());
     }
-    only(
+    allowOnly(
         "--ranks",
         "--directories --clients --check-every --protocol --repair --set --time --events --random-seed --steps --until --output --log --json");
     var _ = options.output();
     var run =
         new LargeRun(models.generate(size, TraceHead.UNKNOWN), options, large.checkEvery(), out);
-    boolean found = run.run(spec.commandLine().getErr());
+    boolean found = run.run(err());
     if (log != null) {
       OutputFile.write(log, run.log());
     }
@@ -135,30 +130,19 @@ final class FuzzCommand implements Callable<Integer> {
       runs.add(() -> new FuzzRun(chosen, situation, options, plan, scale, out));
     }
     if (replay != null) {
-      only("--replay", "--protocol --repair --set --scale --network");
+      allowOnly("--replay", "--protocol --repair --set --scale --network");
       return runs.getFirst().get().replay(replay);
     }
     var _ = options.output();
     boolean found = false;
     for (int i = 0; i < runs.size() && !(found && options.untilFirst()); i++) {
       var run = runs.get(i).get();
-      found |= run.run(spec.commandLine().getErr());
+      found |= run.run(err());
       if (log != null) {
         OutputFile.write(log, run.log());
       }
     }
     return found;
-  }
-
-  /// Refuses the options that would do nothing beside one.
-  private void only(String option, String others) {
-    for (var given : spec.commandLine().getParseResult().matchedOptions()) {
-      if (!List.of((option + " --debug " + others).split(" ")).contains(given.longestName())) {
-        throw new UserError(
-            "%s goes without %s; it takes %s"
-                .formatted(option, given.longestName(), others.replace(" ", ", ")));
-      }
-    }
   }
 
   /// The words before the situation, which has a blank in it or is several words.

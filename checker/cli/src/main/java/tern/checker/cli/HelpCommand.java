@@ -1,11 +1,8 @@
 package tern.checker.cli;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.tla.UserError;
 
 /// `tern help`.
@@ -17,14 +14,12 @@ import tern.tla.UserError;
     },
     footerHeading = "%nExample:%n",
     footer = "  tern help check")
-final class HelpCommand implements Callable<Integer> {
+final class HelpCommand extends Subcommand {
   @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A command.")
   private List<String> words = List.of();
 
-  @Spec private CommandSpec spec;
-
   @Override
-  public Integer call() {
+  boolean run() {
     var command = spec.parent().commandLine();
     for (var word : words) {
       var next = command.getSubcommands().get(word);
@@ -33,9 +28,7 @@ final class HelpCommand implements Callable<Integer> {
       }
       command = next;
     }
-    var out = spec.commandLine().getOut();
-    command.usage(out);
-    out.flush();
-    return Main.HOLDS;
+    command.usage(out());
+    return true;
   }
 }

@@ -1,13 +1,11 @@
 package tern.checker.cli;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import tern.checker.check.Units;
 import tern.checker.killpoints.KillMatrix;
 import tern.checker.killpoints.KillPins;
 import tern.checker.killpoints.MatrixText;
@@ -34,7 +32,7 @@ import tern.tla.UserError;
       "  tern killpoints --exporter 10 --importer 8    EExport is submitted, the importer has acknowledged",
       "  tern killpoints --exporter 0                  the importer alone",
     })
-final class KillpointsCommand implements Callable<Integer> {
+final class KillpointsCommand extends Subcommand {
   private static final String MODEL = "killpoints";
 
   @Option(
@@ -59,25 +57,22 @@ final class KillpointsCommand implements Callable<Integer> {
   private boolean json;
 
   @Mixin private ModelOptions models = new ModelOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     var pairs = pairs();
     var chosen = models.choose(name);
     requireQuietModel(chosen);
     var matrix = explore(chosen, pairs);
     var pins = pins(chosen);
     var text = new MatrixText(name, chosen.protocol(), chosen.model(), matrix, pins);
-    var out = spec.commandLine().getOut();
-    (json ? List.of(text.json()) : text.lines()).forEach(out::println);
-    out.flush();
-    return text.isAsExpected() ? Main.HOLDS : Main.VIOLATED;
+    (json ? List.of(text.json()) : text.lines()).forEach(out()::println);
+    return text.isAsExpected();
   }
 
   private List<Pair> pairs() {
-    requirePoint("--exporter", exporter, Pair.EXPORTER_POINTS);
-    requirePoint("--importer", importer, Pair.IMPORTER_POINTS);
+    Units.within("--exporter", exporter == null ? 0 : exporter, 0, Pair.EXPORTER_POINTS);
+    Units.within("--importer", importer == null ? 0 : importer, 0, Pair.IMPORTER_POINTS);
     var pairs =
         Pair.all().stream()
             .filter(pair -> exporter == null || pair.exporter() == exporter)
@@ -87,12 +82,6 @@ final class KillpointsCommand implements Callable<Integer> {
       throw new UserError("no rank is killed with --exporter 0 and --importer 0");
     }
     return pairs;
-  }
-
-  private static void requirePoint(String option, @Nullable Integer number, int last) {
-    if (number != null && (number < 0 || number > last)) {
-      throw new UserError("%s is a number from 0 to %d, not %d".formatted(option, last, number));
-    }
   }
 
   /// Whoever dies must have died at a point, and which tree is spoken of must be clear.
@@ -114,12 +103,11 @@ final class KillpointsCommand implements Callable<Integer> {
   }
 
   private static KillMatrix explore(ChosenModel chosen, List<Pair> pairs) {
-    int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new Progress()) {
       return KillMatrix.of(
           chosen.model(),
           pairs,
-          threads,
+          CORES,
           (pair, done, states) ->
               progress.show(() ->
                   "%d of %d: %s, %,d states".formatted(done + 1, pairs.size(), pair, states)));

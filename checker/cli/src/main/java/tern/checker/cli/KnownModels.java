@@ -1,14 +1,13 @@
 package tern.checker.cli;
 
 import java.util.Iterator;
+import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 
 /// The names of the manifest's models, for the completion of a command line.
 public final class KnownModels implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {
-    return Manifest.read(ModelOptions.directory().resolve("manifest.json")).models().stream()
-        .map(Manifest.Entry::name)
-        .iterator();
+    return Installation.manifest().models().stream().map(Manifest.Entry::name).iterator();
   }
 }

@@ -7,14 +7,11 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.check.Deadline;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.LivenessReport;
@@ -41,7 +38,7 @@ import tern.tla.trace.TraceHead;
       "  tern liveness handover --protocol sound     one of them",
       "  tern liveness handover --without channels   if messages may stay in flight",
     })
-final class LivenessCommand implements Callable<Integer> {
+final class LivenessCommand extends Subcommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "MODEL",
@@ -64,10 +61,9 @@ final class LivenessCommand implements Callable<Integer> {
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     formats.check();
     if (names.size() != 1) {
       formats.checkTable("name one model");
@@ -81,7 +77,7 @@ final class LivenessCommand implements Callable<Integer> {
       var report = check(chosen, deadline);
       reports.add(report);
       if (json) {
-        print(List.of(report.json()));
+        print(report.json());
       } else if (names.size() == 1) {
         tell(chosen, report);
       }
@@ -92,11 +88,9 @@ final class LivenessCommand implements Callable<Integer> {
       IntStream.range(0, all.size())
           .filter(i -> !reports.get(i).holds())
           .findFirst()
-          .ifPresent(i ->
-              PageHint.html(
-                  "liveness " + all.get(i).head().words() + unfair, spec.commandLine().getOut()));
+          .ifPresent(i -> PageHint.html("liveness " + all.get(i).head().words() + unfair, out()));
     }
-    return reports.stream().allMatch(LivenessReport::holds) ? Main.HOLDS : Main.VIOLATED;
+    return reports.stream().allMatch(LivenessReport::holds);
   }
 
   private List<ChosenModel> chosen() {
@@ -112,18 +106,16 @@ final class LivenessCommand implements Callable<Integer> {
 
   /// Both, unless one is asked for.
   private List<String> protocols() {
-    var given = spec.commandLine().getParseResult();
-    return given.hasMatchedOption("--protocol") || given.hasMatchedOption("--repair")
+    return givenOptions().contains("--protocol") || givenOptions().contains("--repair")
         ? List.of(Protocol.SEED.toString())
         : Arrays.stream(Protocol.values()).map(Protocol::toString).toList();
   }
 
   private LivenessReport check(ChosenModel chosen, Deadline deadline) {
     var kinds = without.isEmpty() ? Set.<FairSource>of() : EnumSet.copyOf(without);
-    int threads = Runtime.getRuntime().availableProcessors();
     var name = chosen.file().name();
     try (var progress = new Progress()) {
-      var run = new LivenessRun(kinds, deadline, threads, new Shown(name, progress));
+      var run = new LivenessRun(kinds, deadline, CORES, new Shown(name, progress));
       return run.of(name, chosen.protocol(), chosen.model())
           .orElseThrow(() -> new UserError(name + " ran out of time: give more with --time"));
     }
@@ -147,16 +139,11 @@ final class LivenessCommand implements Callable<Integer> {
       print(report.lines());
     }
     if (tale.isPresent()) {
-      var out = spec.commandLine().getOut();
+      var out = out();
       if (formats.forReader()) {
         out.println();
       }
       formats.print(chosen.account(tale.get().behaviour(), tale.get().ending()), out);
     }
-  }
-
-  private void print(List<String> lines) {
-    lines.forEach(spec.commandLine().getOut()::println);
-    spec.commandLine().getOut().flush();
   }
 }

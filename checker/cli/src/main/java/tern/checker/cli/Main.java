@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,22 +15,24 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
+import tern.checker.engine.CheckpointException;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.own.OwnCommands;
 import tern.harness.OneLine;
 import tern.harness.Plain;
 import tern.kernel.Repair;
+import tern.runtime.StopException;
 import tern.tla.Cleanup;
 import tern.tla.FilesInUse;
 import tern.tla.Output;
 import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
+import tern.tla.trace.BadTrace;
 
 /// `checker/tern`: finds the command, and turns every failure into one line.
 ///
-/// A command is a `Callable<Integer>` in this package with a line in `subcommands`. It returns
-/// [#HOLDS] or [#VIOLATED], and throws [UserError] for what the user can put right.
+/// A command is a [Subcommand] in this package, with a line in `subcommands`.
 @Command(
     name = "tern",
     version = "tern " + Main.VERSION,
@@ -146,7 +149,10 @@ public final class Main {
   /// Runs a command, [#DEFAULT_COMMAND] when `args` name none; returns the exit code.
   static int execute(CommandLine tern, String... args) {
     try {
-      var words = namesCommand(tern, args) ? args : prepend(DEFAULT_COMMAND, args);
+      var words =
+          namesCommand(tern, args)
+              ? args
+              : Stream.concat(Stream.of(DEFAULT_COMMAND), Stream.of(args)).toArray(String[]::new);
       return FilesInUse.during(() -> tern.execute(words));
     } catch (OutOfMemoryError _) {
       return fail(tern, "out of memory: set TERN_OPTS=-Xmx... to more, or take a smaller model");
@@ -161,13 +167,6 @@ public final class Main {
             .anyMatch(arg -> ANSWERED.contains(arg) || tern.getSubcommands().containsKey(arg));
   }
 
-  private static String[] prepend(String first, String[] rest) {
-    var all = new String[rest.length + 1];
-    all[0] = first;
-    System.arraycopy(rest, 0, all, 1, rest.length);
-    return all;
-  }
-
   private int failure(CommandLine command, Throwable e) {
     if (debug) {
       var trace = new StringWriter();
@@ -177,7 +176,8 @@ public final class Main {
     return fail(
         command,
         switch (e) {
-          case UserError _ -> String.valueOf(e.getMessage());
+          case UserError _, BadTrace _, CheckpointException _, StopException _ ->
+              String.valueOf(e.getMessage());
           case StackOverflowError _ ->
               "the input is nested too deep: make it flatter, or set TERN_OPTS=-Xss... to more";
           default -> "internal error: " + e + (debug ? "" : " (run with --debug for details)");
@@ -238,10 +238,10 @@ public final class Main {
 
   /// What is wrong with a word that a command does not expect.
   static String unmatched(CommandLine command, String word) {
-    var near = Nearest.to(word, command.getSubcommands().keySet());
+
     return (command.getSubcommands().isEmpty() ? "one argument too many: " : "no such command: ")
         + word
-        + (near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?");
+        + Nearest.suggestion(word, command.getSubcommands().keySet());
   }
 
   private static int fail(CommandLine command, String message) {

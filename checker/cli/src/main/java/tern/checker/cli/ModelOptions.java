@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 import tern.checker.large.Size;
+import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
@@ -52,17 +53,17 @@ public final class ModelOptions {
 
   /// Where the spec is.
   public static Path spec() {
-    return Path.of(System.getProperty("tern.home", "."), "spec");
+    return Installation.spec();
   }
 
   /// Where the models are.
   public static Path directory() {
-    return spec().resolve("models");
+    return Installation.models();
   }
 
   /// The names of the models that are taken when none is named.
   static List<String> smallModels() {
-    return Manifest.read(directory().resolve("manifest.json")).models().stream()
+    return Installation.manifest().models().stream()
         .filter(entry -> entry.size() == Manifest.Size.DEFAULT)
         .map(Manifest.Entry::name)
         .toList();

@@ -1,13 +1,10 @@
 package tern.checker.cli;
 
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import tern.checker.cli.ListOptions.Entry;
-import tern.checker.model.Manifest;
+import tern.checker.model.Installation;
+import tern.kernel.journal.Entry;
 
 /// `tern models`.
 @Command(
@@ -15,22 +12,12 @@ import tern.checker.model.Manifest;
     description = {"Lists the models, and what each is for.", "Exit code: 0."},
     footerHeading = "%nExamples:%n",
     footer = {"  tern models", "  tern models | grep stop"})
-final class ModelsCommand implements Callable<Integer> {
-  @Mixin private ListOptions list = new ListOptions();
-  @Spec private CommandSpec spec;
-
+final class ModelsCommand extends ListCommand {
   @Override
-  public Integer call() {
-    var manifest = Manifest.read(ModelOptions.directory().resolve("manifest.json"));
-    list.print(
-        manifest.models().stream().map(ModelsCommand::entry).toList(), spec.commandLine().getOut());
-    return Main.HOLDS;
-  }
-
-  private static Entry entry(Manifest.Entry model) {
-    return new Entry(
-        model.name(),
-        model.purpose(),
-        Map.of("theme", model.theme(), "set", model.size().toString()));
+  Stream<Entry> entries() {
+    return Installation.manifest().models().stream()
+        .map(it ->
+            new Entry(
+                it.name(), it.purpose(), Map.of("theme", it.theme(), "set", it.size().toString())));
   }
 }

@@ -3,14 +3,11 @@ package tern.checker.cli;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.page.Browser;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
@@ -35,7 +32,7 @@ import tern.words.why.Endings;
       "  tern page my.cfg --protocol sound",
       "  tern page cancel --steps 'ExportDir(r0, /a, r1); PublishStopping(r1)'",
     })
-final class PageCommand implements Callable<Integer> {
+final class PageCommand extends Subcommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "MODEL",
@@ -56,23 +53,21 @@ final class PageCommand implements Callable<Integer> {
   private @Nullable Path output;
 
   @Mixin private ModelOptions models = new ModelOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     OutputFile.checkAny(output);
-    for (var option : List.of("--steps", "--protocol", "--repair", "--set")) {
-      if (name == null && spec.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw new UserError(option + " goes with a model: tern page MODEL " + option + " ...");
-      }
+    if (name == null) {
+      refuse(
+          option -> !option.equals("--output"), "%1$s goes with a model: tern page MODEL %1$s ...");
     }
     var page = name == null ? PageFile.lessons() : PageFile.of(account(models.choose(name)));
     if (output == null) {
-      Browser.saveAndOpen(page, "tern", spec.commandLine().getOut());
+      Browser.saveAndOpen(page, "tern", out());
     } else {
       OutputFile.write(output, page);
     }
-    return Main.HOLDS;
+    return true;
   }
 
   private Account account(ChosenModel chosen) {

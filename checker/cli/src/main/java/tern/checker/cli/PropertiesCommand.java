@@ -1,18 +1,13 @@
 package tern.checker.cli;
 
-import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import tern.checker.cli.ListOptions.Entry;
 import tern.checker.liveness.Migrations;
 import tern.checker.model.PropertySentence;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
+import tern.kernel.journal.Entry;
 
 /// `tern properties`.
 @Command(
@@ -24,36 +19,24 @@ import tern.kernel.invariant.Property;
     },
     footerHeading = "%nExample:%n",
     footer = "  tern properties")
-final class PropertiesCommand implements Callable<Integer> {
-  @Mixin private ListOptions list = new ListOptions();
-  @Spec private CommandSpec spec;
-
+final class PropertiesCommand extends ListCommand {
   @Override
-  public Integer call() {
-    var entries =
-        Stream.of(
-                Invariants.mustHold().toJavaStream().map(PropertiesCommand::entry),
-                Arrays.stream(Migrations.Property.values())
-                    .map(it -> entry(it.toString(), it.sentence(), "temporal")),
-                Invariants.mustBeFound().toJavaStream().map(PropertiesCommand::entry))
-            .flatMap(each -> each)
-            .toList();
-    list.print(entries, spec.commandLine().getOut());
-    return Main.HOLDS;
+  Stream<Entry> entries() {
+    return Stream.of(
+            Invariants.mustHold().toJavaStream().map(PropertiesCommand::entry),
+            Stream.of(Migrations.Property.values())
+                .map(it -> new Entry(it.toString(), it.sentence(), Map.of("kind", "temporal"))),
+            Invariants.mustBeFound().toJavaStream().map(PropertiesCommand::entry))
+        .flatMap(each -> each);
   }
 
   private static Entry entry(Property property) {
-    return entry(
-        property.name(),
-        PropertySentence.of(property),
+    var kind =
         switch (property.kind()) {
           case INV -> "invariant";
           case PROP -> "step";
           case REACH -> "reach";
-        });
-  }
-
-  private static Entry entry(String name, String sentence, String kind) {
-    return new Entry(name, sentence, Map.of("kind", kind));
+        };
+    return new Entry(property.name(), PropertySentence.of(property), Map.of("kind", kind));
   }
 }

@@ -1,14 +1,10 @@
 package tern.checker.cli;
 
-import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import tern.checker.cli.ListOptions.Entry;
 import tern.kernel.Repair;
+import tern.kernel.journal.Entry;
 
 /// `tern repairs`.
 @Command(
@@ -19,17 +15,10 @@ import tern.kernel.Repair;
     },
     footerHeading = "%nExamples:%n",
     footer = {"  tern repairs", "  tern check cancel --repair MatchCancel"})
-final class RepairsCommand implements Callable<Integer> {
-  @Mixin private ListOptions list = new ListOptions();
-  @Spec private CommandSpec spec;
-
+final class RepairsCommand extends ListCommand {
   @Override
-  public Integer call() {
-    list.print(
-        Arrays.stream(Repair.values())
-            .map(it -> new Entry(it.toString(), it.sentence(), Map.of("ceph", it.ceph())))
-            .toList(),
-        spec.commandLine().getOut());
-    return Main.HOLDS;
+  Stream<Entry> entries() {
+    return Stream.of(Repair.values())
+        .map(it -> new Entry(it.toString(), it.sentence(), Map.of("ceph", it.ceph())));
   }
 }

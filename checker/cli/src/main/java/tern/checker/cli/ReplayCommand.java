@@ -1,17 +1,13 @@
 package tern.checker.cli;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.liveness.TraceEnding;
 import tern.checker.page.Browser;
 import tern.checker.page.PageHint;
@@ -19,7 +15,6 @@ import tern.checker.value.Difference;
 import tern.checker.value.Value;
 import tern.harness.Plain;
 import tern.tla.UserError;
-import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
@@ -44,7 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
       "  tern replay --model cancel --protocol sound tlc.out",
       "  tern replay cancel.ndjson --as-test src/test/java/org/example/CancelTest.java",
     })
-final class ReplayCommand implements Callable<Integer> {
+final class ReplayCommand extends Subcommand {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final int MOST = 20;
 
@@ -70,10 +65,9 @@ final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     formats.check();
     if (files.size() > 1) {
       formats.checkTable("name one file");
@@ -91,49 +85,37 @@ final class ReplayCommand implements Callable<Integer> {
     if (files.size() > 1 && !json) {
       out().println(agreeing + " of " + files.size() + " traces are the kernel's");
     }
-    return agreeing == files.size() ? Main.HOLDS : Main.VIOLATED;
-  }
-
-  private void print(String line) {
-    out().println(Plain.of(line));
-  }
-
-  private PrintWriter out() {
-    return spec.commandLine().getOut();
+    return agreeing == files.size();
   }
 
   private boolean replay(Path file, @Nullable TestFile written) {
-    try {
-      var trace = TraceFile.read(file);
-      var name = model != null ? model : trace.head().model();
-      if (name == null) {
-        throw new UserError(file + " does not say of which model it is: add --model MODEL");
-      }
-      var chosen = models.chooseAsWritten(name, trace);
-      var outcome = Replay.run(trace, new KernelMachine(chosen.model()));
-      if (outcome instanceof Replay.Agreement(var behaviour)) {
-        chosen.requireViolation(trace, behaviour);
-      }
-      if (json) {
-        printJson(trace, chosen, outcome);
-      } else if (formats.forReader()) {
-        print(trace, chosen, outcome);
-        if (files.size() == 1
-            && Browser.isWatched()
-            && account(trace, chosen, outcome).ending().bad()) {
-          PageHint.again(spec);
-        }
-      } else {
-        formats.print(account(trace, chosen, outcome), out());
-      }
-      if (written != null && outcome instanceof Replay.Agreement(var behaviour)) {
-        requireEnd(file, chosen, behaviour);
-        written.add(chosen, behaviour);
-      }
-      return outcome instanceof Replay.Agreement;
-    } catch (BadTrace e) {
-      throw new UserError(String.valueOf(e.getMessage()), e);
+    var trace = TraceFile.read(file);
+    var name = model != null ? model : trace.head().model();
+    if (name == null) {
+      throw new UserError(file + " does not say of which model it is: add --model MODEL");
     }
+    var chosen = models.chooseAsWritten(name, trace);
+    var outcome = Replay.run(trace, new KernelMachine(chosen.model()));
+    if (outcome instanceof Replay.Agreement(var behaviour)) {
+      chosen.requireViolation(trace, behaviour);
+    }
+    if (json) {
+      printJson(trace, chosen, outcome);
+    } else if (formats.forReader()) {
+      print(trace, chosen, outcome);
+      if (files.size() == 1
+          && Browser.isWatched()
+          && account(trace, chosen, outcome).ending().bad()) {
+        PageHint.again(spec);
+      }
+    } else {
+      formats.print(account(trace, chosen, outcome), out());
+    }
+    if (written != null && outcome instanceof Replay.Agreement(var behaviour)) {
+      requireEnd(file, chosen, behaviour);
+      written.add(chosen, behaviour);
+    }
+    return outcome instanceof Replay.Agreement;
   }
 
   /// The steps that are the kernel's, and how they end.
@@ -161,23 +143,25 @@ final class ReplayCommand implements Callable<Integer> {
     switch (outcome) {
       case Replay.Agreement(var behaviour) ->
           print(
-              "%s: %s (%s), %d steps, all of them the kernel's%s"
-                  .formatted(
-                      trace.file(),
-                      chosen.file().name(),
-                      chosen.protocol(),
-                      behaviour.moves().size(),
-                      repeated(behaviour)));
+              Plain.of(
+                  "%s: %s (%s), %d steps, all of them the kernel's%s"
+                      .formatted(
+                          trace.file(),
+                          chosen.file().name(),
+                          chosen.protocol(),
+                          behaviour.moves().size(),
+                          repeated(behaviour))));
       case Replay.Divergence divergence -> {
         print(
-            "%s:%d: %s (%s), step %d: %s"
-                .formatted(
-                    trace.file(),
-                    divergence.line(),
-                    chosen.file().name(),
-                    chosen.protocol(),
-                    divergence.step(),
-                    divergence.what()));
+            Plain.of(
+                "%s:%d: %s (%s), step %d: %s"
+                    .formatted(
+                        trace.file(),
+                        divergence.line(),
+                        chosen.file().name(),
+                        chosen.protocol(),
+                        divergence.step(),
+                        divergence.what())));
         var differences = divergence.differences();
         differences.stream().limit(MOST).forEach(this::print);
         if (differences.size() > MOST) {
@@ -200,11 +184,12 @@ final class ReplayCommand implements Callable<Integer> {
 
   private void print(Difference difference) {
     print(
-        "  %s: expected %s, got %s"
-            .formatted(
-                difference.path().isEmpty() ? "the state" : difference.path(),
-                text(difference.left()),
-                text(difference.right())));
+        Plain.of(
+            "  %s: expected %s, got %s"
+                .formatted(
+                    difference.path().isEmpty() ? "the state" : difference.path(),
+                    text(difference.left()),
+                    text(difference.right()))));
   }
 
   private static String text(@Nullable Value value) {

@@ -11,15 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.Browser;
 import tern.checker.page.PageServer;
@@ -29,7 +25,6 @@ import tern.checker.run.Plan;
 import tern.checker.run.Trial;
 import tern.checker.run.WarmStart;
 import tern.kernel.Repair;
-import tern.runtime.StopException;
 import tern.tla.Cleanup;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
@@ -51,9 +46,7 @@ import tern.tla.trace.TraceHead;
       "  tern run --fault thawed",
       "  tern run --lead unknown-cancel",
     })
-final class RunCommand implements Callable<Integer> {
-  private static final List<String> WITH_LEAD =
-      List.of("--lead", "--protocol", "--repair", "--directory", "--json", "--debug");
+final class RunCommand extends Subcommand {
 
   @Parameters(
       arity = "0..1",
@@ -100,12 +93,10 @@ final class RunCommand implements Callable<Integer> {
 
   @Mixin private RunOptions options = new RunOptions();
 
-  @Spec private CommandSpec spec;
-
   @Override
-  public Integer call() {
+  boolean run() {
     try {
-      return (lead == null ? free() : led(lead)) ? Main.HOLDS : Main.VIOLATED;
+      return lead == null ? free() : led(lead);
     } catch (IOException e) {
       throw new UserError(
           "cannot write to %s: %s"
@@ -113,32 +104,21 @@ final class RunCommand implements Callable<Integer> {
                   directory == null ? System.getProperty("java.io.tmpdir") : directory,
                   TextFiles.reason(e)),
           e);
-    } catch (StopException e) {
-      throw new UserError(String.valueOf(e.getMessage()), e);
     }
   }
 
   private boolean led(String finding) throws IOException {
-    refuse("--lead", option -> !WITH_LEAD.contains(option));
+    allowOnly("--lead", "--protocol --repair --directory --json");
     if (name != null) {
       throw new UserError("a finding has its own model: leave " + name + " out");
     }
-    return new RunLeads(repairs(Protocol.SEED), json, spec.commandLine().getOut())
-        .run(RunLeads.chosen(finding), home());
+    return new RunLeads(repairs(Protocol.SEED), json, out()).run(RunLeads.chosen(finding), home());
   }
 
   private TreeSet<Repair> repairs(Protocol usual) {
     return (protocol == null ? usual : protocol) == Protocol.SOUND
         ? TreeSet.of(Repair.values())
         : TreeSet.ofAll(repairs);
-  }
-
-  private void refuse(String with, Predicate<String> unfit) {
-    for (var option : spec.commandLine().getParseResult().matchedOptions()) {
-      if (unfit.test(option.longestName())) {
-        throw new UserError(option.longestName() + " does not go with " + with);
-      }
-    }
   }
 
   private Plan plan() {
@@ -148,7 +128,9 @@ final class RunCommand implements Callable<Integer> {
       }
       return options.plan(options.shape(), repairs(Protocol.SOUND));
     }
-    refuse("a model", List.of("--ranks", "--clients", "--dirfrags", "--mkdir")::contains);
+    refuse(
+        List.of("--ranks", "--clients", "--dirfrags", "--mkdir")::contains,
+        "%s does not go with a model");
     var model = new ModelOptions().choose(name).model();
     if (!model.kills().isEmpty() || model.shape().settings().injectSessionRace()) {
       throw new UserError(
@@ -161,13 +143,12 @@ final class RunCommand implements Callable<Integer> {
     var plan = plan();
     OutputFile.checkAny(trace);
     var home = home();
-    var out = spec.commandLine().getOut();
+    var out = out();
     var view = new LiveView(json ? new PrintWriter(Writer.nullWriter()) : out);
     try (var server = page ? PageServer.live(view::json) : null;
         view) {
       if (server != null) {
-        Browser.open(
-            server.address().resolve("live.html"), json ? spec.commandLine().getErr() : out);
+        Browser.open(server.address().resolve("live.html"), json ? err() : out);
         view.awaitViewer();
       }
       var jvm = WarmStart.of(Jvm.of(plan.setup().isSmall()), plan.kills() + plan.pauses());

@@ -12,8 +12,6 @@ import tern.checker.run.Jvm;
 import tern.checker.run.Lead;
 import tern.checker.run.WarmStart;
 import tern.kernel.Repair;
-import tern.tla.UserError;
-import tern.tla.config.Nearest;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// `tern run --lead`: findings on real processes.
@@ -23,16 +21,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 record RunLeads(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
   /// The finding of a name, or all.
   static List<Finding> chosen(String name) {
-    var all = Findings.of(ModelOptions.spec()).all();
-    var chosen = all.stream().filter(it -> name.equals("all") || it.name().equals(name)).toList();
-    if (chosen.isEmpty()) {
-      throw new UserError(
-          "no finding "
-              + name
-              + Nearest.hint(
-                  name, all.stream().map(Finding::name).toList(), "tern findings lists"));
-    }
-    return chosen;
+    var findings = Findings.of(ModelOptions.spec());
+    return name.equals("all") ? findings.all() : List.of(findings.named(name));
   }
 
   /// Whether each comes true exactly if its repair is not in force.

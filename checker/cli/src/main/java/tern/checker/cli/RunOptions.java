@@ -1,5 +1,7 @@
 package tern.checker.cli;
 
+import static tern.checker.check.Units.within;
+
 import io.vavr.collection.TreeSet;
 import java.util.Optional;
 import java.util.Random;
@@ -131,12 +133,5 @@ final class RunOptions {
 
   private static int rounds(String option, int value) {
     return within(option, value, 0, MOST_ROUNDS);
-  }
-
-  private static int within(String option, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw new UserError("%s takes %,d to %,d, not %d".formatted(option, least, most, value));
-    }
-    return value;
   }
 }

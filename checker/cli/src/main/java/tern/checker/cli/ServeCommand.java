@@ -1,13 +1,11 @@
 package tern.checker.cli;
 
-import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import tern.checker.check.Units;
 import tern.checker.page.Browser;
 import tern.checker.page.PageServer;
-import tern.tla.UserError;
 
 /// `tern serve`: the page from a server on this machine.
 @Command(
@@ -18,8 +16,7 @@ import tern.tla.UserError;
     },
     footerHeading = "%nExamples:%n",
     footer = {"  tern serve", "  tern serve --port 0"})
-final class ServeCommand implements Callable<Integer> {
-  private static final int LAST_PORT = 65_535;
+final class ServeCommand extends Subcommand {
 
   @Option(
       names = "--port",
@@ -27,17 +24,12 @@ final class ServeCommand implements Callable<Integer> {
       description = "The port, by default ${DEFAULT-VALUE}; 0 is any that is free.")
   private int port = 8376;
 
-  @Spec private CommandSpec spec;
-
   @Override
-  public Integer call() throws InterruptedException {
-    if (port < 0 || port > LAST_PORT) {
-      throw new UserError("--port must be from 0 to " + LAST_PORT + ": " + port);
+  boolean run() {
+    try (var server = PageServer.start(Units.within("--port", port, 0, 65_535))) {
+      Browser.open(server.address(), out());
+      new Semaphore(0).acquireUninterruptibly(); // until a signal ends the process
     }
-    try (var server = PageServer.start(port)) {
-      Browser.open(server.address(), spec.commandLine().getOut());
-      Thread.currentThread().join();
-    }
-    return Main.HOLDS;
+    return true;
   }
 }

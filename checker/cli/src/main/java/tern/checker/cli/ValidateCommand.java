@@ -4,15 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tern.checker.check.Units;
 import tern.checker.large.Size;
 import tern.checker.model.RootModule;
@@ -24,7 +21,6 @@ import tern.checker.validate.Validator;
 import tern.harness.Plain;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.trace.BadTrace;
 import tern.tla.trace.Trace;
 import tern.words.causality.Breach;
 import tern.words.format.TraceFile;
@@ -43,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
     },
     footerHeading = "%nExamples:%n",
     footer = {"  tern validate mds.ndjson", "  tern validate long.ndjson --kernel-only"})
-final class ValidateCommand implements Callable<Integer> {
+final class ValidateCommand extends Subcommand {
   private static final int MOST_SHOWN = 20;
   private static final long MOST_BYTES = 256L << 20;
 
@@ -66,21 +62,14 @@ final class ValidateCommand implements Callable<Integer> {
 
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private TlcOption tlc = new TlcOption();
-  @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() {
+  boolean run() {
     if (file.toFile().length() > MOST_BYTES) {
       throw new UserError(
           "%s is larger than %s: validate its beginning".formatted(file, Units.bytes(MOST_BYTES)));
     }
-    try {
-      return validate(TraceFile.parsePartial(file.toString(), TextFiles.read(file)))
-          ? Main.HOLDS
-          : Main.VIOLATED;
-    } catch (BadTrace e) {
-      throw new UserError(String.valueOf(e.getMessage()), e);
-    }
+    return validate(TraceFile.parsePartial(file.toString(), TextFiles.read(file)));
   }
 
   private boolean validate(Trace trace) {
@@ -111,7 +100,6 @@ final class ValidateCommand implements Callable<Integer> {
     var mismatch =
         validator.run().or(() -> withSpec ? askSpec(chosen, validator) : Optional.empty());
     var aborts = Breach.deaths(validator.last()).stream().findFirst().map(Object::toString);
-    var out = spec.commandLine().getOut();
     if (json) {
       var object =
           JsonNodeFactory.instance
@@ -124,7 +112,7 @@ final class ValidateCommand implements Callable<Integer> {
               .put("steps", validator.steps());
       aborts.ifPresent(it -> object.put("assertion", it));
       mismatch.ifPresent(it -> add(it, object));
-      out.println(object);
+      out().println(object);
     } else {
       var valid =
           "%s: %s (%s), %,d steps, all allowed by %s%s"
@@ -135,19 +123,17 @@ final class ValidateCommand implements Callable<Integer> {
                   validator.steps(),
                   withSpec ? "kernel and spec" : "the kernel",
                   aborts.map(it -> "; the last aborts on assertion " + it).orElse(""));
-      mismatch.map(this::lines).orElse(List.of(valid)).forEach(line -> out.println(Plain.of(line)));
+      mismatch
+          .map(this::lines)
+          .orElse(List.of(valid))
+          .forEach(line -> out().println(Plain.of(line)));
     }
-    out.flush();
     return mismatch.isEmpty();
   }
 
   private Optional<Mismatch> askSpec(ChosenModel chosen, Validator validator) {
     var root = RootModule.of(ModelOptions.spec(), null, chosen.config().definitions());
-    try (var service =
-        SpecService.open(
-            tlc.jar(),
-            root.with(chosen.config().text()),
-            Runtime.getRuntime().availableProcessors())) {
+    try (var service = SpecService.open(tlc.jar(), root.with(chosen.config().text()), CORES)) {
       return SpecValidator.run(service, chosen.model(), validator.explanation());
     } catch (TlcException e) {
       throw new UserError("TLC: " + e.getMessage(), e);

@@ -1,9 +1,6 @@
 package tern.checker.cli;
 
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `tern version`.
 @Command(
@@ -11,15 +8,13 @@ import picocli.CommandLine.Spec;
     description = {"Shows the version and the JDK.", "Exit code: 0."},
     footerHeading = "%nExample:%n",
     footer = "  tern version")
-final class VersionCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class VersionCommand extends Subcommand {
 
   @Override
-  public Integer call() {
-    var out = spec.commandLine().getOut();
-    out.println("tern  " + Main.VERSION);
-    out.println("java  " + Runtime.version() + " in " + System.getProperty("java.home"));
-    out.println("home  " + System.getProperty("tern.home"));
-    return Main.HOLDS;
+  boolean run() {
+    out().println("tern  " + Main.VERSION);
+    out().println("java  " + Runtime.version() + " in " + System.getProperty("java.home"));
+    out().println("home  " + System.getProperty("tern.home"));
+    return true;
   }
 }

@@ -1,18 +1,16 @@
 package tern.checker.cli;
 
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import tern.harness.Paper;
 import tern.harness.Plain;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
-/// How a list of names is printed: the options of every command that prints one.
-final class ListOptions {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
-
+/// A command that prints a list of names, each with a description.
+abstract class ListCommand extends Subcommand {
   @Option(names = "--json", description = "Print one JSON object a line for each name.")
   private boolean json;
 
@@ -22,19 +20,20 @@ final class ListOptions {
   /// @param more what programs are told besides, by field
   record Entry(String name, String sentence, Map<String, String> more) {}
 
-  void print(List<Entry> entries, PrintWriter out) {
-    if (json) {
-      entries.forEach(entry -> out.println(json(entry)));
-    } else {
-      int longest = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(0);
-      entries.forEach(entry -> text(entry, longest + 2).forEach(out::println));
-    }
-    out.flush();
+  /// Returns the entries in the order in which they are printed.
+  abstract Stream<Entry> entries();
+
+  @Override
+  boolean run() {
+    var entries = entries().toList();
+    int longest = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(0);
+    entries.forEach(entry -> print(json ? List.of(json(entry)) : text(entry, longest + 2)));
+    return true;
   }
 
   private static String json(Entry entry) {
-    var object =
-        JSON.createObjectNode().put("name", entry.name()).put("sentence", entry.sentence());
+    var object = JsonNodeFactory.instance.objectNode();
+    object.put("name", entry.name()).put("sentence", entry.sentence());
     new TreeMap<>(entry.more()).forEach(object::put);
     return object.toString();
   }

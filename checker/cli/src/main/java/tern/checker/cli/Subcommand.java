@@ -1,0 +1,76 @@
+package tern.checker.cli;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import tern.tla.UserError;
+
+/// A command of `tern`, with its output streams and the options that the user gave.
+abstract class Subcommand implements Callable<Integer> {
+  /// The default number of threads.
+  static final int CORES = Runtime.getRuntime().availableProcessors();
+
+  @Spec CommandSpec spec;
+
+  /// Runs the command. Returns true for the exit code [Main#HOLDS] and false for [Main#VIOLATED].
+  ///
+  /// @throws UserError if the input is bad
+  abstract boolean run();
+
+  @Override
+  public Integer call() {
+    try {
+      return run() ? Main.HOLDS : Main.VIOLATED;
+    } finally {
+      out().flush();
+    }
+  }
+
+  PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  void print(String line) {
+    print(List.of(line));
+  }
+
+  void print(List<String> lines) {
+    lines.forEach(out()::println);
+    out().flush();
+  }
+
+  /// Returns the options on the command line, each by its first name, without `--debug`.
+  List<String> givenOptions() {
+    return spec.commandLine().getParseResult().matchedOptions().stream()
+        .map(option -> option.names()[0])
+        .filter(name -> !name.equals("--debug"))
+        .toList();
+  }
+
+  /// Throws a [UserError] for the first given option that is `unfit`.
+  ///
+  /// @param message the format of the error, with `%s` for the option
+  void refuse(Predicate<String> unfit, String message) {
+    for (var option : givenOptions()) {
+      if (unfit.test(option)) {
+        throw new UserError(message.formatted(option));
+      }
+    }
+  }
+
+  /// Refuses every option that has no effect together with `option`.
+  ///
+  /// @param others the options that are allowed, separated by spaces
+  void allowOnly(String option, String others) {
+    refuse(
+        given -> !List.of((option + " " + others).split(" ")).contains(given),
+        option + " goes without %s; it takes " + others.replace(" ", ", "));
+  }
+}
