@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.ceph.CephBinding;
 import tern.checker.engine.CheckpointFile;
 import tern.checker.engine.Checkpoints;
 import tern.checker.explore.ClusterEncoding;
@@ -48,7 +49,7 @@ final class CheckpointOptions {
   private volatile @Nullable Checkpoints<Member, Input, Event> checkpoints;
 
   /// The model to explore, by its name or from the checkpoint.
-  ChosenModel choose(ModelOptions models, String name) {
+  CephBinding choose(ModelOptions models, String name) {
     if (resume != null && checkpoint != null) {
       throw new UserError(
           "--resume saves to the file that it goes on from: leave out --checkpoint");
@@ -69,7 +70,7 @@ final class CheckpointOptions {
     return models.choose(name);
   }
 
-  private ChosenModel resumed(ModelOptions models, String name, Path path) {
+  private CephBinding resumed(ModelOptions models, String name, Path path) {
     FilesInUse.reading(path);
     var saved = CheckpointFile.open(path);
     SavedModel model;
@@ -98,7 +99,7 @@ final class CheckpointOptions {
 
   /// Begins the file of a model that is to be explored from its beginning; `err` is told if that is
   /// not what was asked for.
-  void begin(ChosenModel chosen, PrintWriter err) {
+  void begin(CephBinding chosen, PrintWriter err) {
     if (!note.isEmpty()) {
       err.println("tern: " + note);
     }

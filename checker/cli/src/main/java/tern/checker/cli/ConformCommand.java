@@ -5,6 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.check.Case;
 import tern.checker.check.Conforming;
 import tern.checker.conform.Outcome;
@@ -64,7 +65,7 @@ final class ConformCommand extends Subcommand {
     return new UserError("it ran out of time: give more with --time");
   }
 
-  private Conforming compare(ChosenModel chosen) {
+  private Conforming compare(CephBinding chosen) {
     var work =
         new Case(
             chosen.file().name(),

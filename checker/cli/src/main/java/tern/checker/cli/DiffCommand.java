@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.diff.DiffReport;
 import tern.checker.diff.DiffStory;
 import tern.checker.engine.Explorer;
@@ -92,14 +93,14 @@ final class DiffCommand extends Subcommand {
     return NamedProtocol.parse(word);
   }
 
-  private ChosenModel choose(String name, NamedProtocol protocol) {
+  private CephBinding choose(String name, NamedProtocol protocol) {
     var changes = new TreeMap<String, String>();
     set.addTo(changes);
     return models.choose(name, protocol.head(changes));
   }
 
   private DiffReport<Cluster, Event> compare(
-      ChosenModel before, ChosenModel after, NamedProtocol left, NamedProtocol right) {
+      CephBinding before, CephBinding after, NamedProtocol left, NamedProtocol right) {
     var name = before.file().name();
     var diff = GraphDiff.of(explore(before), explore(after));
     var report = new DiffReport<>(name, left.text(), right.text(), diff);
@@ -111,7 +112,7 @@ final class DiffCommand extends Subcommand {
     return report;
   }
 
-  private static StateGraph<Cluster, Event> explore(ChosenModel chosen) {
+  private static StateGraph<Cluster, Event> explore(CephBinding chosen) {
     try (var progress = new Progress()) {
       return new Explorer(CORES)
           .explore(
@@ -126,7 +127,7 @@ final class DiffCommand extends Subcommand {
   }
 
   /// Every change for a reader, only the first in a format for tools.
-  private void tell(DiffReport<Cluster, Event> report, ChosenModel before, ChosenModel after) {
+  private void tell(DiffReport<Cluster, Event> report, CephBinding before, CephBinding after) {
     var changes = report.diff().changes();
     if (formats.forReader() || changes.isEmpty()) {
       print(report.lines());

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.TraceEnding;
 import tern.tla.UserError;
@@ -126,7 +127,7 @@ final class ExplainCommand extends Subcommand {
     }
   }
 
-  private void tell(ChosenModel chosen, Behaviour behaviour, PrintWriter out) {
+  private void tell(CephBinding chosen, Behaviour behaviour, PrintWriter out) {
     if (waiting.wanted()) {
       var told = reduce ? Reduction.of(chosen.model(), behaviour).behaviour() : behaviour;
       if (told.repeated().orElse(0) > 0) {
@@ -159,7 +160,7 @@ final class ExplainCommand extends Subcommand {
     return !formats.format().isForAnyModel() || reduce || fewestFaults || waiting.wanted();
   }
 
-  private Account account(ChosenModel chosen, Behaviour behaviour) {
+  private Account account(CephBinding chosen, Behaviour behaviour) {
     var told = behaviour;
     var notes = new ArrayList<String>();
     if (reduce) {
@@ -174,7 +175,7 @@ final class ExplainCommand extends Subcommand {
     return chosen.account(told, ending.with(notes));
   }
 
-  static String fewestFaults(ChosenModel chosen, Behaviour behaviour, Ending ending) {
+  static String fewestFaults(CephBinding chosen, Behaviour behaviour, Ending ending) {
     boolean wrongForEver =
         ending.bad() && Breach.at(chosen.model(), KernelMachine.path(behaviour)).isEmpty();
     return wrongForEver
@@ -183,7 +184,7 @@ final class ExplainCommand extends Subcommand {
   }
 
   /// A trace that is not the kernel's can still be told if it tells its states.
-  private Account diverging(Trace trace, ChosenModel chosen, Replay.Divergence divergence) {
+  private Account diverging(Trace trace, CephBinding chosen, Replay.Divergence divergence) {
     var problem =
         "%s:%d: step %d is not one of %s: %s (tern replay shows more)"
             .formatted(

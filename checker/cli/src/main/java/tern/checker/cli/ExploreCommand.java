@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.check.Exploring;
 import tern.checker.check.Units;
 import tern.checker.engine.Limits;
@@ -97,7 +98,7 @@ final class ExploreCommand extends Subcommand {
     return exploring.violations().isEmpty();
   }
 
-  private static void draw(ChosenModel chosen, Path file) {
+  private static void draw(CephBinding chosen, Path file) {
     var name = chosen.file().name() + " " + chosen.protocol();
     var graph = Dot.of(name, chosen.model());
     if (graph.isEmpty()) {
@@ -108,7 +109,7 @@ final class ExploreCommand extends Subcommand {
     OutputFile.write(file, graph.get());
   }
 
-  private static String forecast(ChosenModel chosen, Expected expected) {
+  private static String forecast(CephBinding chosen, Expected expected) {
     return "%s %s has %,d states and %,d transitions, depth %d, says the manifest"
         .formatted(
             chosen.file().name(),
@@ -118,7 +119,7 @@ final class ExploreCommand extends Subcommand {
             expected.depth());
   }
 
-  private Exploring explore(ChosenModel chosen, Limits within) {
+  private Exploring explore(CephBinding chosen, Limits within) {
     var all = chosen.expected().stream().mapToLong(Expected::distinct).findFirst();
     try (var progress = new Progress()) {
       var line = new ExploreLine(progress, chosen.file().name(), all);
@@ -130,7 +131,7 @@ final class ExploreCommand extends Subcommand {
   }
 
   /// How to go on from where a limit ended it.
-  private String onward(ChosenModel chosen, Stop why) {
+  private String onward(CephBinding chosen, Stop why) {
     return saving
         .goOn()
         .map(command -> why == Stop.MEMORY ? command + " " + limits.further(why) : command)

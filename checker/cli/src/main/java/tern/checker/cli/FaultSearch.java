@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import java.util.List;
 import java.util.function.Predicate;
+import tern.checker.ceph.CephBinding;
 import tern.checker.search.Faults;
 import tern.kernel.cluster.Cluster;
 import tern.tla.Progress;
@@ -15,7 +16,7 @@ final class FaultSearch {
   private FaultSearch() {}
 
   /// The answer as a sentence.
-  static String of(ChosenModel chosen, Behaviour behaviour) {
+  static String of(CephBinding chosen, Behaviour behaviour) {
     var model = chosen.model();
     var breaches = Breach.at(model, KernelMachine.path(behaviour));
     check(breaches);

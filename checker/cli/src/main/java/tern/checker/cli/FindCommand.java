@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.search.Finder;
 import tern.harness.OneLine;
@@ -101,7 +102,7 @@ final class FindCommand extends Subcommand {
     return true;
   }
 
-  private Situation parse(ChosenModel chosen) {
+  private Situation parse(CephBinding chosen) {
     try {
       return Situation.parse(String.join(" ", predicate), Vocabulary.of(chosen.model()));
     } catch (Situation.BadSituation e) {
@@ -109,7 +110,7 @@ final class FindCommand extends Subcommand {
     }
   }
 
-  private Finder.Result search(ChosenModel chosen, Situation situation) {
+  private Finder.Result search(CephBinding chosen, Situation situation) {
     try (var progress = new Progress()) {
       ExploreProgress shown =
           (states, waiting, _, depth) ->
@@ -122,7 +123,7 @@ final class FindCommand extends Subcommand {
     }
   }
 
-  private void notReachable(ChosenModel chosen, Finder.Result result) {
+  private void notReachable(CephBinding chosen, Finder.Result result) {
     out()
         .println(
             json
@@ -132,7 +133,7 @@ final class FindCommand extends Subcommand {
   }
 
   private static Account account(
-      ChosenModel chosen, Situation situation, Finder.Result result, Behaviour way) {
+      CephBinding chosen, Situation situation, Finder.Result result, Behaviour way) {
     int steps = way.moves().size();
     var found =
         "Found, %d step%s from the start: %s"
@@ -141,7 +142,7 @@ final class FindCommand extends Subcommand {
     return chosen.account(way, ending.with(result.notes()));
   }
 
-  private static String json(ChosenModel chosen, Finder.Result result) {
+  private static String json(CephBinding chosen, Finder.Result result) {
     var object =
         JSON.createObjectNode()
             .put("model", chosen.file().name())

@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Findings.Need;
@@ -120,7 +121,7 @@ final class FindingsCommand extends Subcommand {
     return unneeded.isEmpty();
   }
 
-  private static ChosenModel choose(Finding finding) {
+  private static CephBinding choose(Finding finding) {
     return new ModelOptions().choose(finding.model(), finding.head());
   }
 
@@ -136,7 +137,7 @@ final class FindingsCommand extends Subcommand {
     return found.way().stream().anyMatch(way -> way.moves().size() == need.steps());
   }
 
-  private static Finder.Result search(ChosenModel chosen, String situation) {
+  private static Finder.Result search(CephBinding chosen, String situation) {
     var model = chosen.model();
     try (var progress = new Progress()) {
       return Finder.find(
@@ -166,7 +167,7 @@ final class FindingsCommand extends Subcommand {
     print("%s: %d steps".formatted(finding.name(), way.moves().size()));
   }
 
-  private static Behaviour shortest(Finding finding, ChosenModel chosen) {
+  private static Behaviour shortest(Finding finding, CephBinding chosen) {
     return search(chosen, finding.situation())
         .way()
         .orElseThrow(() ->
@@ -176,11 +177,11 @@ final class FindingsCommand extends Subcommand {
   }
 
   /// A finding as a sequence diagram in a file.
-  static String text(ChosenModel chosen, Witness witness) {
+  static String text(CephBinding chosen, Witness witness) {
     return TraceFormat.TERMINAL.text(account(chosen, witness), "", Paper.PLAIN);
   }
 
-  private static Account account(ChosenModel chosen, Witness witness) {
+  private static Account account(CephBinding chosen, Witness witness) {
     var finding = witness.finding();
     var behaviour = witness.behaviour();
     Endings.Repairs repairs =

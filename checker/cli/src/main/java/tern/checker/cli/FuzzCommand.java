@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.engine.fuzz.Plan;
 import tern.checker.large.Size;
@@ -160,7 +161,7 @@ final class FuzzCommand extends Subcommand {
         : words;
   }
 
-  private static Situation situation(String text, ChosenModel chosen) {
+  private static Situation situation(String text, CephBinding chosen) {
     try {
       return Situation.parse(text, Vocabulary.of(chosen.model()));
     } catch (Situation.BadSituation e) {
@@ -169,7 +170,7 @@ final class FuzzCommand extends Subcommand {
   }
 
   /// The head names each larger budget, so that a trace replays without `--scale`.
-  private ChosenModel scaled(ChosenModel chosen) {
+  private CephBinding scaled(CephBinding chosen) {
     var head = chosen.head();
     var set = new TreeMap<>(head.set());
     var config = chosen.config();
@@ -183,7 +184,7 @@ final class FuzzCommand extends Subcommand {
         config = config.with(name, Value.of(larger));
       }
     }
-    return new ChosenModel(
+    return new CephBinding(
         chosen.file(),
         config,
         chosen.file().model(config),

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.CephBinding;
 import tern.checker.engine.Question;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
@@ -45,7 +46,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// A campaign of `fuzz` on one model, and its report.
 final class FuzzRun {
-  private final ChosenModel chosen;
+  private final CephBinding chosen;
   private final @Nullable Situation situation;
   private final FuzzOptions options;
   private final Plan plan;
@@ -59,7 +60,7 @@ final class FuzzRun {
   private final Map<Path, Account> pages = new HashMap<>();
 
   FuzzRun(
-      ChosenModel chosen,
+      CephBinding chosen,
       @Nullable Situation situation,
       FuzzOptions options,
       Plan plan,
@@ -95,7 +96,7 @@ final class FuzzRun {
     this.triage = new Triage(target.subject(), causes, target.searchLimit());
   }
 
-  private static Manifest.Entry entry(ChosenModel chosen) {
+  private static Manifest.Entry entry(CephBinding chosen) {
     return Manifest.read(ModelOptions.directory().resolve("manifest.json"))
         .entry(chosen.file().name())
         .orElseThrow();
@@ -225,14 +226,14 @@ final class FuzzRun {
     return lines;
   }
 
-  static String heading(ChosenModel chosen, Plan plan) {
+  static String heading(CephBinding chosen, Plan plan) {
     return Plain.of(
         "Fuzzing %s (%s), --random-seed %d"
             .formatted(chosen.head().model(), chosen.protocol(), plan.seed()));
   }
 
   /// What was fuzzed, and how.
-  static ObjectNode json(ChosenModel chosen, Plan plan) {
+  static ObjectNode json(CephBinding chosen, Plan plan) {
     var json =
         JsonNodeFactory.instance
             .objectNode()

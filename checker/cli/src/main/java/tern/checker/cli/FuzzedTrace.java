@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.TestFile;
 import tern.checker.fuzz.FaultyTarget;
 import tern.checker.fuzz.Target;
 import tern.checker.value.Str;
@@ -24,10 +26,10 @@ import tern.words.why.Endings;
 ///
 /// @param story its scenes
 /// @param schedule the names of its steps
-record FuzzedTrace(ChosenModel chosen, Account account, Story story, List<String> schedule) {
+record FuzzedTrace(CephBinding chosen, Account account, Story story, List<String> schedule) {
   /// A schedule that violates `name`; `cause` removes that.
   static FuzzedTrace of(
-      ChosenModel model, Target target, String name, String cause, List<String> schedule) {
+      CephBinding model, Target target, String name, String cause, List<String> schedule) {
     var behaviour = target.behaviour(schedule);
     var otherwise = "After %d steps: %s".formatted(schedule.size(), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
@@ -41,7 +43,7 @@ record FuzzedTrace(ChosenModel chosen, Account account, Story story, List<String
     var head = model.head();
     var violates = Breach.named(name).map(Breach::name).orElse(null);
     var chosen =
-        new ChosenModel(
+        new CephBinding(
             model.file(),
             model.config(),
             model.model(),

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.killpoints.KillMatrix;
 import tern.checker.killpoints.KillPins;
@@ -85,7 +86,7 @@ final class KillpointsCommand extends Subcommand {
   }
 
   /// Whoever dies must have died at a point, and which tree is spoken of must be clear.
-  private static void requireQuietModel(ChosenModel chosen) {
+  private static void requireQuietModel(CephBinding chosen) {
     Model model = chosen.model();
     var bounds = model.bounds();
     if (model.rules().exports().size() != 1 || bounds.exports() != 1) {
@@ -102,7 +103,7 @@ final class KillpointsCommand extends Subcommand {
     }
   }
 
-  private static KillMatrix explore(ChosenModel chosen, List<Pair> pairs) {
+  private static KillMatrix explore(CephBinding chosen, List<Pair> pairs) {
     try (var progress = new Progress()) {
       return KillMatrix.of(
           chosen.model(),
@@ -116,7 +117,7 @@ final class KillpointsCommand extends Subcommand {
 
   /// What is pinned of the model as it is in its file, under the seed's protocol or with all
   /// repairs.
-  private KillPins pins(ChosenModel chosen) {
+  private KillPins pins(CephBinding chosen) {
     boolean changed = !chosen.head().set().isEmpty() || !chosen.head().repairs().isEmpty();
     return changed || !name.equals(MODEL)
         ? KillPins.NONE

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tern.checker.ceph.CephBinding;
 import tern.checker.engine.fuzz.Plan;
 import tern.checker.findings.Findings;
 import tern.checker.fuzz.EventLog;
@@ -18,14 +19,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// A run of `fuzz` on a generated cluster, and its report.
 final class LargeRun {
-  private final ChosenModel chosen;
+  private final CephBinding chosen;
   private final FuzzOptions options;
   private final Plan plan;
   private final Cluster initial;
   private final LargeFuzz fuzz;
   private final PrintWriter out;
 
-  LargeRun(ChosenModel chosen, FuzzOptions options, int checkEvery, PrintWriter out) {
+  LargeRun(CephBinding chosen, FuzzOptions options, int checkEvery, PrintWriter out) {
     this.chosen = chosen;
     this.options = options;
     this.out = out;

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.check.Deadline;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.LivenessReport;
@@ -93,11 +94,11 @@ final class LivenessCommand extends Subcommand {
     return reports.stream().allMatch(LivenessReport::holds);
   }
 
-  private List<ChosenModel> chosen() {
+  private List<CephBinding> chosen() {
     if (!names.isEmpty()) {
       return names.stream().map(models::choose).toList();
     }
-    var chosen = new ArrayList<ChosenModel>();
+    var chosen = new ArrayList<CephBinding>();
     for (var name : ModelOptions.smallModels()) {
       protocols().forEach(protocol -> chosen.add(models.choose(name, TraceHead.of(protocol))));
     }
@@ -111,7 +112,7 @@ final class LivenessCommand extends Subcommand {
         : Arrays.stream(Protocol.values()).map(Protocol::toString).toList();
   }
 
-  private LivenessReport check(ChosenModel chosen, Deadline deadline) {
+  private LivenessReport check(CephBinding chosen, Deadline deadline) {
     var kinds = without.isEmpty() ? Set.<FairSource>of() : EnumSet.copyOf(without);
     var name = chosen.file().name();
     try (var progress = new Progress()) {
@@ -133,7 +134,7 @@ final class LivenessCommand extends Subcommand {
     }
   }
 
-  private void tell(ChosenModel chosen, LivenessReport report) {
+  private void tell(CephBinding chosen, LivenessReport report) {
     var tale = report.story().shortest(report.liveness(), chosen.repairs());
     if (formats.forReader() || tale.isEmpty()) {
       print(report.lines());

@@ -17,7 +17,7 @@ import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tern.checker.engine.CheckpointException;
 import tern.checker.model.Manifest.Protocol;
-import tern.checker.own.OwnCommands;
+import tern.checker.userclass.OwnCommands;
 import tern.harness.OneLine;
 import tern.harness.Plain;
 import tern.kernel.Repair;

@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
+import tern.checker.ceph.CephBinding;
 import tern.checker.large.Size;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
@@ -70,12 +71,12 @@ public final class ModelOptions {
   }
 
   /// The model with this name, or in this file, with what the options say.
-  ChosenModel choose(String name) {
+  CephBinding choose(String name) {
     return choose(name, TraceHead.UNKNOWN);
   }
 
   /// The model of a trace; what the options say comes on top of what the trace says.
-  ChosenModel choose(String name, Trace trace) {
+  CephBinding choose(String name, Trace trace) {
     if (!name.equals(trace.head().model()) || ModelFile.isThere(directory(), name)) {
       choose(name); // what is wrong with it, or on the command line, is not the trace's fault
     }
@@ -88,7 +89,7 @@ public final class ModelOptions {
 
   /// The same for a trace that an earlier Tern may have written, when `sound` had fewer repairs. If
   /// only such a protocol has its steps, and the options ask for none, that is taken, with a note.
-  ChosenModel chooseAsWritten(String name, Trace trace) {
+  CephBinding chooseAsWritten(String name, Trace trace) {
     var chosen = choose(name, trace);
     chosen.requireNames(trace);
     var head = trace.head();
@@ -111,13 +112,13 @@ public final class ModelOptions {
     return chosen;
   }
 
-  private static boolean agrees(ChosenModel chosen, Trace trace) {
+  private static boolean agrees(CephBinding chosen, Trace trace) {
     return Replay.run(trace, new KernelMachine(chosen.model())) instanceof Replay.Agreement;
   }
 
   /// The model with what the options say on top of what the head of a trace says, for a command in
   /// which only the kernel runs. What it cannot check is said once.
-  ChosenModel choose(String name, TraceHead trace) {
+  CephBinding choose(String name, TraceHead trace) {
     var chosen = chooseForSpec(name, trace);
     var left = chosen.file().properties().all();
     if (!left.isEmpty() && !told) {
@@ -149,7 +150,7 @@ public final class ModelOptions {
   }
 
   /// The same for a command in which TLC runs, too.
-  ChosenModel chooseForSpec(String name, TraceHead trace) {
+  CephBinding chooseForSpec(String name, TraceHead trace) {
     FilesInUse.reading(directory().resolve("manifest.json")); // for what is known of the model
     var file = ModelFile.find(directory(), name);
     var protocol = this.protocol == null ? protocol(trace) : this.protocol;
@@ -164,11 +165,11 @@ public final class ModelOptions {
     var head =
         new TraceHead(
             unlikeOption(name), protocol.toString(), List.copyOf(extra), changes, trace.violates());
-    return new ChosenModel(file, config, file.model(config), head);
+    return new CephBinding(file, config, file.model(config), head);
   }
 
   /// A generated cluster, which has no file: its constants are read as those of the smallest model.
-  ChosenModel generate(Size size, TraceHead trace) {
+  CephBinding generate(Size size, TraceHead trace) {
     var small = chooseForSpec("handover", trace);
     var head = small.head();
     if (head.set().containsKey("Shape")) {
@@ -180,7 +181,7 @@ public final class ModelOptions {
         bounds = bounds.with(kind, small.model().bounds().left(kind));
       }
     }
-    return new ChosenModel(
+    return new CephBinding(
         small.file(),
         small.config(),
         Model.of(size.shape(), small.model().kills(), bounds, small.model().repairs()),

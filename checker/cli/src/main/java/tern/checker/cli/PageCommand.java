@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.page.Browser;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
@@ -70,7 +71,7 @@ final class PageCommand extends Subcommand {
     return true;
   }
 
-  private Account account(ChosenModel chosen) {
+  private Account account(CephBinding chosen) {
     var machine = new KernelMachine(chosen.model());
     var moves = new ArrayList<Behaviour.Move>();
     for (var step : steps.split(";", -1)) {

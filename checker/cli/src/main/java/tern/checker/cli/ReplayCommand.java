@@ -8,6 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.TestFile;
 import tern.checker.liveness.TraceEnding;
 import tern.checker.page.Browser;
 import tern.checker.page.PageHint;
@@ -119,7 +121,7 @@ final class ReplayCommand extends Subcommand {
   }
 
   /// The steps that are the kernel's, and how they end.
-  private static Account account(Trace trace, ChosenModel chosen, Replay.Outcome outcome) {
+  private static Account account(Trace trace, CephBinding chosen, Replay.Outcome outcome) {
     var behaviour = outcome.behaviour().withoutStuttering();
     return chosen.account(
         behaviour,
@@ -129,7 +131,7 @@ final class ReplayCommand extends Subcommand {
   }
 
   /// A test ends with a state, and can say what is wrong there, but not what is repeated for ever.
-  static void requireEnd(Path file, ChosenModel chosen, Behaviour behaviour) {
+  static void requireEnd(Path file, CephBinding chosen, Behaviour behaviour) {
     var path = KernelMachine.path(behaviour.withoutStuttering());
     if (behaviour.repeated().isPresent() && Breach.at(chosen.model(), path).isEmpty()) {
       throw new UserError(
@@ -139,7 +141,7 @@ final class ReplayCommand extends Subcommand {
     }
   }
 
-  private void print(Trace trace, ChosenModel chosen, Replay.Outcome outcome) {
+  private void print(Trace trace, CephBinding chosen, Replay.Outcome outcome) {
     switch (outcome) {
       case Replay.Agreement(var behaviour) ->
           print(
@@ -196,7 +198,7 @@ final class ReplayCommand extends Subcommand {
     return value == null ? "nothing" : value.toString();
   }
 
-  private void printJson(Trace trace, ChosenModel chosen, Replay.Outcome outcome) {
+  private void printJson(Trace trace, CephBinding chosen, Replay.Outcome outcome) {
     var object =
         JSON.createObjectNode()
             .put("file", trace.file())

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tern.checker.ceph.CephBinding;
 import tern.checker.explore.Code;
 import tern.checker.model.Manifest.Protocol;
 import tern.tla.UserError;
@@ -19,7 +20,7 @@ import tern.words.codec.ModelCodec;
 ///
 /// @param chosen the model
 /// @param current whether its states are those of this version; else they have to be found anew
-record SavedModel(ChosenModel chosen, boolean current) {
+record SavedModel(CephBinding chosen, boolean current) {
   private static final String CODE = "code";
   private static final String CONSTANTS = "constants";
   private static final String MODEL = "model";
@@ -28,7 +29,7 @@ record SavedModel(ChosenModel chosen, boolean current) {
   private static final String SET = "set";
 
   /// What a checkpoint of `chosen` is to tell.
-  static SortedMap<String, String> identity(ChosenModel chosen) {
+  static SortedMap<String, String> identity(CephBinding chosen) {
     var head = chosen.head();
     var identity = new TreeMap<String, String>();
     identity.put(CODE, Code.hash());

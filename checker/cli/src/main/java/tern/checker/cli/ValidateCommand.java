@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.large.Size;
 import tern.checker.model.RootModule;
@@ -131,7 +132,7 @@ final class ValidateCommand extends Subcommand {
     return mismatch.isEmpty();
   }
 
-  private Optional<Mismatch> askSpec(ChosenModel chosen, Validator validator) {
+  private Optional<Mismatch> askSpec(CephBinding chosen, Validator validator) {
     var root = RootModule.of(ModelOptions.spec(), null, chosen.config().definitions());
     try (var service = SpecService.open(tlc.jar(), root.with(chosen.config().text()), CORES)) {
       return SpecValidator.run(service, chosen.model(), validator.explanation());

@@ -3,6 +3,7 @@ package tern.checker.cli;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.ceph.CephBinding;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.words.story.KernelMachine;
@@ -46,7 +47,7 @@ final class WaitingOptions {
 
   /// Prints it; a [UserError] says that the behaviour has no such step.
   void print(
-      ChosenModel chosen,
+      CephBinding chosen,
       Behaviour behaviour,
       FormatOptions formats,
       boolean json,

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import tern.checker.ceph.CephBinding;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.words.story.KernelMachine;
@@ -16,7 +17,7 @@ import tern.words.why.Reduction;
 
 /// What options do with steps that are repeated for ever: keep them, or say why not.
 final class LoopOptionsTest {
-  private static final ChosenModel CLIENT = new ModelOptions().choose("client");
+  private static final CephBinding CLIENT = new ModelOptions().choose("client");
   private static final Ending NEVER_ENDS = new Ending(true, "✗ It never ends.");
 
   /// An export begins, and nothing happens any more.

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -207,6 +207,6 @@ public final class OwnCommands {
     if (command.options().contains(OwnPage.FORMAT)) {
       OwnPage.check(options);
     }
-    return Blame.guard(name, () -> command.work().applyAsInt(new Request(name, options)));
+    return UserCodeErrors.guard(name, () -> command.work().applyAsInt(new Request(name, options)));
   }
 }

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,12 +20,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The steps of a protocol as traces have them.
-final class OwnSteps {
+final class ClassSteps {
   private static final ByName<Object, Object> NAMES = new ByName<>();
 
   private static final Pattern CALL = Pattern.compile("(\\w+)\\((.+)\\)", Pattern.DOTALL);
 
-  private OwnSteps() {}
+  private ClassSteps() {}
 
   /// An event as the call of an action. One that is no record is read as text: `Ask(1)`.
   static Call call(Object event) {
@@ -59,7 +59,8 @@ final class OwnSteps {
 
   /// A path with its states as the spec writes them.
   static Behaviour behaviour(Path<Object, Object> path) {
-    return new Behaviour(state(path.initial()), path.steps().stream().map(OwnSteps::move).toList());
+    return new Behaviour(
+        state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
   }
 
   static Behaviour.Move move(Step<Object, Object> step) {
@@ -67,7 +68,7 @@ final class OwnSteps {
   }
 
   /// The names of the actions, as far as the first steps tell: all that are alternatives to them.
-  static Set<String> actions(OwnProtocol protocol) {
+  static Set<String> actions(ClassBinding protocol) {
     var names = new LinkedHashSet<String>();
     for (var step : new Walk<>(protocol.system()).steps()) {
       names.add(call(step.event()).action());
@@ -77,7 +78,7 @@ final class OwnSteps {
   }
 
   /// The same with all that are taken in a graph.
-  static Set<String> actions(OwnProtocol protocol, StateGraph<Object, Object> graph) {
+  static Set<String> actions(ClassBinding protocol, StateGraph<Object, Object> graph) {
     var names = new TreeSet<>(graph.actionCounts().keySet());
     names.addAll(actions(protocol));
     return names;

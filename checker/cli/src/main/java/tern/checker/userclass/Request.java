@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -24,19 +24,19 @@ record Request(String name, ParseResult options) {
   private static final Duration TIME = Duration.ofMinutes(10);
 
   /// The protocol with what `--set` says.
-  OwnProtocol protocol() {
+  ClassBinding protocol() {
     return load(set());
   }
 
   /// The same on top of what a trace says.
-  OwnProtocol protocolOf(TraceHead trace) {
+  ClassBinding protocolOf(TraceHead trace) {
     var all = new TreeMap<>(trace.set());
     all.putAll(set());
     return load(all);
   }
 
   /// The same below what else is said.
-  OwnProtocol protocolWith(SortedMap<String, String> components) {
+  ClassBinding protocolWith(SortedMap<String, String> components) {
     var all = set();
     all.putAll(components);
     return load(all);
@@ -50,10 +50,10 @@ record Request(String name, ParseResult options) {
     return set;
   }
 
-  private OwnProtocol load(SortedMap<String, String> set) {
+  private ClassBinding load(SortedMap<String, String> set) {
     var environment = System.getenv().getOrDefault(OwnCommands.VARIABLE, ".");
     String path = options.matchedOptionValue(OwnCommands.CLASS_PATH, environment);
-    return OwnProtocol.load(name, ClassPath.parse(path), set);
+    return ClassBinding.load(name, ClassPath.parse(path), set);
   }
 
   /// Whether a word of this command line names a class.

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import picocli.CommandLine.ParseResult;
 import tern.checker.page.Browser;
@@ -41,7 +41,7 @@ final class OwnPage {
   /// @param repeated how many of the last steps are repeated for ever; less than 0 if none is
   static void deliver(
       Request request,
-      OwnProtocol protocol,
+      ClassBinding protocol,
       Walk<Object, Object, Object, Object> walk,
       int repeated,
       Ending ending) {
@@ -52,14 +52,14 @@ final class OwnPage {
   }
 
   /// A behaviour in which something never comes about.
-  static void deliver(Request request, OwnProtocol protocol, Violation<Object, Object> violation) {
+  static void deliver(Request request, ClassBinding protocol, Violation<Object, Object> violation) {
     var walk = Walk.along(protocol.system(), violation.path());
     violation.cycle().forEach(walk::take);
     deliver(request, protocol, walk, violation.cycle().size(), new Ending(true, violation.what()));
   }
 
   /// Prints the command that opens the counterexample of a property, if it has one.
-  static void hint(Request request, OwnProtocol protocol, Property<Object> violated) {
+  static void hint(Request request, ClassBinding protocol, Property<Object> violated) {
     var words = new StringBuilder(TraceHead.quoted(request.name()));
     String path = request.options().matchedOptionValue(OwnCommands.CLASS_PATH, "");
     if (!path.isEmpty()) {

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,18 +14,19 @@ import tern.tla.trace.Call;
 /// classes can be compared.
 ///
 /// @param states by their numbers in the graph
-record Written(StateGraph<Object, Object> graph, List<Value> states, Map<Value, Integer> numbers)
+record TranslatedGraph(
+    StateGraph<Object, Object> graph, List<Value> states, Map<Value, Integer> numbers)
     implements StateMachine<Value, Call> {
 
-  static Written of(StateGraph<Object, Object> graph) {
+  static TranslatedGraph of(StateGraph<Object, Object> graph) {
     var states = new ArrayList<Value>();
     var numbers = new HashMap<Value, Integer>();
     for (int number = 0; number < graph.size(); number++) {
-      var state = OwnSteps.state(graph.state(number));
+      var state = ClassSteps.state(graph.state(number));
       states.add(state);
       numbers.put(state, number);
     }
-    return new Written(graph, states, numbers);
+    return new TranslatedGraph(graph, states, numbers);
   }
 
   @Override
@@ -43,7 +44,7 @@ record Written(StateGraph<Object, Object> graph, List<Value> states, Map<Value, 
     var steps = new ArrayList<Step<Value, Call>>();
     graph.forEachStep(
         numbers.getOrDefault(state, StateGraph.INITIAL),
-        (event, successor) -> steps.add(new Step<>(OwnSteps.call(event), states.get(successor))));
+        (event, successor) -> steps.add(new Step<>(ClassSteps.call(event), states.get(successor))));
     return steps;
   }
 

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,14 +13,14 @@ import tern.tla.config.Nearest;
 
 /// A difference that shows that a module is no spec of a protocol: other variables or other
 /// actions.
-final class Foreign {
-  private Foreign() {}
+final class WrongSpec {
+  private WrongSpec() {}
 
   /// Throws a [UserError] that says where, if the difference is such a one.
   ///
   /// @param actions the names that events of the protocol have
   static void refuse(
-      Mismatch mismatch, OwnProtocol protocol, Set<String> actions, SpecFile module) {
+      Mismatch mismatch, ClassBinding protocol, Set<String> actions, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {
       var theirs = names(spec.getFirst());
       var ours = names(java);

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.HashMap;
 import java.util.List;
@@ -12,16 +12,16 @@ import tern.tla.trace.Machine;
 
 /// A protocol as a machine for traces: it follows the state that it is asked about, so each has to
 /// be the last one or one that its steps lead to.
-final class OwnMachine implements Machine {
+final class ClassMachine implements Machine {
   private final Walk<Object, Object, Object, Object> walk;
   private final Value initial;
   private final Map<Value, Step<Object, Object>> next = new HashMap<>();
   private Value current;
 
   /// One that begins where a trace does, if the protocol can begin there.
-  OwnMachine(OwnProtocol protocol, @Nullable Value begin) {
+  ClassMachine(ClassBinding protocol, @Nullable Value begin) {
     this.walk = walk(protocol, begin);
-    this.initial = OwnSteps.state(walk.state());
+    this.initial = ClassSteps.state(walk.state());
     this.current = initial;
   }
 
@@ -42,26 +42,26 @@ final class OwnMachine implements Machine {
   }
 
   private Behaviour.Move move(Step<Object, Object> step) {
-    var move = OwnSteps.move(step);
+    var move = ClassSteps.move(step);
     next.putIfAbsent(move.next(), step);
     return move;
   }
 
   private static Walk<Object, Object, Object, Object> walk(
-      OwnProtocol protocol, @Nullable Value begin) {
+      ClassBinding protocol, @Nullable Value begin) {
     return Walk.all(protocol.system()).stream()
-        .filter(walk -> OwnSteps.state(walk.state()).equals(begin))
+        .filter(walk -> ClassSteps.state(walk.state()).equals(begin))
         .findFirst()
         .orElseGet(() -> new Walk<>(protocol.system()));
   }
 
   /// A behaviour of the protocol, taken step by step.
-  static Walk<Object, Object, Object, Object> walk(OwnProtocol protocol, Behaviour behaviour) {
+  static Walk<Object, Object, Object, Object> walk(ClassBinding protocol, Behaviour behaviour) {
     var walk = walk(protocol, behaviour.initial());
     for (var move : behaviour.withoutStuttering().moves()) {
       walk.take(
           walk.steps().stream()
-              .filter(step -> OwnSteps.move(step).equals(move))
+              .filter(step -> ClassSteps.move(step).equals(move))
               .findFirst()
               .orElseThrow(() -> new IllegalStateException(move.call() + " is not enabled")));
     }

@@ -3,11 +3,11 @@
 /// ```text
 /// command line ──OwnCommands──▶ Request ──▶ Exploring, Finding, Conforming, Replaying
 ///                                  │
-/// class, --set ──ClassPath, Components──▶ OwnProtocol
+/// class, --set ──ClassPath, Components──▶ ClassBinding
 /// ```
 ///
 /// Internal: this package may change with any release.
 @NullMarked
-package tern.checker.own;
+package tern.checker.userclass;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package tern.checker.cli;
+package tern.checker.ceph;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import tern.tla.trace.Behaviour;
 import tern.words.story.KernelMachine;
 
 /// A file with a JUnit test, in the making.
-final class TestFile {
+public final class TestFile {
   private static final Pattern CLASS_FILE = Pattern.compile("([A-Z]\\w*)\\.java");
   private static final Pattern SOURCES = Pattern.compile("(?s).*/src/(?:test|main)/java/(.+)");
 
@@ -22,7 +22,7 @@ final class TestFile {
   private final String name;
   private final List<TestSource.Case> cases = new ArrayList<>();
 
-  TestFile(Path file) {
+  public TestFile(Path file) {
     var matcher = CLASS_FILE.matcher(OutputFile.name(file));
     if (!matcher.matches()) {
       throw new UserError(
@@ -44,7 +44,7 @@ final class TestFile {
     OutputFile.check(file);
   }
 
-  void add(ChosenModel chosen, Behaviour behaviour) {
+  public void add(CephBinding chosen, Behaviour behaviour) {
     var told = behaviour.withoutStuttering();
     var title =
         "Model %s (%s), %d steps"
@@ -57,7 +57,7 @@ final class TestFile {
     cases.add(new TestSource.Case(title, shape.text(), chosen.model(), KernelMachine.path(told)));
   }
 
-  void write() {
+  public void write() {
     OutputFile.write(file, TestSource.of(home, name, cases));
   }
 

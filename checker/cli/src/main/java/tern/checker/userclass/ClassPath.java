@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.io.File;
 import java.io.IOException;
@@ -74,7 +74,7 @@ record ClassPath(String text, List<Path> entries) {
       } catch (NoClassDefFoundError e) {
         throw missing(name, e);
       } catch (LinkageError e) {
-        throw Blame.on(name, e);
+        throw UserCodeErrors.on(name, e);
       }
     }
     throw new UserError("no class %s in %s%s".formatted(name, shown(), hint()));
@@ -88,7 +88,7 @@ record ClassPath(String text, List<Path> entries) {
             "%s does not begin where the packages do: there is no class %s in it"
                 .formatted(shown(), name),
             e)
-        : Blame.on(name, e);
+        : UserCodeErrors.on(name, e);
   }
 
   /// The same name with one more class around the innermost one; empty if there is none.

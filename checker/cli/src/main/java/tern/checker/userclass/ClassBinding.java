@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.Collections;
 import java.util.List;
@@ -17,18 +17,18 @@ import tern.tla.trace.TraceHead;
 /// @param name of the class, as it was given
 /// @param set the values of its components
 /// @param system the protocol itself; nobody here knows its types
-record OwnProtocol(
+record ClassBinding(
     String name,
     ClassPath classPath,
     SortedMap<String, String> set,
     NodeSystem<Object, Object, Object, Object> system) {
 
-  OwnProtocol {
+  ClassBinding {
     set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
   }
 
   @SuppressWarnings("unchecked") // its values go from one of its functions to another
-  static OwnProtocol load(String name, ClassPath classPath, SortedMap<String, String> set) {
+  static ClassBinding load(String name, ClassPath classPath, SortedMap<String, String> set) {
     var type = classPath.load(name);
     if (!NodeSystem.class.isAssignableFrom(type)) {
       throw new UserError(
@@ -36,7 +36,7 @@ record OwnProtocol(
     }
     var protocol = (NodeSystem<Object, Object, Object, Object>) Components.create(name, type, set);
     var _ = Check.of(protocol); // says whether it is pure
-    return new OwnProtocol(name, classPath, set, protocol);
+    return new ClassBinding(name, classPath, set, protocol);
   }
 
   /// Its name without the package.

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ record SpecFile(Path path) {
 
   /// The one that is given; else the one that the protocol names or that is named like it: where
   /// Maven projects have sources, beside the class or in the working directory.
-  static SpecFile of(OwnProtocol protocol, @Nullable Path given) {
+  static SpecFile of(ClassBinding protocol, @Nullable Path given) {
     if (given != null) {
       return new SpecFile(given);
     }

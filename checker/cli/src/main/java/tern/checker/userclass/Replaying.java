@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,8 +71,8 @@ final class Replaying {
 
   /// The steps that are the protocol's, as a diagram or as a page.
   private static void show(
-      Request request, OwnProtocol protocol, Trace trace, Replay.Outcome outcome) {
-    var walk = OwnMachine.walk(protocol, outcome.behaviour());
+      Request request, ClassBinding protocol, Trace trace, Replay.Outcome outcome) {
+    var walk = ClassMachine.walk(protocol, outcome.behaviour());
     int repeated = outcome.behaviour().withoutStuttering().repeated().orElse(-1);
     var broken =
         protocol.properties().stream()
@@ -97,7 +97,7 @@ final class Replaying {
   }
 
   /// The protocol that a trace is of, with the values that its head may say.
-  private static OwnProtocol protocol(Request request, Path file) {
+  private static ClassBinding protocol(Request request, Path file) {
     return request.protocolOf(read(file, new TraceSpec(Map.of(), _ -> true)).head());
   }
 
@@ -109,31 +109,31 @@ final class Replaying {
     }
   }
 
-  private static Trace read(Path file, OwnProtocol protocol) {
-    var initial = OwnSteps.state(protocol.initial());
-    var actions = OwnSteps.actions(protocol);
+  private static Trace read(Path file, ClassBinding protocol) {
+    var initial = ClassSteps.state(protocol.initial());
+    var actions = ClassSteps.actions(protocol);
     var forms = Forms.of(protocol.initial().getClass());
     var trace = read(file, new TraceSpec(forms, actions::contains));
     for (var step : trace.steps()) {
       var state = step.state();
-      if (state != null && !Foreign.names(state).equals(Foreign.names(initial))) {
+      if (state != null && !WrongSpec.names(state).equals(WrongSpec.names(initial))) {
         throw new UserError(
             "%s: no state of %s: the variables are %s, not %s"
                 .formatted(
                     trace.place(step),
                     protocol.name(),
-                    String.join(", ", Foreign.names(state)),
-                    String.join(", ", Foreign.names(initial))));
+                    String.join(", ", WrongSpec.names(state)),
+                    String.join(", ", WrongSpec.names(initial))));
       }
     }
     return trace;
   }
 
-  private static Replay.Outcome run(Trace trace, OwnProtocol protocol) {
-    return Replay.run(trace, new OwnMachine(protocol, trace.steps().getFirst().state()));
+  private static Replay.Outcome run(Trace trace, ClassBinding protocol) {
+    return Replay.run(trace, new ClassMachine(protocol, trace.steps().getFirst().state()));
   }
 
-  private static List<String> lines(OwnProtocol protocol, Trace trace, Replay.Outcome outcome) {
+  private static List<String> lines(ClassBinding protocol, Trace trace, Replay.Outcome outcome) {
     return switch (outcome) {
       case Replay.Agreement(Behaviour behaviour) ->
           List.of(
@@ -171,7 +171,7 @@ final class Replaying {
             difference.right() == null ? "nothing" : difference.right());
   }
 
-  private static String json(OwnProtocol protocol, Trace trace, Replay.Outcome outcome) {
+  private static String json(ClassBinding protocol, Trace trace, Replay.Outcome outcome) {
     var json =
         JSON.createObjectNode()
             .put("file", trace.file())

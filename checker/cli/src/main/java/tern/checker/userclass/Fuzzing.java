@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +42,7 @@ final class Fuzzing {
   }
 
   private static <E> int run(
-      Request request, FuzzOptions options, OwnProtocol protocol, Fuzz<Object, E> fuzz) {
+      Request request, FuzzOptions options, ClassBinding protocol, Fuzz<Object, E> fuzz) {
     var plan = options.plan(1, Plan.STEPS);
     var output = options.output();
     fuzz.seed(plan.seed())
@@ -71,7 +71,7 @@ final class Fuzzing {
                     directory.resolve(file + ".ndjson"),
                     NdjsonTrace.write(
                         protocol.head(),
-                        OwnSteps.behaviour(path(schedule)),
+                        ClassSteps.behaviour(path(schedule)),
                         protocol.mayBeginElsewhere()));
               }
             }));
@@ -87,7 +87,7 @@ final class Fuzzing {
             .toList());
   }
 
-  private static ObjectNode json(OwnProtocol protocol, FuzzResult<Object, ?> result) {
+  private static ObjectNode json(ClassBinding protocol, FuzzResult<Object, ?> result) {
     var json =
         JsonNodeFactory.instance
             .objectNode()
@@ -110,7 +110,7 @@ final class Fuzzing {
               .events()
               .forEach(event ->
                   trace.add(
-                      OwnSteps.json(
+                      ClassSteps.json(
                           event instanceof Unreliable.OfProtocol<?>(var own, _) ? own : event)));
         });
     return json;

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.Arrays;
 import java.util.Optional;
@@ -9,11 +9,11 @@ import tern.harness.UnboundedException;
 import tern.tla.UserError;
 
 /// What goes wrong in a class of the user's, as one line that says where.
-final class Blame {
+final class UserCodeErrors {
   /// What comes after the package in the name of a class.
   private static final Pattern CLASS = Pattern.compile("\\p{Lu}.*|[^.]*$");
 
-  private Blame() {}
+  private UserCodeErrors() {}
 
   /// Runs a command; failures of the class, and what the harness finds wrong with it, are the
   /// user's to put right.

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -65,12 +65,12 @@ final class Finding {
       OutputFile.write(
           trace,
           NdjsonTrace.write(
-              protocol.head(), OwnSteps.behaviour(found.get()), protocol.mayBeginElsewhere()));
+              protocol.head(), ClassSteps.behaviour(found.get()), protocol.mayBeginElsewhere()));
     }
     return found.isPresent() ? Main.HOLDS : Main.VIOLATED;
   }
 
-  private static Predicate<Object> goal(OwnProtocol protocol, String text) {
+  private static Predicate<Object> goal(ClassBinding protocol, String text) {
     var properties = new HashMap<String, Predicate<Object>>();
     protocol.properties().forEach(property -> properties.put(property.name(), property.test()));
     var initial = protocol.initial();
@@ -83,13 +83,13 @@ final class Finding {
   }
 
   private static StateGraph<Object, Object> search(
-      Request request, OwnProtocol protocol, Predicate<Object> goal) {
+      Request request, ClassBinding protocol, Predicate<Object> goal) {
     var question = Question.<Object, Object>ofState("found", Question.Kind.REACH, goal);
     return new Explorer(Request.threads())
         .search(protocol.system(), question, request.limits(), ExploreProgress.NONE);
   }
 
-  private static String json(OwnProtocol protocol, StateGraph<Object, Object> graph) {
+  private static String json(ClassBinding protocol, StateGraph<Object, Object> graph) {
     var found = graph.witness(0);
     var json =
         JSON.createObjectNode()
@@ -98,7 +98,7 @@ final class Finding {
             .put("states", graph.expanded());
     found.ifPresent(path -> {
       var trace = json.put("steps", path.length()).putArray("trace");
-      path.steps().forEach(step -> trace.add(OwnSteps.json(step.event())));
+      path.steps().forEach(step -> trace.add(ClassSteps.json(step.event())));
     });
     return JSON.writeValueAsString(json);
   }

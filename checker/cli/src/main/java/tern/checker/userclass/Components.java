@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import static java.util.stream.Collectors.joining;
 
@@ -129,11 +129,11 @@ final class Components {
       constructor.setAccessible(true); // records of tests are seldom public
       return constructor.newInstance(arguments.toArray());
     } catch (InvocationTargetException e) {
-      throw Blame.on(name, e.getCause() == null ? e : e.getCause());
+      throw UserCodeErrors.on(name, e.getCause() == null ? e : e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new UserError(name + " cannot be made: " + e.getMessage(), e);
     } catch (LinkageError e) {
-      throw Blame.on(name, e);
+      throw UserCodeErrors.on(name, e);
     }
   }
 }

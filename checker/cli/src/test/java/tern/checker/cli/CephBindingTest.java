@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated
-final class ChosenModelTest {
+final class CephBindingTest {
   @TempDir private Path directory = Path.of("");
 
   private static void assertPrints(String expected, String... words) {

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.List;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ final class Diffing {
   /// One of the two.
   ///
   /// @param name what tells it from the other
-  private record Side(String name, OwnProtocol protocol) {}
+  private record Side(String name, ClassBinding protocol) {}
 
   private Diffing(Request request, Side left, Side right) {
     this.request = request;
@@ -77,7 +77,7 @@ final class Diffing {
   private StateGraph<Value, Call> explore(Side side) {
     var name = side.protocol().name();
     var graph = request.explore(name, side.protocol().system(), List.of());
-    return request.explore(name, Written.of(graph), List.of());
+    return request.explore(name, TranslatedGraph.of(graph), List.of());
   }
 
   private static Behaviour behaviour(Path<Value, Call> path) {
@@ -90,7 +90,7 @@ final class Diffing {
     var under = change.kind() == Change.Kind.NEW ? right : left;
     var text = new StringBuilder();
     text.append(
-        OwnMachine.walk(under.protocol(), behaviour(change.way())).diagram(-1, request.paper()));
+        ClassMachine.walk(under.protocol(), behaviour(change.way())).diagram(-1, request.paper()));
     change
         .instead()
         .ifPresent(instead -> {

@@ -1,4 +1,4 @@
-package tern.checker.cli;
+package tern.checker.ceph;
 
 import java.nio.file.Files;
 import java.util.List;
@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tern.checker.liveness.TraceEnding;
+import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
@@ -29,15 +30,15 @@ import tern.words.why.TraceClaims;
 /// @param config its configuration with all changes
 /// @param model the same for the kernel
 /// @param head how a trace of it begins
-record ChosenModel(ModelFile file, Config config, Model model, TraceHead head) {
+public record CephBinding(ModelFile file, Config config, Model model, TraceHead head) {
 
   /// What it is for, in one line.
-  String purpose() {
+  public String purpose() {
     return file.purpose().replace('\n', ' ');
   }
 
   /// The repairs in force as one word, those of the file included: `seed+MatchCancel`.
-  String protocol() {
+  public String protocol() {
     return InForce.of(model.repairs()).word();
   }
 
@@ -53,19 +54,19 @@ record ChosenModel(ModelFile file, Config config, Model model, TraceHead head) {
   }
 
   /// A behaviour of it with all that is to be told.
-  Account account(Behaviour behaviour, Ending ending) {
+  public Account account(Behaviour behaviour, Ending ending) {
     var told = told();
     return new Account(told, config, behaviour, Legend.of(told, purpose(), behaviour), ending);
   }
 
   /// Requires that a trace names nothing that the model has not.
-  void requireNames(Trace trace) {
+  public void requireNames(Trace trace) {
     TraceClaims.requireNames(trace, model, TraceEnding.properties());
   }
 
   /// Requires that a behaviour ends with what its trace is said to violate; that is said of the
   /// model that the trace names, not of one that the command line has changed.
-  void requireViolation(Trace trace, Behaviour behaviour) {
+  public void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
     boolean same =
         (said.model() == null || said.model().equals(head.model()))
@@ -85,8 +86,8 @@ record ChosenModel(ModelFile file, Config config, Model model, TraceHead head) {
   }
 
   /// What the manifest pins for it, if it is as the manifest knows it.
-  Optional<Manifest.Expected> expected() {
-    var path = ModelOptions.directory().resolve("manifest.json");
+  public Optional<Manifest.Expected> expected() {
+    var path = Installation.models().resolve("manifest.json");
     boolean changed = !head.set().isEmpty() || !head.repairs().isEmpty();
     return changed || !Files.isRegularFile(path) || !file.path().startsWith(path.getParent())
         ? Optional.empty()
@@ -99,8 +100,8 @@ record ChosenModel(ModelFile file, Config config, Model model, TraceHead head) {
 
   /// The repairs that the manifest names for what the model violates; or for what another model
   /// does, if that is one repair and it is not in force here.
-  Endings.Repairs repairs() {
-    var path = ModelOptions.directory().resolve("manifest.json");
+  public Endings.Repairs repairs() {
+    var path = Installation.models().resolve("manifest.json");
     if (!Files.isRegularFile(path)) {
       return Endings.Repairs.NONE;
     }

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;

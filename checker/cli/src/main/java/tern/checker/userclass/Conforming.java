@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import static java.util.stream.Collectors.toCollection;
 
@@ -31,12 +31,12 @@ final class Conforming {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private final Request request;
-  private final OwnProtocol protocol;
+  private final ClassBinding protocol;
   private final SpecFile module;
   private final List<Property<Object>> properties;
   private final StateGraph<Object, Object> graph;
 
-  private Conforming(Request request, OwnProtocol protocol, SpecFile module) {
+  private Conforming(Request request, ClassBinding protocol, SpecFile module) {
     this.request = request;
     this.protocol = protocol;
     this.module = module;
@@ -89,7 +89,7 @@ final class Conforming {
         }
       }
       case Outcome.Different(var mismatch, int states) -> {
-        Foreign.refuse(mismatch, protocol, OwnSteps.actions(protocol, graph), module);
+        WrongSpec.refuse(mismatch, protocol, ClassSteps.actions(protocol, graph), module);
         var story = MismatchStory.tell(mismatch, "class", ActionCall::toString);
         if (request.json()) {
           var json = JSON.createObjectNode().put("model", protocol.name()).put("states", states);

@@ -1,4 +1,4 @@
-package tern.checker.own;
+package tern.checker.userclass;
 
 import java.util.List;
 import tern.checker.cli.Main;
@@ -47,13 +47,13 @@ final class Exploring {
         request, protocol, wanted, new Result<>(result.graph(), wanted.size(), violations));
   }
 
-  private static Result<Object, Object> run(Request request, OwnProtocol protocol) {
+  private static Result<Object, Object> run(Request request, ClassBinding protocol) {
     return Check.of(protocol.system()).within(request.limits()).on(request.paper()).run();
   }
 
   private static int print(
       Request request,
-      OwnProtocol protocol,
+      ClassBinding protocol,
       List<Property<Object>> properties,
       Result<Object, Object> result) {
     if (OwnPage.isWanted(request) && !result.holds()) {
@@ -75,7 +75,7 @@ final class Exploring {
 
   /// One object, with the fields that it has for Tern's own models.
   private static String json(
-      OwnProtocol protocol, List<Property<Object>> properties, Result<Object, Object> result) {
+      ClassBinding protocol, List<Property<Object>> properties, Result<Object, Object> result) {
     var graph = result.graph();
     var json = JSON.createObjectNode().put("model", protocol.name());
     var set = json.putObject("set");
@@ -103,8 +103,8 @@ final class Exploring {
         object.put("repeated", violation.cycle().size());
       }
       var trace = object.putArray("trace");
-      violation.path().steps().forEach(step -> trace.add(OwnSteps.json(step.event())));
-      violation.cycle().forEach(step -> trace.add(OwnSteps.json(step.event())));
+      violation.path().steps().forEach(step -> trace.add(ClassSteps.json(step.event())));
+      violation.cycle().forEach(step -> trace.add(ClassSteps.json(step.event())));
     }
     return JSON.writeValueAsString(json);
   }

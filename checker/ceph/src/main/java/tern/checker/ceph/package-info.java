@@ -1,0 +1,7 @@
+/// Ceph's models as the commands see them: [tern.checker.ceph.CephBinding].
+///
+/// Internal: this package may change with any release.
+@NullMarked
+package tern.checker.ceph;
+
+import org.jspecify.annotations.NullMarked;
