@@ -4,42 +4,130 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tern.checker.bind.Binding;
+import tern.checker.bind.TraceView;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Path;
+import tern.checker.explore.ClusterSystem;
+import tern.checker.explore.Member;
 import tern.checker.liveness.TraceEnding;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.kernel.Event;
 import tern.kernel.Repair;
+import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
+import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 import tern.words.format.Account;
 import tern.words.format.InForce;
 import tern.words.format.Legend;
+import tern.words.situation.Situation;
+import tern.words.situation.Vocabulary;
+import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 import tern.words.why.Endings;
 import tern.words.why.TraceClaims;
 
-/// A model as a command is to take it.
+/// One of Ceph's models, with a protocol and bounds.
 ///
 /// @param file where it is from
 /// @param config its configuration with all changes
 /// @param model the same for the kernel
 /// @param head how a trace of it begins
-public record CephBinding(ModelFile file, Config config, Model model, TraceHead head) {
+public record CephBinding(ModelFile file, Config config, Model model, TraceHead head)
+    implements Binding<Cluster, Member, Event> {
 
-  /// What it is for, in one line.
-  public String purpose() {
-    return file.purpose().replace('\n', ' ');
+  @Override
+  public String name() {
+    return file.name();
   }
 
-  /// The repairs in force as one word, those of the file included: `seed+MatchCancel`.
+  @Override
   public String protocol() {
     return InForce.of(model.repairs()).word();
+  }
+
+  @Override
+  public String implementation() {
+    return "kernel";
+  }
+
+  @Override
+  public ClusterSystem system() {
+    return new ClusterSystem(model);
+  }
+
+  @Override
+  public Limits limits() {
+    return Limits.NONE;
+  }
+
+  @Override
+  public Predicate<Cluster> situation(String text) {
+    try {
+      return Situation.parse(text, Vocabulary.of(model)).in(model);
+    } catch (Situation.BadSituation e) {
+      throw new UserError(e.getMessage() + " (see tern find --help)", e);
+    }
+  }
+
+  /// Also requires that the trace ends in the violation that its header names.
+  @Override
+  public Replay.Outcome replay(Trace trace) {
+    var outcome = Replay.run(trace, new KernelMachine(model));
+    if (outcome instanceof Replay.Agreement(var behaviour)) {
+      requireViolation(trace, behaviour);
+    }
+    return outcome;
+  }
+
+  @Override
+  public CephTrace view(Trace trace, Replay.Outcome outcome) {
+    var behaviour = outcome.behaviour().withoutStuttering();
+    return view(
+        behaviour,
+        outcome instanceof Replay.Divergence divergence
+            ? Ending.of(trace, divergence)
+            : new TraceEnding(model, Set.of(), repairs()).of(behaviour));
+  }
+
+  @Override
+  public CephTrace view(Path<Cluster, Event> path, String headline) {
+    return view(behaviour(path), headline, List.of());
+  }
+
+  /// Explains a behaviour. It concludes with its violation, or else with `headline`; then `notes`.
+  public CephTrace view(Behaviour behaviour, String headline, List<String> notes) {
+    return view(behaviour, Endings.of(model, behaviour, repairs(), headline).with(notes));
+  }
+
+  /// Explains a behaviour whose conclusion is known.
+  public CephTrace view(Behaviour behaviour, Ending ending) {
+    var told = told();
+    var legend = Legend.of(told, file.purpose().replace('\n', ' '), behaviour);
+    return new CephTrace(new Account(told, config, behaviour, legend, ending));
+  }
+
+  @Override
+  public Optional<TraceView> viewRejected(Trace trace, String problem) {
+    return trace.hasStates()
+        ? Optional.of(view(Behaviour.of(trace), new Ending(true, problem)))
+        : Optional.empty();
+  }
+
+  /// Translates a path to the values of the spec.
+  public Behaviour behaviour(Path<Cluster, Event> path) {
+    return new KernelMachine(model).behaviour(path);
   }
 
   /// What a trace of it says of itself, with the repairs in force that the file sets, too.
@@ -53,20 +141,9 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new TraceHead(head.model(), protocol.toString(), repairs, head.set(), head.violates());
   }
 
-  /// A behaviour of it with all that is to be told.
-  public Account account(Behaviour behaviour, Ending ending) {
-    var told = told();
-    return new Account(told, config, behaviour, Legend.of(told, purpose(), behaviour), ending);
-  }
-
-  /// Requires that a trace names nothing that the model has not.
-  public void requireNames(Trace trace) {
-    TraceClaims.requireNames(trace, model, TraceEnding.properties());
-  }
-
   /// Requires that a behaviour ends with what its trace is said to violate; that is said of the
   /// model that the trace names, not of one that the command line has changed.
-  public void requireViolation(Trace trace, Behaviour behaviour) {
+  private void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
     boolean same =
         (said.model() == null || said.model().equals(head.model()))
@@ -87,25 +164,30 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   /// What the manifest pins for it, if it is as the manifest knows it.
   public Optional<Manifest.Expected> expected() {
-    var path = Installation.models().resolve("manifest.json");
     boolean changed = !head.set().isEmpty() || !head.repairs().isEmpty();
-    return changed || !Files.isRegularFile(path) || !file.path().startsWith(path.getParent())
+    return changed || !file.path().startsWith(Installation.models())
         ? Optional.empty()
-        : Manifest.read(path).entry(file.name()).map(entry -> entry.protocols().get(pinned()));
+        : manifest()
+            .entry(name())
+            .map(entry -> entry.protocols().get(isSound() ? Protocol.SOUND : Protocol.SEED));
   }
 
-  private Protocol pinned() {
-    return Protocol.SOUND.toString().equals(head.protocol()) ? Protocol.SOUND : Protocol.SEED;
+  /// Whether the protocol `sound` was asked for.
+  public boolean isSound() {
+    return Protocol.SOUND.toString().equals(head.protocol());
+  }
+
+  /// Returns the manifest, or an empty one if the spec has none.
+  private static Manifest manifest() {
+    return Files.isRegularFile(Installation.models().resolve("manifest.json"))
+        ? Installation.manifest()
+        : new Manifest(List.of());
   }
 
   /// The repairs that the manifest names for what the model violates; or for what another model
   /// does, if that is one repair and it is not in force here.
   public Endings.Repairs repairs() {
-    var path = Installation.models().resolve("manifest.json");
-    if (!Files.isRegularFile(path)) {
-      return Endings.Repairs.NONE;
-    }
-    var manifest = Manifest.read(path);
+    var manifest = manifest();
     return violated ->
         only(violated, manifest.entry(file.name()).stream())
             .or(() -> only(violated, manifest.models().stream()));

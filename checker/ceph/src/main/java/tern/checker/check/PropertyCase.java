@@ -91,7 +91,7 @@ record PropertyCase(String name, Outcome outcome, String message) {
   }
 
   private static PropertyCase violated(Report report, Violation violation) {
-    var how = "violated in " + (violation.steps() == 1 ? "1 step" : violation.steps() + " steps");
+    var how = "violated in " + Units.count(violation.steps(), "step");
     return report
         .known(violation)
         .map(known -> expected(known, violation, how))

@@ -65,7 +65,7 @@ public final class ReportText {
       var repair = report.repair(violation);
       table.add(
           "    " + violation.property(),
-          count(violation.steps(), "step"),
+          Units.count(violation.steps(), "step"),
           repair.isEmpty() ? "" : "repair " + repair);
     }
     return table.lines();
@@ -154,7 +154,7 @@ public final class ReportText {
   private String known(Verdict verdict) {
     int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
     return verdict == Verdict.AS_EXPECTED && known > 0
-        ? " (" + count(known, "known violation") + ")"
+        ? " (" + Units.count(known, "known violation") + ")"
         : "";
   }
 
@@ -168,16 +168,11 @@ public final class ReportText {
                 Collectors.toMap(PropertyReport::name, PropertyReport::holds, Boolean::logicalOr));
     long reached = goals.values().stream().filter(it -> it).count();
     if (!goals.isEmpty()) {
-      lines.add("%d of %s reached".formatted(reached, count(goals.size(), "goal")));
+      lines.add("%d of %s reached".formatted(reached, Units.count(goals.size(), "goal")));
     }
   }
 
   private Stream<Report> of(Verdict verdict) {
     return reports.stream().filter(report -> report.verdict() == verdict);
-  }
-
-  /// So many of something.
-  static String count(int number, String what) {
-    return "%,d %s%s".formatted(number, what, number == 1 ? "" : "s");
   }
 }

@@ -35,4 +35,9 @@ public final class Units {
     }
     return value;
   }
+
+  /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
+  public static String count(int number, String noun) {
+    return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
+  }
 }

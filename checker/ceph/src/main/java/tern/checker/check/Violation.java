@@ -38,7 +38,7 @@ public record Violation(String property, List<ActionCall> trace) {
   /// Its name and its steps, a line each.
   List<String> lines() {
     var lines = new ArrayList<String>();
-    lines.add(property + ", in " + ReportText.count(steps(), "step"));
+    lines.add(property + ", in " + Units.count(steps(), "step"));
     for (var call : trace) {
       lines.add("%4d  %s".formatted(lines.size(), Actions.text(call)));
     }

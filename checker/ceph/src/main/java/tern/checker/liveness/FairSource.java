@@ -41,24 +41,8 @@ public enum FairSource {
       case Event.AdvanceQueues _, Event.FailExportDiscover _, Event.HandleAckAfterSplit _ -> null;
       case Event.Delivery delivery -> new Source(CHANNELS, delivery.r(), delivery.p());
 
-      case Event.DispatchExportDir(var r) -> at(QUEUES, r);
-      case Event.ExportFrozen(var r) -> at(QUEUES, r);
-      case Event.ResumeExportDiscover(var r) -> at(QUEUES, r);
-      case Event.ResumeExportPrep(var r) -> at(QUEUES, r);
-      case Event.RetryDiscover(var r) -> at(QUEUES, r);
-      case Event.RetryDiscoverPath(var r) -> at(QUEUES, r);
-      case Event.RetrySlaveAuthPin(var r) -> at(QUEUES, r);
-      case Event.RetryRequest(var r) -> at(QUEUES, r);
-      case Event.RetryExportDir(var r) -> at(QUEUES, r);
-      case Event.RetryCapRelease(var r) -> at(QUEUES, r);
-
-      case Event.ExportGoSynced(var r) -> at(JOURNALS, r);
-      case Event.ImportLoggedStart(var r) -> at(JOURNALS, r);
-      case Event.ExportLoggedFinish(var r) -> at(JOURNALS, r);
-      case Event.JournalSafe(var r) -> at(JOURNALS, r);
-      case Event.SessionLogged(var r) -> at(JOURNALS, r);
-      case Event.LoggedImportCaps(var r) -> at(JOURNALS, r);
-      case Event.RejoinOpenSessionsFinish(var r) -> at(JOURNALS, r);
+      case Event.RunsContext context -> at(QUEUES, context.r());
+      case Event.Completes entry -> at(JOURNALS, entry.r());
 
       case Event.ExportSessionsFlushed(var r, _) -> at(FLUSHES, r);
       case Event.Hearing hearing -> at(FLUSHES, hearing.r());

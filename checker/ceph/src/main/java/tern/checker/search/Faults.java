@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import tern.checker.engine.ExploreProgress;
+import tern.checker.bind.Search;
+import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
+import tern.checker.explore.ClusterSystem;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
@@ -38,8 +40,7 @@ public record Faults(
   }
 
   /// Searches `model` for a state in which `goal` is true.
-  public static Faults fewest(
-      Model model, Predicate<Cluster> goal, int threads, ExploreProgress progress) {
+  public static Faults fewest(Model model, Predicate<Cluster> goal) {
     var bounds = model.bounds();
     int searched = 0;
     long states = 0;
@@ -47,12 +48,12 @@ public record Faults(
       var found = new ArrayList<Budget>();
       var ways = new ArrayList<Path<Cluster, Event>>();
       for (var budget : budgets(bounds, sum)) {
-        var smaller = model.within(budget);
-        var search = Search.find(smaller, goal, threads, progress);
+        var system = new ClusterSystem(model.within(budget));
+        var search = Search.find("budget " + (searched + 1), system, goal, Limits.NONE);
         searched++;
         states += search.states();
         search
-            .way()
+            .path()
             .ifPresent(way -> {
               found.add(budget);
               ways.add(way);
@@ -100,7 +101,7 @@ public record Faults(
         KINDS.stream()
             .filter(kind -> bounds.left(kind) > 0)
             .filter(kind -> least.stream().allMatch(budget -> budget.left(kind) == 0))
-            .map(kind -> "no " + singular(kind))
+            .map(kind -> "no " + noun(kind, true))
             .collect(Collectors.joining(", "));
     return "Needs at least " + needs + (spared.isEmpty() ? "." : "; " + spared + ".");
   }
@@ -134,64 +135,36 @@ public record Faults(
   }
 
   private static String count(int number, Kind kind) {
-    return number == 1 ? "1 " + singular(kind) : number + " " + plural(kind);
+    return number + " " + noun(kind, number == 1);
   }
 
-  private static String singular(Kind kind) {
+  /// Returns the noun for one act of a kind, or for several.
+  private static String noun(Kind kind, boolean one) {
     return switch (kind) {
-      case EXPORTS -> "requested export";
-      case PINS -> "pin";
-      case LOCKS -> "lock taken";
-      case WAITERS -> "remote waiter";
-      case TRIMS -> "trim";
-      case STOPS -> "stop";
-      case DRAINS -> "pass of a stopping rank";
-      case EPOCHS -> "map that changes nothing";
-      case FAILURES -> "failure";
-      case STANDBYS -> "standby that takes over";
-      case RESTARTS -> "stopped rank that comes back";
-      case SEGMENTS -> "journal segment begun";
-      case QUEUED -> "export queued";
-      case CLEARS -> "queue emptied";
-      case RESIZES -> "limit set";
-      case EMPTIES -> "directory emptied";
-      case ERRORS -> "write that fails";
-      case REQUESTS -> "request over two ranks";
-      case GONE -> "client that goes away";
-      case RESETS -> "broken connection";
-      case GATHERS -> "quota that changes";
-      case UNMOUNTS -> "unmount";
-      case BLACKLISTS -> "blacklisted client";
-      case SNAPSHOTS -> "snapshot";
-    };
-  }
-
-  private static String plural(Kind kind) {
-    return switch (kind) {
-      case EXPORTS -> "requested exports";
-      case PINS -> "pins";
-      case LOCKS -> "locks taken";
-      case WAITERS -> "remote waiters";
-      case TRIMS -> "trims";
-      case STOPS -> "stops";
-      case DRAINS -> "passes of a stopping rank";
-      case EPOCHS -> "maps that change nothing";
-      case FAILURES -> "failures";
-      case STANDBYS -> "standbys that take over";
-      case RESTARTS -> "stopped ranks that come back";
-      case SEGMENTS -> "journal segments begun";
-      case QUEUED -> "exports queued";
-      case CLEARS -> "queues emptied";
-      case RESIZES -> "limits set";
-      case EMPTIES -> "directories emptied";
-      case ERRORS -> "writes that fail";
-      case REQUESTS -> "requests over two ranks";
-      case GONE -> "clients that go away";
-      case RESETS -> "broken connections";
-      case GATHERS -> "quotas that change";
-      case UNMOUNTS -> "unmounts";
-      case BLACKLISTS -> "blacklisted clients";
-      case SNAPSHOTS -> "snapshots";
+      case EXPORTS -> one ? "requested export" : "requested exports";
+      case PINS -> one ? "pin" : "pins";
+      case LOCKS -> one ? "lock taken" : "locks taken";
+      case WAITERS -> one ? "remote waiter" : "remote waiters";
+      case TRIMS -> one ? "trim" : "trims";
+      case STOPS -> one ? "stop" : "stops";
+      case DRAINS -> one ? "pass of a stopping rank" : "passes of a stopping rank";
+      case EPOCHS -> one ? "map that changes nothing" : "maps that change nothing";
+      case FAILURES -> one ? "failure" : "failures";
+      case STANDBYS -> one ? "standby that takes over" : "standbys that take over";
+      case RESTARTS -> one ? "stopped rank that comes back" : "stopped ranks that come back";
+      case SEGMENTS -> one ? "journal segment begun" : "journal segments begun";
+      case QUEUED -> one ? "export queued" : "exports queued";
+      case CLEARS -> one ? "queue emptied" : "queues emptied";
+      case RESIZES -> one ? "limit set" : "limits set";
+      case EMPTIES -> one ? "directory emptied" : "directories emptied";
+      case ERRORS -> one ? "write that fails" : "writes that fail";
+      case REQUESTS -> one ? "request over two ranks" : "requests over two ranks";
+      case GONE -> one ? "client that goes away" : "clients that go away";
+      case RESETS -> one ? "broken connection" : "broken connections";
+      case GATHERS -> one ? "quota that changes" : "quotas that change";
+      case UNMOUNTS -> one ? "unmount" : "unmounts";
+      case BLACKLISTS -> one ? "blacklisted client" : "blacklisted clients";
+      case SNAPSHOTS -> one ? "snapshot" : "snapshots";
     };
   }
 }

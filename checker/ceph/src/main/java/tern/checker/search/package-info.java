@@ -1,9 +1,4 @@
-/// Searches of the kernel for one behaviour.
-///
-/// ```text
-/// Model, Situation --Finder--> the shortest Path that ends where it holds
-/// Model, Breach ----Faults---> the Path to it that takes the fewest acts of the environment
-/// ```
+/// Searches for the trace to a situation that needs the fewest faults.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

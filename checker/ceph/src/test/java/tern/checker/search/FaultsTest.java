@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tern.checker.engine.ExploreProgress;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.Rank;
@@ -25,8 +24,7 @@ final class FaultsTest {
           .model();
 
   private static Faults fewest(Breach breach) {
-    return Faults.fewest(
-        MODEL, cluster -> breach.isIn(MODEL, cluster, cluster), 2, ExploreProgress.NONE);
+    return Faults.fewest(MODEL, cluster -> breach.isIn(MODEL, cluster, cluster));
   }
 
   @Test

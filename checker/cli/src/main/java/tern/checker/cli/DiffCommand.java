@@ -2,12 +2,13 @@ package tern.checker.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephTrace;
 import tern.checker.diff.DiffReport;
 import tern.checker.diff.DiffStory;
 import tern.checker.engine.Explorer;
@@ -94,9 +95,7 @@ final class DiffCommand extends Subcommand {
   }
 
   private CephBinding choose(String name, NamedProtocol protocol) {
-    var changes = new TreeMap<String, String>();
-    set.addTo(changes);
-    return models.choose(name, protocol.head(changes));
+    return models.choose(name, protocol.head(set.over(Map.of())));
   }
 
   private DiffReport<Cluster, Event> compare(
@@ -138,11 +137,11 @@ final class DiffCommand extends Subcommand {
     for (int i = 0; i < told; i++) {
       var change = changes.get(i);
       var under = change.kind() == Change.Kind.NEW ? after : before;
-      var account = under.account(story.behaviour(change), story.ending(change));
+      var account = under.view(story.behaviour(change), story.ending(change)).account();
       if (formats.forReader()) {
         print(List.of("", report.title(change)));
       }
-      formats.print(i == 0 ? account : account.withoutLegend(), out);
+      formats.print(new CephTrace(i == 0 ? account : account.withoutLegend()), out);
     }
   }
 }

@@ -1,18 +1,22 @@
 package tern.checker.cli;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.bind.Binding;
+import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephTrace;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.TraceEnding;
+import tern.checker.search.Faults;
 import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
@@ -44,7 +48,7 @@ import tern.words.why.Reduction;
       "  tern explain stuck.ndjson --waiting --at 12 --json",
       "  tern explain cancel.ndjson --format tla --output Cancel.tla",
     })
-final class ExplainCommand extends Subcommand {
+final class ExplainCommand extends BindingCommand {
   @Parameters(paramLabel = "FILE", description = "The trace.")
   private Path file = Path.of("");
 
@@ -94,108 +98,94 @@ final class ExplainCommand extends Subcommand {
     if (fewestFaults && waiting.wanted()) {
       throw new UserError("--fewest-faults belongs to the diagram: it goes without --waiting");
     }
-    Trace trace = null;
+    var opened = open(models, file, model);
     try {
-      trace = TraceFile.read(file);
-      tell(trace);
+      explain(opened.trace(), opened.binding());
       return true;
     } catch (BadTrace e) {
       var message = String.valueOf(e.getMessage());
-      throw new UserError(message.contains(file.toString()) ? message : place(trace) + message, e);
+      var place =
+          TraceFile.misshapen(opened.trace()).map(opened.trace()::place).orElse(file.toString());
+      throw message.contains(file.toString()) ? e : new UserError(place + ": " + message, e);
     }
   }
 
-  private String place(@Nullable Trace trace) {
-    var step = trace == null ? null : TraceFile.misshapen(trace).orElse(null);
-    return (trace == null || step == null ? file.toString() : trace.place(step)) + ": ";
-  }
-
-  private void tell(Trace trace) {
-    var out = out();
-    var name = model != null ? model : trace.head().model();
-    if (name == null) {
-      formats.print(withoutModel(trace), out);
+  private void explain(Trace trace, @Nullable Binding<?, ?, ?> binding) {
+    if (binding == null) {
+      formats.print(withoutModel(trace), out());
       return;
     }
-    var chosen = models.chooseAsWritten(name, trace);
-    switch (Replay.run(trace, new KernelMachine(chosen.model()))) {
-      case Replay.Agreement(var behaviour) -> {
-        chosen.requireViolation(trace, behaviour);
-        tell(chosen, behaviour.withoutStuttering(), out);
-      }
-      case Replay.Divergence divergence -> formats.print(diverging(trace, chosen, divergence), out);
-    }
-  }
-
-  private void tell(CephBinding chosen, Behaviour behaviour, PrintWriter out) {
-    if (waiting.wanted()) {
-      var told = reduce ? Reduction.of(chosen.model(), behaviour).behaviour() : behaviour;
-      if (told.repeated().orElse(0) > 0) {
-        note("--waiting tells of single states, not of the steps that are repeated for ever");
-      }
-      waiting.print(chosen, told, formats, json, out);
+    var outcome = binding.replay(trace);
+    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, _)) {
+      var problem =
+          "%s:%d: step %d is not one of %s: %s (tern replay shows more)"
+              .formatted(trace.file(), line, step, binding.name(), what);
+      var view = needsModel() ? Optional.<TraceView>empty() : binding.viewRejected(trace, problem);
+      formats.print(view.orElseThrow(() -> new UserError(problem)), out());
+    } else if (reduce || fewestFaults || waiting.wanted() || !without.isEmpty()) {
+      analyse((CephBinding) binding, outcome.behaviour().withoutStuttering());
     } else {
-      formats.print(account(chosen, behaviour), out);
+      formats.print(binding.view(trace, outcome), out());
     }
   }
 
-  private void note(String text) {
-    err().println("tern: " + text);
-  }
-
-  private Account withoutModel(Trace trace) {
+  private CephTrace withoutModel(Trace trace) {
     if (needsModel() || !trace.hasStates()) {
       throw new UserError(file + " does not say of which model it is: add --model MODEL");
     }
     var behaviour = Behaviour.of(trace);
-    return new Account(
-        trace.head(),
-        null,
-        behaviour,
-        Legend.of(trace.head(), "", behaviour),
-        Endings.of(behaviour, TraceEnding.unknown(behaviour)));
+    var ending = Endings.of(behaviour, TraceEnding.unknown(behaviour));
+    return new CephTrace(
+        new Account(trace.head(), null, behaviour, Legend.of(trace.head(), "", behaviour), ending));
   }
 
   private boolean needsModel() {
     return !formats.format().isForAnyModel() || reduce || fewestFaults || waiting.wanted();
   }
 
-  private Account account(CephBinding chosen, Behaviour behaviour) {
-    var told = behaviour;
+  /// Explains a trace with the options that only Ceph's models have.
+  private void analyse(CephBinding ceph, Behaviour replayed) {
+    var behaviour = replayed;
     var notes = new ArrayList<String>();
     if (reduce) {
-      var reduced = Reduction.of(chosen.model(), behaviour);
-      told = reduced.behaviour();
+      var reduced = Reduction.of(ceph.model(), replayed);
+      behaviour = reduced.behaviour();
       notes.add(reduced.sentence());
     }
-    var ending = new TraceEnding(chosen.model(), Set.copyOf(without), chosen.repairs()).of(told);
+    if (waiting.wanted()) {
+      if (behaviour.repeated().orElse(0) > 0) {
+        err()
+            .println(
+                "tern: --waiting tells of single states, not of the steps that are repeated for ever");
+      }
+      waiting.print(ceph, behaviour, formats, json, out());
+      return;
+    }
+    var ending = new TraceEnding(ceph.model(), Set.copyOf(without), ceph.repairs()).of(behaviour);
     if (fewestFaults) {
-      notes.add(fewestFaults(chosen, told, ending));
+      notes.add(fewestFaults(ceph, behaviour, ending));
     }
-    return chosen.account(told, ending.with(notes));
+    formats.print(ceph.view(behaviour, ending.with(notes)), out());
   }
 
-  static String fewestFaults(CephBinding chosen, Behaviour behaviour, Ending ending) {
-    boolean wrongForEver =
-        ending.bad() && Breach.at(chosen.model(), KernelMachine.path(behaviour)).isEmpty();
-    return wrongForEver
-        ? "The fewest faults are not known: they are looked for where the last state is wrong."
-        : FaultSearch.of(chosen, behaviour);
-  }
-
-  /// A trace that is not the kernel's can still be told if it tells its states.
-  private Account diverging(Trace trace, CephBinding chosen, Replay.Divergence divergence) {
-    var problem =
-        "%s:%d: step %d is not one of %s: %s (tern replay shows more)"
-            .formatted(
-                trace.file(),
-                divergence.line(),
-                divergence.step(),
-                chosen.file().name(),
-                divergence.what());
-    if (needsModel() || !trace.hasStates()) {
-      throw new UserError(problem);
+  /// Returns a sentence on the fewest faults that lead to the violation at the end of a behaviour.
+  static String fewestFaults(CephBinding ceph, Behaviour behaviour, Ending ending) {
+    var model = ceph.model();
+    var breaches = Breach.at(model, KernelMachine.path(behaviour));
+    if (breaches.isEmpty() && ending.bad()) {
+      return "The fewest faults are not known: they are looked for where the last state is wrong.";
     }
-    return chosen.account(Behaviour.of(trace), new Ending(true, problem));
+    if (breaches.isEmpty()) {
+      throw new BadTrace("nothing is wrong at the end of this trace, so it needs no faults");
+    }
+    for (var breach : breaches) {
+      if (breach instanceof Breach.Forbidden(var property)) {
+        throw new BadTrace(
+            "--fewest-faults looks for states, and " + property.name() + " is about steps");
+      }
+    }
+    return Faults.fewest(
+            model, state -> breaches.stream().allMatch(it -> it.isIn(model, state, state)))
+        .sentence(model.bounds());
   }
 }

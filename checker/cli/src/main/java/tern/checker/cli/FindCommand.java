@@ -2,25 +2,24 @@ package tern.checker.cli;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.bind.Binding;
+import tern.checker.bind.Search;
+import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.search.Finder;
+import tern.checker.ceph.CephTrace;
+import tern.checker.check.Units;
+import tern.checker.search.Faults;
 import tern.harness.OneLine;
 import tern.tla.OutputFile;
-import tern.tla.Progress;
-import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.NdjsonTrace;
-import tern.words.format.Account;
 import tern.words.situation.Situation;
-import tern.words.situation.Vocabulary;
-import tern.words.why.Endings;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `tern find`: the shortest way to a situation.
 @Command(
@@ -38,8 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
       "  tern find cancel \"any aborted on ShutdownPassMigration\" --fewest-faults",
       "  tern find bystander \"r0 exporting /a is WARNING\" --waiting",
     })
-final class FindCommand extends Subcommand {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+final class FindCommand extends BindingCommand {
 
   @Parameters(
       index = "0",
@@ -79,84 +77,63 @@ final class FindCommand extends Subcommand {
     if (json) {
       formats.checkJson();
     }
-    var chosen = models.choose(name);
-    var situation = parse(chosen);
-    var result = search(chosen, situation);
-    if (result.way().isEmpty()) {
-      notReachable(chosen, result);
+    return find(bind(models, name), String.join(" ", predicate));
+  }
+
+  private <S, N, E> boolean find(Binding<S, N, E> binding, String text) {
+    var result = binding.identify(JsonNodeFactory.instance.objectNode());
+    var found =
+        fewestFaults
+            ? withFewestFaults((CephBinding) binding, text, result)
+            : shortest(binding, text, result);
+    if (found.isEmpty()) {
+      print(
+          json
+              ? result.toString()
+              : "not reachable in %s: %,d states, complete"
+                  .formatted(binding.title(), result.get("states").asLong()));
       return false;
     }
-    var way = result.way().get();
+    var view = found.get();
     if (trace != null) {
-      OutputFile.write(trace, NdjsonTrace.write(chosen.head(), way, false));
+      OutputFile.write(trace, view.ndjson());
     }
-    var out = out();
     if (waiting.wanted()) {
-      waiting.print(chosen, way, formats, json, out);
+      waiting.print(
+          (CephBinding) binding, ((CephTrace) view).account().behaviour(), formats, json, out());
     } else if (json) {
-      out.print(json(chosen, result));
-      out.flush();
+      result.put("steps", view.length()).putArray("trace").addAll(view.steps());
+      print(result.toString());
     } else {
-      formats.print(account(chosen, situation, result, way), out);
+      formats.print(view, out());
     }
     return true;
   }
 
-  private Situation parse(CephBinding chosen) {
-    try {
-      return Situation.parse(String.join(" ", predicate), Vocabulary.of(chosen.model()));
-    } catch (Situation.BadSituation e) {
-      throw new UserError(e.getMessage() + " (see tern find --help)", e);
-    }
+  private static <S, N, E> Optional<TraceView> shortest(
+      Binding<S, N, E> binding, String text, ObjectNode result) {
+    var search =
+        Search.find(binding.name(), binding.system(), binding.situation(text), binding.limits());
+    result.put("found", search.path().isPresent()).put("states", search.states());
+    return search.path().map(path -> binding.view(path, headline(path.length(), text)));
   }
 
-  private Finder.Result search(CephBinding chosen, Situation situation) {
-    try (var progress = new Progress()) {
-      ExploreProgress shown =
-          (states, waiting, _, depth) ->
-              progress.show(() ->
-                  "%s: %,d states, %,d to look at, %d steps away"
-                      .formatted(chosen.file().name(), states, waiting, depth - 1));
-      return fewestFaults
-          ? Finder.fewestFaults(chosen.model(), situation, CORES, shown)
-          : Finder.find(chosen.model(), situation, CORES, shown);
-    }
-  }
-
-  private void notReachable(CephBinding chosen, Finder.Result result) {
-    out()
-        .println(
-            json
-                ? json(chosen, result).strip()
-                : "not reachable in %s (%s): %,d states, complete"
-                    .formatted(chosen.file().name(), chosen.protocol(), result.states()));
-  }
-
-  private static Account account(
-      CephBinding chosen, Situation situation, Finder.Result result, Behaviour way) {
-    int steps = way.moves().size();
-    var found =
-        "Found, %d step%s from the start: %s"
-            .formatted(steps, steps == 1 ? "" : "s", OneLine.of(situation.text()));
-    var ending = Endings.of(chosen.model(), way, chosen.repairs(), found);
-    return chosen.account(way, ending.with(result.notes()));
-  }
-
-  private static String json(CephBinding chosen, Finder.Result result) {
-    var object =
-        JSON.createObjectNode()
-            .put("model", chosen.file().name())
-            .put("protocol", chosen.protocol())
-            .put("found", result.way().isPresent())
-            .put("states", result.states());
-    result.notes().forEach(note -> object.put("faults", note));
+  private static Optional<TraceView> withFewestFaults(
+      CephBinding ceph, String text, ObjectNode result) {
+    var faults = Faults.fewest(ceph.model(), ceph.situation(text));
+    var needs = faults.sentence(ceph.model().bounds());
     result
+        .put("found", faults.way().isPresent())
+        .put("states", faults.states())
+        .put("faults", needs);
+    return faults
         .way()
-        .ifPresent(way -> {
-          object.put("steps", way.moves().size());
-          var steps = object.putArray("trace");
-          NdjsonTrace.steps(way).forEach(steps::add);
-        });
-    return object + "\n";
+        .map(
+            path -> ceph.view(ceph.behaviour(path), headline(path.length(), text), List.of(needs)));
+  }
+
+  private static String headline(int steps, String situation) {
+    return "Found, %s from the start: %s"
+        .formatted(Units.count(steps, "step"), OneLine.of(situation));
   }
 }

@@ -9,26 +9,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.bind.Search;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephTrace;
+import tern.checker.engine.Limits;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Findings.Need;
 import tern.checker.findings.FindingsText;
 import tern.checker.findings.Witness;
 import tern.checker.model.Installation;
-import tern.checker.search.Finder;
 import tern.harness.Paper;
 import tern.kernel.Repair;
 import tern.tla.OutputFile;
-import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHead;
-import tern.words.format.Account;
-import tern.words.format.TraceFormat;
-import tern.words.situation.Situation;
-import tern.words.situation.Vocabulary;
 import tern.words.why.Endings;
 
 /// `tern findings`: what the seed gets wrong.
@@ -86,7 +83,7 @@ final class FindingsCommand extends Subcommand {
     if (name != null) {
       var finding = findings.named(name);
       var model = choose(finding);
-      formats.print(account(model, Witness.read(directory, finding, model.model())), out());
+      formats.print(view(model, Witness.read(directory, finding, model.model())), out());
       return true;
     }
     return list(findings);
@@ -134,21 +131,13 @@ final class FindingsCommand extends Subcommand {
             TraceHead.UNKNOWN.set(),
             need.property());
     var found = search(new ModelOptions().choose(need.model(), head), need.situation());
-    return found.way().stream().anyMatch(way -> way.moves().size() == need.steps());
+    return found.stream().anyMatch(way -> way.moves().size() == need.steps());
   }
 
-  private static Finder.Result search(CephBinding chosen, String situation) {
-    var model = chosen.model();
-    try (var progress = new Progress()) {
-      return Finder.find(
-          model,
-          Situation.parse(situation, Vocabulary.of(model)),
-          CORES,
-          (states, waiting, _, depth) ->
-              progress.show(() ->
-                  "%s: %,d states, %,d to look at, %d steps away"
-                      .formatted(chosen.head().words(), states, waiting, depth - 1)));
-    }
+  private static Optional<Behaviour> search(CephBinding ceph, String situation) {
+    return Search.find(ceph.name(), ceph.system(), ceph.situation(situation), Limits.NONE)
+        .path()
+        .map(ceph::behaviour);
   }
 
   private void write(Path directory, Finding finding) {
@@ -159,7 +148,7 @@ final class FindingsCommand extends Subcommand {
             : Witness.read(directory, finding, chosen.model()).behaviour();
     var witness = Witness.of(finding, way, chosen.model());
     var files = new TreeMap<Path, String>();
-    files.put(Witness.text(directory, finding), text(chosen, witness));
+    files.put(Witness.text(directory, finding), view(chosen, witness).diagram(Paper.PLAIN));
     if (finding.changes().isEmpty()) {
       files.put(Witness.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
     }
@@ -169,19 +158,13 @@ final class FindingsCommand extends Subcommand {
 
   private static Behaviour shortest(Finding finding, CephBinding chosen) {
     return search(chosen, finding.situation())
-        .way()
         .orElseThrow(() ->
             new UserError(
                 "%s: %s is not reachable in %s"
                     .formatted(finding.name(), finding.situation(), finding.model())));
   }
 
-  /// A finding as a sequence diagram in a file.
-  static String text(CephBinding chosen, Witness witness) {
-    return TraceFormat.TERMINAL.text(account(chosen, witness), "", Paper.PLAIN);
-  }
-
-  private static Account account(CephBinding chosen, Witness witness) {
+  private static CephTrace view(CephBinding chosen, Witness witness) {
     var finding = witness.finding();
     var behaviour = witness.behaviour();
     Endings.Repairs repairs =
@@ -189,6 +172,6 @@ final class FindingsCommand extends Subcommand {
             Optional.of(finding.repair().toString())
                 .filter(_ -> violated.equals(finding.property()));
     var ending = Endings.of(chosen.model(), behaviour, repairs, finding.consequence());
-    return chosen.account(behaviour, ending.with(FindingsText.notes(finding)));
+    return chosen.view(behaviour, ending.with(FindingsText.notes(finding)));
   }
 }

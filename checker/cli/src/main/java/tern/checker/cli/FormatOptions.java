@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tern.checker.bind.TraceView;
+import tern.checker.ceph.CephTrace;
 import tern.checker.page.Browser;
 import tern.checker.page.PageFile;
 import tern.checker.page.PageHint;
 import tern.harness.Paper;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
-import tern.words.format.Account;
 import tern.words.format.TraceFormat;
-import tern.words.format.TraceModule;
 
 /// How a trace is told: the options of every command that tells one.
 final class FormatOptions {
@@ -99,29 +99,21 @@ final class FormatOptions {
     }
   }
 
-  void print(Account account, PrintWriter out) {
-    if (format == TraceFormat.HTML) {
-      Browser.deliver(PageFile.of(account), output, out);
-      return;
+  /// Prints a trace in the chosen format.
+  void print(TraceView trace, PrintWriter out) {
+    switch (format) {
+      case TERMINAL -> print(trace::diagram, out);
+      case MERMAID -> print(_ -> trace.mermaid(), out);
+      case NDJSON -> print(_ -> trace.ndjson(), out);
+      case ITF -> print(_ -> trace.itf(), out);
+      case HTML -> Browser.deliver(PageFile.of(trace), output, out);
+      case SHIVIZ -> print(_ -> ((CephTrace) trace).text(format), out);
+      case TLA -> module().write(((CephTrace) trace).account());
     }
-    if (output == null) {
-      out.print(format.text(account, "", paper()));
-      out.flush();
-      if (forReader() && account.ending().bad() && command != null && !hinted) {
-        PageHint.again(command);
-      }
-      hinted = true; // the page shows only the first trace of a command
-      return;
+    if (forReader() && trace.violates() && command != null && !hinted) {
+      PageHint.again(command);
     }
-    var config = account.config();
-    if (format == TraceFormat.TLA && config != null) {
-      var module = module();
-      module.write(
-          format.text(account, module.name(), Paper.PLAIN),
-          TraceModule.configuration(config, account));
-    } else {
-      OutputFile.write(output, format.text(account, "", plain()));
-    }
+    hinted = true; // the page shows only the first trace of a command
   }
 
   /// The module, which has the name of its file.

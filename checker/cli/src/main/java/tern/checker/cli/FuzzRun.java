@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephTrace;
 import tern.checker.engine.Question;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
@@ -142,7 +143,7 @@ final class FuzzRun {
   /// Pages come last, as the first may have to be built, and a run is worth as much without them.
   private void writePages(PrintWriter err) {
     try {
-      pages.forEach((file, account) -> OutputFile.write(file, PageFile.of(account)));
+      pages.forEach((file, account) -> OutputFile.write(file, PageFile.of(new CephTrace(account))));
     } catch (UserError e) {
       err.println("tern: no pages: " + OneLine.of(String.valueOf(e.getMessage())));
     }

@@ -36,7 +36,7 @@ record FuzzedTrace(CephBinding chosen, Account account, Story story, List<String
       var ending = Endings.at(behaviour.last(), faulty.breaches(schedule), Endings.Repairs.NONE);
       return new FuzzedTrace(
           model,
-          model.account(behaviour, ending.bad() ? ending : new Ending(false, otherwise)),
+          model.view(behaviour, ending.bad() ? ending : new Ending(false, otherwise)).account(),
           faulty.story(schedule),
           schedule);
     }
@@ -55,7 +55,7 @@ record FuzzedTrace(CephBinding chosen, Account account, Story story, List<String
             violated -> Optional.of(cause).filter(it -> !it.isEmpty() && violated.equals(name)),
             otherwise);
     return new FuzzedTrace(
-        chosen, chosen.account(behaviour, ending), Story.of(behaviour), schedule);
+        chosen, chosen.view(behaviour, ending).account(), Story.of(behaviour), schedule);
   }
 
   /// Whether it has steps, and the spec knows them all.

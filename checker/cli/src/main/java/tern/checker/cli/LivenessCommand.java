@@ -144,7 +144,7 @@ final class LivenessCommand extends Subcommand {
       if (formats.forReader()) {
         out.println();
       }
-      formats.print(chosen.account(tale.get().behaviour(), tale.get().ending()), out);
+      formats.print(chosen.view(tale.get().behaviour(), tale.get().ending()), out);
     }
   }
 }

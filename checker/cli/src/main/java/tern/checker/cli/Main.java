@@ -232,6 +232,9 @@ public final class Main {
     var message = e.getMessage();
     if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
       message = unmatched(command, unmatched.getUnmatched().getFirst());
+    } else if (e instanceof UnmatchedArgumentException
+        && String.valueOf(message).contains("'--class-path")) {
+      message = "this command takes no class; " + BindingCommand.FOR_CLASSES;
     }
     return message + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
   }

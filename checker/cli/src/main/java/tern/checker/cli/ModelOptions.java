@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -15,10 +14,12 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 import tern.checker.ceph.CephBinding;
 import tern.checker.large.Size;
+import tern.checker.liveness.TraceEnding;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.checker.userclass.ClassPath;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget;
@@ -30,6 +31,7 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 import tern.words.format.InForce;
 import tern.words.story.KernelMachine;
+import tern.words.why.TraceClaims;
 
 /// Under which protocol and within which bounds: the options of every command that takes a model.
 public final class ModelOptions {
@@ -45,7 +47,7 @@ public final class ModelOptions {
       description = "One more repair in force; tern repairs lists them.")
   private List<Repair> repairs = new ArrayList<>();
 
-  @Mixin private SetOption set = new SetOption();
+  @Mixin SetOption set = new SetOption();
 
   @Spec(Target.MIXEE)
   private @Nullable CommandSpec command;
@@ -91,7 +93,7 @@ public final class ModelOptions {
   /// only such a protocol has its steps, and the options ask for none, that is taken, with a note.
   CephBinding chooseAsWritten(String name, Trace trace) {
     var chosen = choose(name, trace);
-    chosen.requireNames(trace);
+    TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());
     var head = trace.head();
     if (protocol != null || protocol(head) != Protocol.SOUND || agrees(chosen, trace)) {
       return chosen;
@@ -151,11 +153,16 @@ public final class ModelOptions {
 
   /// The same for a command in which TLC runs, too.
   CephBinding chooseForSpec(String name, TraceHead trace) {
+    if (ClassPath.isClassName(name, false) && !ModelFile.isThere(directory(), name)) {
+      throw new UserError(
+          name
+              + " is a class, and this command is for models of Ceph's protocol; "
+              + BindingCommand.FOR_CLASSES);
+    }
     FilesInUse.reading(directory().resolve("manifest.json")); // for what is known of the model
     var file = ModelFile.find(directory(), name);
     var protocol = this.protocol == null ? protocol(trace) : this.protocol;
-    var changes = new TreeMap<>(trace.set());
-    set.addTo(changes);
+    var changes = set.over(trace.set());
     var extra = new TreeSet<>(trace.repairs());
     repairs.forEach(repair -> extra.add(repair.toString()));
     var config =

@@ -3,14 +3,19 @@ package tern.checker.cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import tern.checker.tlc.ModuleNames;
+import tern.harness.Paper;
 import tern.tla.FilesInUse;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
+import tern.words.format.Account;
+import tern.words.format.TraceFormat;
+import tern.words.format.TraceModule;
 
 /// A trace as a TLA+ module in the making: `NAME.tla`, and beside it the `NAME.cfg` that TLC is to
 /// check it with.
@@ -49,13 +54,15 @@ record ModuleFile(Path module, String name) {
     requireReplaceable();
   }
 
-  void write(String text, String configuration) {
+  void write(Account account) {
     requireReplaceable();
     FilesInUse.requireUnread(module);
     FilesInUse.requireUnread(configuration());
     var texts = new LinkedHashMap<Path, String>();
-    texts.put(module, text);
-    texts.put(configuration(), configuration);
+    texts.put(module, TraceFormat.TLA.text(account, name, Paper.PLAIN));
+    texts.put(
+        configuration(),
+        TraceModule.configuration(Objects.requireNonNull(account.config()), account));
     OutputFile.write(texts);
   }
 

@@ -9,14 +9,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephTrace;
 import tern.checker.page.Browser;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
-import tern.words.format.Account;
 import tern.words.story.KernelMachine;
-import tern.words.why.Endings;
 
 /// `tern page`: the page as one file.
 @Command(
@@ -62,7 +61,7 @@ final class PageCommand extends Subcommand {
       refuse(
           option -> !option.equals("--output"), "%1$s goes with a model: tern page MODEL %1$s ...");
     }
-    var page = name == null ? PageFile.lessons() : PageFile.of(account(models.choose(name)));
+    var page = name == null ? PageFile.lessons() : PageFile.of(view(models.choose(name)));
     if (output == null) {
       Browser.saveAndOpen(page, "tern", out());
     } else {
@@ -71,7 +70,7 @@ final class PageCommand extends Subcommand {
     return true;
   }
 
-  private Account account(CephBinding chosen) {
+  private CephTrace view(CephBinding chosen) {
     var machine = new KernelMachine(chosen.model());
     var moves = new ArrayList<Behaviour.Move>();
     for (var step : steps.split(";", -1)) {
@@ -80,8 +79,7 @@ final class PageCommand extends Subcommand {
         moves.add(among(machine.moves(state), step, moves.size() + 1));
       }
     }
-    var behaviour = new Behaviour(machine.initial(), moves);
-    return chosen.account(behaviour, Endings.of(chosen.model(), behaviour, chosen.repairs(), ""));
+    return chosen.view(new Behaviour(machine.initial(), moves), "", List.of());
   }
 
   private static Behaviour.Move among(List<Behaviour.Move> enabled, String step, int number) {

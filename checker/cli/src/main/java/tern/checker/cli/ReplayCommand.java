@@ -1,19 +1,19 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.TestFile;
-import tern.checker.liveness.TraceEnding;
+import tern.checker.check.Units;
 import tern.checker.page.Browser;
 import tern.checker.page.PageHint;
-import tern.checker.value.Difference;
 import tern.checker.value.Value;
 import tern.harness.Plain;
 import tern.tla.UserError;
@@ -21,11 +21,9 @@ import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.words.causality.Breach;
-import tern.words.format.Account;
-import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// `tern replay`: traces against the kernel.
 @Command(
@@ -41,8 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
       "  tern replay --model cancel --protocol sound tlc.out",
       "  tern replay cancel.ndjson --as-test src/test/java/org/example/CancelTest.java",
     })
-final class ReplayCommand extends Subcommand {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+final class ReplayCommand extends BindingCommand {
   private static final int MOST = 20;
 
   @Parameters(arity = "1..*", paramLabel = "FILE", description = "The traces.")
@@ -91,43 +88,28 @@ final class ReplayCommand extends Subcommand {
   }
 
   private boolean replay(Path file, @Nullable TestFile written) {
-    var trace = TraceFile.read(file);
-    var name = model != null ? model : trace.head().model();
-    if (name == null) {
+    var opened = open(models, file, model);
+    var trace = opened.trace();
+    var binding = opened.binding();
+    if (binding == null) {
       throw new UserError(file + " does not say of which model it is: add --model MODEL");
     }
-    var chosen = models.chooseAsWritten(name, trace);
-    var outcome = Replay.run(trace, new KernelMachine(chosen.model()));
-    if (outcome instanceof Replay.Agreement(var behaviour)) {
-      chosen.requireViolation(trace, behaviour);
-    }
+    var outcome = binding.replay(trace);
     if (json) {
-      printJson(trace, chosen, outcome);
+      print(json(trace, binding, outcome).toString());
     } else if (formats.forReader()) {
-      print(trace, chosen, outcome);
-      if (files.size() == 1
-          && Browser.isWatched()
-          && account(trace, chosen, outcome).ending().bad()) {
+      lines(trace, binding, outcome).forEach(line -> print(Plain.of(line)));
+      if (files.size() == 1 && Browser.isWatched() && binding.view(trace, outcome).violates()) {
         PageHint.again(spec);
       }
     } else {
-      formats.print(account(trace, chosen, outcome), out());
+      formats.print(binding.view(trace, outcome), out());
     }
     if (written != null && outcome instanceof Replay.Agreement(var behaviour)) {
-      requireEnd(file, chosen, behaviour);
-      written.add(chosen, behaviour);
+      requireEnd(file, (CephBinding) binding, behaviour);
+      written.add((CephBinding) binding, behaviour);
     }
     return outcome instanceof Replay.Agreement;
-  }
-
-  /// The steps that are the kernel's, and how they end.
-  private static Account account(Trace trace, CephBinding chosen, Replay.Outcome outcome) {
-    var behaviour = outcome.behaviour().withoutStuttering();
-    return chosen.account(
-        behaviour,
-        outcome instanceof Replay.Divergence divergence
-            ? Ending.of(trace, divergence)
-            : new TraceEnding(chosen.model(), Set.of(), chosen.repairs()).of(behaviour));
   }
 
   /// A test ends with a state, and can say what is wrong there, but not what is repeated for ever.
@@ -141,36 +123,30 @@ final class ReplayCommand extends Subcommand {
     }
   }
 
-  private void print(Trace trace, CephBinding chosen, Replay.Outcome outcome) {
-    switch (outcome) {
-      case Replay.Agreement(var behaviour) ->
-          print(
-              Plain.of(
-                  "%s: %s (%s), %d steps, all of them the kernel's%s"
-                      .formatted(
-                          trace.file(),
-                          chosen.file().name(),
-                          chosen.protocol(),
-                          behaviour.moves().size(),
-                          repeated(behaviour))));
-      case Replay.Divergence divergence -> {
-        print(
-            Plain.of(
-                "%s:%d: %s (%s), step %d: %s"
-                    .formatted(
-                        trace.file(),
-                        divergence.line(),
-                        chosen.file().name(),
-                        chosen.protocol(),
-                        divergence.step(),
-                        divergence.what())));
-        var differences = divergence.differences();
-        differences.stream().limit(MOST).forEach(this::print);
-        if (differences.size() > MOST) {
-          out().println("  ... and " + (differences.size() - MOST) + " more");
-        }
-      }
+  private static List<String> lines(Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
+    if (!(outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences))) {
+      var steps = Units.count(outcome.behaviour().moves().size(), "step");
+      return List.of(
+          "%s: %s, %s, all of them the %s's%s"
+              .formatted(
+                  trace.file(),
+                  binding.title(),
+                  steps,
+                  binding.implementation(),
+                  repeated(outcome.behaviour())));
     }
+    var lines = new ArrayList<String>();
+    lines.add("%s:%d: %s, step %d: %s".formatted(trace.file(), line, binding.title(), step, what));
+    for (var it : differences.subList(0, Math.min(MOST, differences.size()))) {
+      var place = it.path().isEmpty() ? "the state" : it.path();
+      lines.add(
+          "  %s: expected %s, got %s"
+              .formatted(place, text(it.left(), "nothing"), text(it.right(), "nothing")));
+    }
+    if (differences.size() > MOST) {
+      lines.add("  ... and " + (differences.size() - MOST) + " more");
+    }
+    return lines;
   }
 
   static String repeated(Behaviour behaviour) {
@@ -184,43 +160,28 @@ final class ReplayCommand extends Subcommand {
             .formatted(behaviour.stem() + 1, behaviour.moves().size());
   }
 
-  private void print(Difference difference) {
-    print(
-        Plain.of(
-            "  %s: expected %s, got %s"
-                .formatted(
-                    difference.path().isEmpty() ? "the state" : difference.path(),
-                    text(difference.left()),
-                    text(difference.right()))));
+  private static String text(@Nullable Value value, String missing) {
+    return value == null ? missing : value.toString();
   }
 
-  private static String text(@Nullable Value value) {
-    return value == null ? "nothing" : value.toString();
-  }
-
-  private void printJson(Trace trace, CephBinding chosen, Replay.Outcome outcome) {
-    var object =
-        JSON.createObjectNode()
-            .put("file", trace.file())
-            .put("model", chosen.file().name())
-            .put("protocol", chosen.protocol())
-            .put("agrees", outcome instanceof Replay.Agreement)
-            .put("steps", outcome.behaviour().moves().size());
-    outcome.behaviour().repeated().ifPresent(steps -> object.put("repeated", steps));
-    if (outcome instanceof Replay.Divergence divergence) {
-      object
-          .put("line", divergence.line())
-          .put("step", divergence.step())
-          .put("what", divergence.what());
-      var differences = object.putArray("differences");
-      for (var difference : divergence.differences()) {
-        differences
+  private static ObjectNode json(Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
+    var json = binding.identify(JsonNodeFactory.instance.objectNode().put("file", trace.file()));
+    json.put("agrees", outcome instanceof Replay.Agreement)
+        .put("steps", outcome.behaviour().moves().size());
+    outcome.behaviour().repeated().ifPresent(steps -> json.put("repeated", steps));
+    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences)) {
+      var array =
+          json.put("line", line).put("step", step).put("what", what).putArray("differences");
+      // Programs rely on both words: the first for Ceph's models, the second for classes.
+      var missing = json.has("protocol") ? "nothing" : "null";
+      for (var it : differences) {
+        array
             .addObject()
-            .put("path", difference.path())
-            .put("expected", text(difference.left()))
-            .put("got", text(difference.right()));
+            .put("path", it.path())
+            .put("expected", text(it.left(), missing))
+            .put("got", text(it.right(), missing));
       }
     }
-    out().println(object);
+    return json;
   }
 }

@@ -3,6 +3,8 @@ package tern.checker.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import picocli.CommandLine.Option;
 import tern.tla.trace.TraceHead;
 
@@ -15,8 +17,10 @@ final class SetOption {
           "Another value for a constant of the model, such as MaxPins=2, or the value of a component of a class.")
   private List<String> set = new ArrayList<>();
 
-  /// Puts them on top of others.
-  void addTo(Map<String, String> changes) {
-    set.forEach(change -> TraceHead.addChange(changes, change));
+  /// Returns `others` with the values of `--set` added or replaced.
+  SortedMap<String, String> over(Map<String, String> others) {
+    var all = new TreeMap<>(others);
+    set.forEach(change -> TraceHead.addChange(all, change));
+    return all;
   }
 }

@@ -1,34 +1,49 @@
 package tern.checker.userclass;
 
+import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tern.checker.bind.Binding;
+import tern.checker.bind.TraceView;
+import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
 import tern.harness.Check;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Walk;
 import tern.tla.UserError;
+import tern.tla.trace.BadTrace;
+import tern.tla.trace.Replay;
+import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceSpec;
+import tern.words.why.Ending;
 
 /// A protocol that is a class of the user's.
 ///
 /// @param name of the class, as it was given
 /// @param set the values of its components
 /// @param system the protocol itself; nobody here knows its types
-record ClassBinding(
+public record ClassBinding(
     String name,
     ClassPath classPath,
     SortedMap<String, String> set,
-    NodeSystem<Object, Object, Object, Object> system) {
+    NodeSystem<Object, Object, Object, Object> system)
+    implements Binding<Object, Object, Object> {
 
-  ClassBinding {
+  public ClassBinding {
     set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
   }
 
   @SuppressWarnings("unchecked") // its values go from one of its functions to another
-  static ClassBinding load(String name, ClassPath classPath, SortedMap<String, String> set) {
+  public static ClassBinding load(String name, ClassPath classPath, SortedMap<String, String> set) {
     var type = classPath.load(name);
     if (!NodeSystem.class.isAssignableFrom(type)) {
       throw new UserError(
@@ -61,8 +76,86 @@ record ClassBinding(
         : List.of();
   }
 
-  /// How a trace of it begins.
-  TraceHead head() {
+  @Override
+  public String protocol() {
+    return "";
+  }
+
+  @Override
+  public String implementation() {
+    return "protocol";
+  }
+
+  @Override
+  public TraceHead head() {
     return new TraceHead(name, null, List.of(), set, null);
+  }
+
+  /// Returns finite limits, since a class may have infinitely many states.
+  @Override
+  public Limits limits() {
+    return new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
+  }
+
+  @Override
+  public Predicate<Object> situation(String text) {
+    var tests = new HashMap<String, Predicate<Object>>();
+    properties().forEach(property -> tests.put(property.name(), property.test()));
+    var predicate = PredicateParser.parse(text, Forms.of(initial().getClass()).keySet(), tests);
+    return state -> predicate.test(new StateView(state));
+  }
+
+  /// Parses a trace; throws a [BadTrace] unless its states have the variables of this class.
+  public Trace parse(String file, String text) {
+    var variables = WrongSpec.names(ClassSteps.state(initial()));
+    var spec = new TraceSpec(Forms.of(initial().getClass()), ClassSteps.actions(this)::contains);
+    var trace = TraceReader.parse(file, text, spec);
+    for (var step : trace.steps()) {
+      var given = step.state() == null ? variables : WrongSpec.names(step.state());
+      if (!given.equals(variables)) {
+        throw new BadTrace(
+            file,
+            step.line(),
+            "no state of %s: the variables are %s, not %s"
+                .formatted(name, String.join(", ", given), String.join(", ", variables)));
+      }
+    }
+    return trace;
+  }
+
+  @Override
+  public Replay.Outcome replay(Trace trace) {
+    return Replay.run(trace, new ClassMachine(this, trace.steps().getFirst().state()));
+  }
+
+  @Override
+  public TraceView view(Trace trace, Replay.Outcome outcome) {
+    var behaviour = outcome.behaviour().withoutStuttering();
+    var path = ClassMachine.path(this, behaviour);
+    var conclusion =
+        violated(path.last()).map(it -> "✗ " + it + " does not hold at the end").toList();
+    if (outcome instanceof Replay.Divergence divergence) {
+      var ending = Ending.of(trace, divergence);
+      conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
+    }
+    return new ClassTrace(
+        this, path, behaviour.repeated().orElse(-1), !conclusion.isEmpty(), conclusion);
+  }
+
+  @Override
+  public TraceView view(Path<Object, Object> path, String headline) {
+    return new ClassTrace(
+        this, path, -1, violated(path.last()).findAny().isPresent(), List.of(headline));
+  }
+
+  /// Returns the names of the invariants that a state violates.
+  private Stream<String> violated(Object state) {
+    return properties(Property.Kind.ALWAYS)
+        .filter(it -> !it.test().test(state))
+        .map(Property::name);
+  }
+
+  Stream<Property<Object>> properties(Property.Kind kind) {
+    return properties().stream().filter(it -> it.kind() == kind);
   }
 }

@@ -1,9 +1,11 @@
 package tern.checker.userclass;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
 import tern.harness.Walk;
@@ -55,16 +57,19 @@ final class ClassMachine implements Machine {
         .orElseGet(() -> new Walk<>(protocol.system()));
   }
 
-  /// A behaviour of the protocol, taken step by step.
-  static Walk<Object, Object, Object, Object> walk(ClassBinding protocol, Behaviour behaviour) {
-    var walk = walk(protocol, behaviour.initial());
-    for (var move : behaviour.withoutStuttering().moves()) {
-      walk.take(
+  /// Returns the path of the class that corresponds to a replayed behaviour.
+  static Path<Object, Object> path(ClassBinding binding, Behaviour behaviour) {
+    var walk = walk(binding, behaviour.initial());
+    var initial = walk.state();
+    var steps = new ArrayList<Step<Object, Object>>();
+    for (var move : behaviour.moves()) {
+      steps.add(
           walk.steps().stream()
               .filter(step -> ClassSteps.move(step).equals(move))
               .findFirst()
-              .orElseThrow(() -> new IllegalStateException(move.call() + " is not enabled")));
+              .orElseThrow());
+      walk.take(steps.getLast());
     }
-    return walk;
+    return new Path<>(initial, steps);
   }
 }

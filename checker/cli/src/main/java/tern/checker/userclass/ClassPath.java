@@ -17,7 +17,7 @@ import tern.tla.UserError;
 /// stands for all jars of a directory.
 ///
 /// @param text as it was given
-record ClassPath(String text, List<Path> entries) {
+public record ClassPath(String text, List<Path> entries) {
   private static final String IDENTIFIER =
       "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
   private static final Pattern NAME = Pattern.compile(IDENTIFIER + "(?:\\." + IDENTIFIER + ")*");
@@ -25,11 +25,11 @@ record ClassPath(String text, List<Path> entries) {
       Pattern.compile("(?:" + IDENTIFIER + "\\.)+\\p{Lu}\\p{javaJavaIdentifierPart}*");
   private static final String ALL_JARS = "*";
 
-  ClassPath {
+  public ClassPath {
     entries = List.copyOf(entries);
   }
 
-  static ClassPath parse(String text) {
+  public static ClassPath parse(String text) {
     var entries = new ArrayList<Path>();
     for (var entry : text.split(Pattern.quote(File.pathSeparator), -1)) {
       if (entry.equals(ALL_JARS) || entry.endsWith(File.separator + ALL_JARS)) {
@@ -54,7 +54,7 @@ record ClassPath(String text, List<Path> entries) {
   /// Whether a word is the name of a class and not that of a model or a file.
   ///
   /// @param expected whether there has to be a class: then it needs no package
-  static boolean isClassName(String word, boolean expected) {
+  public static boolean isClassName(String word, boolean expected) {
     return (expected ? NAME : CLASS).matcher(word).matches() && !Files.exists(Path.of(word));
   }
 

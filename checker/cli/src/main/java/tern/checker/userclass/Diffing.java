@@ -10,6 +10,7 @@ import tern.checker.engine.diff.Change;
 import tern.checker.engine.diff.GraphDiff;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
+import tern.harness.Walk;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
@@ -90,7 +91,10 @@ final class Diffing {
     var under = change.kind() == Change.Kind.NEW ? right : left;
     var text = new StringBuilder();
     text.append(
-        ClassMachine.walk(under.protocol(), behaviour(change.way())).diagram(-1, request.paper()));
+        Walk.along(
+                under.protocol().system(),
+                ClassMachine.path(under.protocol(), behaviour(change.way())))
+            .diagram(-1, request.paper()));
     change
         .instead()
         .ifPresent(instead -> {

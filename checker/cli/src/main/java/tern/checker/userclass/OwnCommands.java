@@ -43,11 +43,6 @@ public final class OwnCommands {
           new Command(Exploring::explore, EXAMPLE, Set.of("--json", "--max-states", "--time")),
           "liveness",
           new Command(Exploring::liveness, EXAMPLE, withPage("--json", "--time", "--width")),
-          "find",
-          new Command(
-              Finding::find,
-              EXAMPLE + " 'tmState = \"COMMITTED\" and rmState[1] # \"ABORTED\"'",
-              withPage("--json", "--trace", "--width")),
           "fuzz",
           new Command(
               Fuzzing::fuzz,
@@ -70,13 +65,7 @@ public final class OwnCommands {
           new Command(
               Diffing::diff,
               " org.example.Commit managers=2 managers=3 --class-path target/classes",
-              Set.of("--json", "--time", "--width")),
-          "replay",
-          new Command(
-              Replaying::replay, " tlc.out --model" + EXAMPLE, withPage("--json", "--model")),
-          "explain",
-          new Command(
-              Replaying::explain, " tlc.out --model" + EXAMPLE, withPage("--model", "--width")));
+              Set.of("--json", "--time", "--width")));
 
   private OwnCommands() {}
 
@@ -92,6 +81,9 @@ public final class OwnCommands {
         .forEach((name, subcommand) -> {
           var spec = subcommand.getCommandSpec();
           var command = COMMANDS.get(name);
+          if (command == null) {
+            return;
+          }
           spec.addOption(
               OptionSpec.builder(CLASS_PATH)
                   .paramLabel("PATH")
@@ -122,7 +114,9 @@ public final class OwnCommands {
 
   private static int execute(ParseResult line) {
     var options = line.subcommand();
-    if (options == null || options.isUsageHelpRequested()) {
+    if (options == null
+        || options.isUsageHelpRequested()
+        || !COMMANDS.containsKey(options.commandSpec().name())) {
       return new RunLast().execute(line);
     }
     try {
@@ -207,6 +201,7 @@ public final class OwnCommands {
     if (command.options().contains(OwnPage.FORMAT)) {
       OwnPage.check(options);
     }
-    return UserCodeErrors.guard(name, () -> command.work().applyAsInt(new Request(name, options)));
+    return UserCodeErrors.guard(
+        () -> name, () -> command.work().applyAsInt(new Request(name, options)));
   }
 }

@@ -1,17 +1,17 @@
 package tern.checker.userclass;
 
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.ParseResult;
 import tern.checker.page.Browser;
 import tern.checker.page.PageFile;
 import tern.checker.page.PageHint;
 import tern.harness.Property;
 import tern.harness.Violation;
-import tern.harness.Walk;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 import tern.words.format.TraceFormat;
-import tern.words.why.Ending;
 
 /// `--format html` for a protocol that is a class.
 final class OwnPage {
@@ -38,24 +38,15 @@ final class OwnPage {
     return request.options().hasMatchedOption(FORMAT);
   }
 
-  /// @param repeated how many of the last steps are repeated for ever; less than 0 if none is
-  static void deliver(
-      Request request,
-      ClassBinding protocol,
-      Walk<Object, Object, Object, Object> walk,
-      int repeated,
-      Ending ending) {
-    Browser.deliver(
-        PageFile.of(protocol.name(), protocol.system(), walk, repeated, ending),
-        request.options().matchedOptionValue(OUTPUT, null),
-        request.out());
-  }
-
   /// A behaviour in which something never comes about.
   static void deliver(Request request, ClassBinding protocol, Violation<Object, Object> violation) {
-    var walk = Walk.along(protocol.system(), violation.path());
-    violation.cycle().forEach(walk::take);
-    deliver(request, protocol, walk, violation.cycle().size(), new Ending(true, violation.what()));
+    var steps = new ArrayList<>(violation.path().steps());
+    steps.addAll(violation.cycle());
+    var path = new tern.checker.engine.Path<>(violation.path().initial(), steps);
+    var trace =
+        new ClassTrace(protocol, path, violation.cycle().size(), true, List.of(violation.what()));
+    Browser.deliver(
+        PageFile.of(trace), request.options().matchedOptionValue(OUTPUT, null), request.out());
   }
 
   /// Prints the command that opens the counterexample of a property, if it has one.

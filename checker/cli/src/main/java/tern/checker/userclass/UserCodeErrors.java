@@ -3,13 +3,14 @@ package tern.checker.userclass;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;
 
 /// What goes wrong in a class of the user's, as one line that says where.
-final class UserCodeErrors {
+public final class UserCodeErrors {
   /// What comes after the package in the name of a class.
   private static final Pattern CLASS = Pattern.compile("\\p{Lu}.*|[^.]*$");
 
@@ -18,16 +19,21 @@ final class UserCodeErrors {
   /// Runs a command; failures of the class, and what the harness finds wrong with it, are the
   /// user's to put right.
   ///
-  /// @param name of the class, as it was given
-  static int guard(String name, IntSupplier command) {
+  /// @param loaded returns the name of the user's class, or an empty string if none was loaded
+  public static int guard(Supplier<String> loaded, IntSupplier command) {
     try {
       return command.getAsInt();
     } catch (UserError e) {
       throw e;
-    } catch (ExplorationException | LinkageError | StackOverflowError e) {
-      throw on(name, e);
-    } catch (RuntimeException | AssertionError e) {
-      if (place(name, e).isPresent()) {
+    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+      var name = loaded.get();
+      if (name.isEmpty()) {
+        throw e;
+      }
+      if (e instanceof ExplorationException
+          || e instanceof LinkageError
+          || e instanceof StackOverflowError
+          || place(name, e).isPresent()) {
         throw on(name, e);
       }
       if (e instanceof UnboundedException || e instanceof IllegalArgumentException) {

@@ -1,0 +1,69 @@
+package tern.checker.ceph;
+
+import java.util.List;
+import java.util.Objects;
+import tern.checker.bind.TraceView;
+import tern.harness.Paper;
+import tern.tla.trace.NdjsonTrace;
+import tern.words.codec.ConstantLines;
+import tern.words.codec.ModelCodec;
+import tern.words.format.Account;
+import tern.words.format.TraceFormat;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A trace of Ceph's protocol with its explanation.
+public record CephTrace(Account account) implements TraceView {
+  @Override
+  public boolean violates() {
+    return account.ending().bad();
+  }
+
+  @Override
+  public int length() {
+    return account.behaviour().moves().size();
+  }
+
+  @Override
+  public List<ObjectNode> steps() {
+    return NdjsonTrace.steps(account.behaviour());
+  }
+
+  @Override
+  public String diagram(Paper paper) {
+    return TraceFormat.TERMINAL.text(account, "", paper);
+  }
+
+  @Override
+  public String mermaid() {
+    return text(TraceFormat.MERMAID);
+  }
+
+  @Override
+  public String ndjson() {
+    return text(TraceFormat.NDJSON);
+  }
+
+  @Override
+  public String itf() {
+    return text(TraceFormat.ITF);
+  }
+
+  /// Returns the trace in a format that does not depend on the terminal.
+  public String text(TraceFormat format) {
+    return format.text(account, "", Paper.PLAIN);
+  }
+
+  @Override
+  public ObjectNode page() {
+    var page = JsonNodeFactory.instance.objectNode();
+    page.put("name", Objects.requireNonNullElse(account.head().model(), "The trace"));
+    page.put("headline", account.ending().headline());
+    account.ending().lines().forEach(page.putArray("lines")::add);
+    page.put("text", text(TraceFormat.HTML));
+    var config = account.config();
+    return config == null
+        ? page
+        : page.put("constants", ConstantLines.write(config.constants(), ModelCodec.DEFAULTS));
+  }
+}

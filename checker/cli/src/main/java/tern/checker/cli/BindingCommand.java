@@ -1,0 +1,109 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tern.checker.bind.Binding;
+import tern.checker.ceph.CephBinding;
+import tern.checker.userclass.ClassBinding;
+import tern.checker.userclass.ClassPath;
+import tern.checker.userclass.UserCodeErrors;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceSpec;
+import tern.words.format.TraceFile;
+import tern.words.format.TraceFormat;
+
+/// A command that works on a [Binding], whether the user names one of Ceph's models or a class.
+abstract class BindingCommand extends Subcommand {
+  static final String FOR_CLASSES =
+      "for classes there are check, conform, diff, explain, explore, find, fuzz, liveness, replay";
+
+  private static final String VARIABLE = "TERN_CLASS_PATH";
+  private static final Set<String> ONLY_FOR_CLASSES = Set.of("--class-path", "--spec");
+  private static final Pattern ONLY_FOR_CEPH =
+      Pattern.compile(
+          "--(protocol|repair|all|shard|scale|without|waiting|at|reduce|fewest-faults|as-test|checkpoint.*|resume)");
+
+  /// Finds the model in the header of a JSON trace.
+  private static final Pattern MODEL =
+      Pattern.compile("(?s).{0,10000}?\"model\"\\s*:\\s*\"([^\"]++)\"");
+
+  @Option(
+      names = "--class-path",
+      paramLabel = "PATH",
+      description =
+          "Where the class is that is named as the model: directories and jars; by default, $"
+              + VARIABLE
+              + " or the working directory.")
+  private @Nullable String classPath;
+
+  private String loaded = "";
+
+  /// A trace file and its protocol, which is null if neither the file nor the user names one.
+  record OpenTrace(Trace trace, @Nullable Binding<?, ?, ?> binding) {}
+
+  @Override
+  public Integer call() {
+    return UserCodeErrors.guard(() -> loaded, super::call);
+  }
+
+  /// Whether a word names a class. A class without a package looks like a model, so it counts as a
+  /// class only if a class path is given.
+  boolean isClass(String word) {
+    return ClassPath.isClassName(
+        word, classPath != null || (System.getenv(VARIABLE) != null && word.matches("\\p{Lu}.*")));
+  }
+
+  /// Returns the model or class with this name, as the options configure it.
+  Binding<?, ?, ?> bind(ModelOptions models, String name) {
+    if (isClass(name)) {
+      return load(name, models.set.over(Map.of()));
+    }
+    refuseClassOptions();
+    return models.choose(name);
+  }
+
+  /// Reads a trace, and binds `model` or else the model or class that the trace names.
+  OpenTrace open(ModelOptions models, Path file, @Nullable String model) {
+    var text = TextFiles.read(file);
+    var header = MODEL.matcher(text);
+    var name = model != null ? model : header.lookingAt() ? header.group(1) : "";
+    if (isClass(name)) {
+      var head =
+          TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> true)).head();
+      var binding = load(name, models.set.over(head.set()));
+      return new OpenTrace(binding.parse(file.toString(), text), binding);
+    }
+    refuseClassOptions();
+    var trace = TraceFile.parse(file.toString(), text);
+    name = model != null ? model : trace.head().model();
+    return new OpenTrace(trace, name == null ? null : models.chooseAsWritten(name, trace));
+  }
+
+  /// Loads a class, after refusing every option that only Ceph's models have. So a command that is
+  /// given such an option may cast its binding to [CephBinding].
+  ClassBinding load(String name, SortedMap<String, String> components) {
+    var refusal = " is for models of Ceph's protocol, and " + name + " is a class";
+    refuse(ONLY_FOR_CEPH.asMatchPredicate(), "%s" + refusal);
+    var format =
+        spec.commandLine().getParseResult().matchedOptionValue("--format", TraceFormat.TERMINAL);
+    if (!format.isForAnyModel()) {
+      throw new UserError("--format " + format + refusal);
+    }
+    loaded = name;
+    var path = classPath != null ? classPath : System.getenv().getOrDefault(VARIABLE, ".");
+    return ClassBinding.load(name, ClassPath.parse(path), components);
+  }
+
+  void refuseClassOptions() {
+    refuse(
+        ONLY_FOR_CLASSES::contains, "%s goes with the name of a class, such as org.example.Commit");
+  }
+}

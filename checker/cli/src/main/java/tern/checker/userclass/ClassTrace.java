@@ -1,0 +1,145 @@
+package tern.checker.userclass;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tern.checker.bind.TraceView;
+import tern.checker.engine.Path;
+import tern.harness.Happening;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.harness.Walk;
+import tern.tla.UserError;
+import tern.tla.trace.Behaviour;
+import tern.tla.trace.ItfTrace;
+import tern.tla.trace.NdjsonTrace;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A trace of a user's class with its explanation.
+///
+/// @param repeated how many of the last steps repeat forever; negative if the trace ends
+/// @param conclusion the lines under the diagram
+record ClassTrace(
+    ClassBinding binding,
+    Path<Object, Object> path,
+    int repeated,
+    boolean violates,
+    List<String> conclusion)
+    implements TraceView {
+  /// The characters that Mermaid reads as syntax or as HTML.
+  private static final Pattern SPECIAL = Pattern.compile("[;#%<&]");
+
+  private Walk<Object, Object, Object, Object> walk() {
+    return Walk.along(binding.system(), path);
+  }
+
+  private List<String> nodes() {
+    return IntStream.range(0, binding.system().nodes().size())
+        .mapToObj(binding.system()::name)
+        .toList();
+  }
+
+  @Override
+  public int length() {
+    return path.length();
+  }
+
+  @Override
+  public List<ObjectNode> steps() {
+    return path.steps().stream().map(step -> ClassSteps.json(step.event())).toList();
+  }
+
+  @Override
+  public String diagram(Paper paper) {
+    return walk().diagram(repeated, paper)
+        + conclusion.stream().map(line -> line + "\n").collect(joining());
+  }
+
+  @Override
+  public String mermaid() {
+    var lines = new ArrayList<>(List.of("sequenceDiagram"));
+    for (var node : nodes()) {
+      lines.add("participant n%d as %s".formatted(lines.size() - 1, escaped(List.of(node))));
+    }
+    int number = 0;
+    for (var step : walk().happenings()) {
+      if (length() - number++ == repeated) {
+        lines.add("loop forever");
+      }
+      if (step.received() instanceof Happening.Received(int from, var message, _)) {
+        lines.add("n%d->>n%d: %s".formatted(from, step.node(), escaped(List.of(message))));
+      }
+      var note = Stream.concat(Stream.of(number + " " + step.event()), step.changes().stream());
+      lines.add("Note over n%d: %s".formatted(step.node(), escaped(note.toList())));
+    }
+    if (repeated > 0) {
+      lines.add("end");
+    }
+    if (!conclusion.isEmpty()) {
+      lines.add("Note over n0: " + escaped(conclusion));
+    }
+    return String.join("\n    ", lines) + "\n";
+  }
+
+  private static String escaped(List<String> lines) {
+    return lines.stream()
+        .map(line ->
+            SPECIAL.matcher(Plain.of(line)).replaceAll(it -> "#" + it.group().codePointAt(0) + ";"))
+        .collect(joining("<br/>"));
+  }
+
+  private Behaviour behaviour() {
+    var steps = ClassSteps.behaviour(path);
+    return repeated < 0
+        ? steps
+        : new Behaviour(steps.initial(), steps.moves(), OptionalInt.of(repeated));
+  }
+
+  /// Includes the states if the actions alone would not identify the initial state.
+  @Override
+  public String ndjson() {
+    return NdjsonTrace.write(
+        binding.head(), behaviour(), binding.mayBeginElsewhere() || length() == 0);
+  }
+
+  @Override
+  public String itf() {
+    if (!(path.initial() instanceof Record)) {
+      throw new UserError(
+          "--format itf needs states that are records, and those of "
+              + binding.name()
+              + " are not");
+    }
+    return ItfTrace.write(binding.head(), behaviour(), Forms.of(path.initial().getClass()));
+  }
+
+  @Override
+  public ObjectNode page() {
+    var page = JsonNodeFactory.instance.objectNode().put("name", binding.name());
+    page.put("headline", conclusion.stream().findFirst().orElse(""));
+    conclusion.stream().skip(1).forEach(page.putArray("lines")::add);
+    var trace = page.putObject("trace").put("loop", repeated).putObject("plain");
+    var nodes = nodes();
+    nodes.forEach(trace.putArray("nodes")::add);
+    var steps = trace.putArray("steps");
+    for (var it : walk().happenings()) {
+      var step = steps.addObject().put("n", steps.size());
+      step.put("title", it.event()).put("label", it.event()).put("at", nodes.get(it.node()));
+      it.changes().forEach(step.putArray("changes")::add);
+      it.sent().forEach(step.putArray("sent")::add);
+      if (it.received() instanceof Happening.Received(int from, var message, int sentIn)) {
+        step.putObject("arrival")
+            .put("from", nodes.get(from))
+            .put("name", message)
+            .put("sentIn", sentIn);
+      }
+    }
+    return page;
+  }
+}

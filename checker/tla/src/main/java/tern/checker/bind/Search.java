@@ -1,0 +1,45 @@
+package tern.checker.bind;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.tla.Progress;
+import tern.tla.UserError;
+
+/// The result of a breadth-first search for a state. Searches use all processors, and show their
+/// progress on the terminal.
+///
+/// @param path a shortest path to such a state; empty if none is reachable
+/// @param states the number of states visited
+public record Search<S, E>(Optional<Path<S, E>> path, long states) {
+  /// Searches for a state that satisfies `goal`; throws a [UserError] if a limit is reached first.
+  public static <S, N, E> Search<S, E> find(
+      String name, NodeSystem<S, N, ?, E> system, Predicate<S> goal, Limits limits) {
+    try (var progress = new Progress()) {
+      var question = Question.<S, N>ofState("goal", Question.Kind.REACH, goal);
+      var graph = explorer().search(system, question, limits, line(name, progress));
+      var path = graph.witness(0);
+      if (path.isEmpty() && !graph.complete()) {
+        throw new UserError(
+            "%s: no such state among the first %,d, and there are more"
+                .formatted(name, graph.expanded()));
+      }
+      return new Search<>(path, graph.expanded());
+    }
+  }
+
+  private static Explorer explorer() {
+    return new Explorer(Runtime.getRuntime().availableProcessors());
+  }
+
+  private static ExploreProgress line(String name, Progress progress) {
+    return (states, waiting, _, depth) ->
+        progress.show(
+            () -> "%s: %,d states, %,d to go, depth %d".formatted(name, states, waiting, depth));
+  }
+}
