@@ -4,23 +4,38 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.bind.Binding;
+import tern.checker.bind.CommandResult;
 import tern.checker.bind.TraceView;
+import tern.checker.check.Deadline;
+import tern.checker.check.Exploring;
+import tern.checker.check.Violation;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.explore.Member;
+import tern.checker.large.Size;
+import tern.checker.liveness.FairSource;
+import tern.checker.liveness.LivenessReport;
+import tern.checker.liveness.LivenessRun;
 import tern.checker.liveness.TraceEnding;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.trace.BadTrace;
@@ -29,6 +44,7 @@ import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 import tern.words.format.Account;
+import tern.words.format.Dot;
 import tern.words.format.InForce;
 import tern.words.format.Legend;
 import tern.words.situation.Situation;
@@ -63,6 +79,16 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   @Override
+  public String arguments() {
+    return head.words();
+  }
+
+  @Override
+  public List<Question<Cluster, Member>> questions() {
+    return ClusterQuestions.all(model);
+  }
+
+  @Override
   public ClusterSystem system() {
     return new ClusterSystem(model);
   }
@@ -79,6 +105,60 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     } catch (Situation.BadSituation e) {
       throw new UserError(e.getMessage() + " (see tern find --help)", e);
     }
+  }
+
+  @Override
+  public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
+    var found = new Exploring(graph, seconds);
+    return new CommandResult(
+        found.violations()::isEmpty,
+        _ -> CommandResult.text(found.lines(name() + " " + protocol())),
+        () -> found.addTo(describe(graph)),
+        () -> found.counterexample().map(path -> view(path, "")),
+        Violation.pageCommand(arguments(), found.violations()));
+  }
+
+  @Override
+  public CommandResult liveness(Limits limits) {
+    return result(liveness(Set.of(), Deadline.in(limits.time())));
+  }
+
+  /// Checks the liveness properties; throws a [UserError] at the deadline.
+  ///
+  /// @param unfair the sources of steps that get no weak fairness
+  public LivenessReport liveness(Set<FairSource> unfair, Deadline deadline) {
+    int threads = Runtime.getRuntime().availableProcessors();
+    try (var progress = new Progress()) {
+      return new LivenessRun(
+              unfair, deadline, threads, line -> progress.show(() -> name() + ": " + line.get()))
+          .of(name(), protocol(), model)
+          .orElseThrow(() -> new UserError(name() + " ran out of time: give more with --time"));
+    }
+  }
+
+  /// Returns a liveness report of this model, with its shortest counterexample.
+  public CommandResult result(LivenessReport report) {
+    Supplier<Optional<TraceView>> trace =
+        () ->
+            report
+                .story()
+                .shortest(report.liveness(), repairs())
+                .map(it -> view(it.behaviour(), it.ending()));
+    Function<Paper, String> text =
+        paper ->
+            CommandResult.text(report.lines())
+                + trace.get().map(it -> "\n" + it.diagram(paper)).orElse("");
+    return new CommandResult(report::holds, text, report::json, trace, "");
+  }
+
+  @Override
+  public Optional<String> dot() {
+    return Dot.of(name() + " " + protocol(), model);
+  }
+
+  @Override
+  public Optional<Size> expectedSize() {
+    return expected().map(it -> new Size(it.distinct(), it.transitions(), it.depth()));
   }
 
   /// Also requires that the trace ends in the violation that its header names.

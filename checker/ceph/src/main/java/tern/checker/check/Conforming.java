@@ -1,5 +1,7 @@
 package tern.checker.check;
 
+import static tern.checker.check.Units.number;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -107,10 +109,6 @@ public final class Conforming {
     return lines;
   }
 
-  private static String number(long number) {
-    return "%,d".formatted(number);
-  }
-
   /// The result as one line of JSON.
   public String json() {
     var json = JSON.createObjectNode();
@@ -136,7 +134,7 @@ public final class Conforming {
       json.set("properties", ReportJson.properties(named.properties()));
       json.set("violations", ReportJson.violations(named.violations(), _ -> ""));
     }
-    json.put("equal", equal).put("seconds", Math.round(seconds * 1000) / 1000.0);
+    json.put("equal", equal).put("seconds", Units.rounded(seconds));
     return JSON.writeValueAsString(json);
   }
 }

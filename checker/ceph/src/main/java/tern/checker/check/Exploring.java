@@ -1,30 +1,20 @@
 package tern.checker.check;
 
+import static tern.checker.check.Units.number;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Checkpoints;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
+import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Stop;
-import tern.checker.explore.ClusterQuestions;
-import tern.checker.explore.ClusterSystem;
-import tern.checker.explore.Member;
 import tern.harness.Plain;
 import tern.kernel.Event;
-import tern.kernel.Input;
 import tern.kernel.cluster.Cluster;
-import tern.kernel.cluster.Model;
 import tern.words.codec.EventCodec;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The exploration of one model, for a reader.
 public final class Exploring {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private final StateGraph<Cluster, Event> graph;
   private final double seconds;
@@ -32,7 +22,7 @@ public final class Exploring {
   private final List<Violation> violations;
   private final MemoryReport memory;
 
-  private Exploring(StateGraph<Cluster, Event> graph, double seconds) {
+  public Exploring(StateGraph<Cluster, Event> graph, double seconds) {
     this.graph = graph;
     this.seconds = seconds;
     this.properties = Findings.properties(graph);
@@ -40,33 +30,14 @@ public final class Exploring {
     this.memory = new MemoryReport(graph);
   }
 
-  /// Explores a model.
-  ///
-  /// @param checkpoints what saves it, null if nothing does
-  public static Exploring run(
-      Model model,
-      Limits limits,
-      int threads,
-      ExploreProgress progress,
-      @Nullable Checkpoints<Member, Input, Event> checkpoints) {
-    var system = new ClusterSystem(model);
-    var questions = ClusterQuestions.all(model);
-    var explorer = new Explorer(threads);
-    long begin = System.nanoTime();
-    var graph =
-        checkpoints == null
-            ? explorer.explore(system, questions, limits, progress)
-            : explorer.explore(system, questions, limits, progress, checkpoints);
-    return new Exploring(graph, (System.nanoTime() - begin) / 1e9);
-  }
-
-  /// The limit that ended it, if something is missing for one.
-  public Optional<Stop> stopped() {
-    return graph.stopped();
-  }
-
+  /// Returns the violations, shortest trace first.
   public List<Violation> violations() {
     return violations;
+  }
+
+  /// Returns the path to the first of the [#violations].
+  public Optional<Path<Cluster, Event>> counterexample() {
+    return violations.stream().findFirst().map(it -> Findings.paths(graph).get(it.property()));
   }
 
   /// The result, line by line; `name` says of what.
@@ -122,23 +93,11 @@ public final class Exploring {
             .formatted(graph.completeDepth(), graph.size() - graph.expanded());
   }
 
-  private static String number(long number) {
-    return "%,d".formatted(number);
-  }
-
-  /// The result as one line of JSON.
-  public String json(String model, String protocol) {
-    var json = JSON.createObjectNode();
-    json.put("model", model).put("protocol", protocol).put("complete", graph.complete());
-    json.put("completeDepth", graph.completeDepth());
-    stopped().ifPresent(why -> json.put("stopped", why.name().toLowerCase(Locale.ROOT)));
-    json.set(
-        "kernel",
-        ReportJson.counts(new Counts(graph.size(), graph.transitions(), graph.depth(), seconds)));
-    json.set("actions", ReportJson.actions(graph.actionCounts()));
+  /// Adds the time, the properties and the memory to the JSON of the exploration, and returns it.
+  public ObjectNode addTo(ObjectNode json) {
+    json.withObjectProperty("kernel").put("seconds", Units.rounded(seconds));
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", memory.json());
-    json.set("violations", ReportJson.violations(violations, _ -> ""));
-    return JSON.writeValueAsString(json);
+    return json.set("violations", ReportJson.violations(violations, _ -> ""));
   }
 }

@@ -1,13 +1,14 @@
 package tern.checker.check;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Step;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.words.codec.EventCodec;
@@ -31,8 +32,8 @@ final class Findings {
         .toList();
   }
 
-  /// The violations, the one with the shortest trace first.
-  static List<Violation> violations(StateGraph<Cluster, Event> graph, EventCodec events) {
+  /// Returns a shortest path to each violation, by the name of its property or assertion.
+  static Map<String, Path<Cluster, Event>> paths(StateGraph<Cluster, Event> graph) {
     var paths = new TreeMap<String, Path<Cluster, Event>>();
     graph.failures().forEach((name, state) -> paths.put(name, graph.path(state)));
     var verdicts = graph.verdicts();
@@ -45,12 +46,17 @@ final class Findings {
             .ifPresent(path -> paths.put(verdict.name(), path));
       }
     }
-    var violations = new ArrayList<Violation>();
-    paths.forEach((name, path) ->
-        violations.add(
+    return paths;
+  }
+
+  /// The violations, the one with the shortest trace first.
+  static List<Violation> violations(StateGraph<Cluster, Event> graph, EventCodec events) {
+    return paths(graph).entrySet().stream()
+        .map(it ->
             new Violation(
-                name, path.steps().stream().map(step -> events.encode(step.event())).toList())));
-    violations.sort(Comparator.comparingInt(Violation::steps).thenComparing(Violation::property));
-    return violations;
+                it.getKey(),
+                it.getValue().steps().stream().map(Step::event).map(events::encode).toList()))
+        .sorted(Comparator.comparingInt(Violation::steps))
+        .toList();
   }
 }

@@ -38,7 +38,7 @@ public final class ReportJson {
         .put("distinct", counts.distinct())
         .put("transitions", counts.transitions())
         .put("depth", counts.depth())
-        .put("seconds", Math.round(counts.seconds() * 1000) / 1000.0);
+        .put("seconds", Units.rounded(counts.seconds()));
   }
 
   static JsonNode actions(Map<String, Long> counts) {

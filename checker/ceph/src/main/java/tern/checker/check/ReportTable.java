@@ -31,7 +31,7 @@ public final class ReportTable {
   }
 
   private static String number(@Nullable Expected expected, ToLongFunction<Expected> count) {
-    return expected == null ? LARGEST : number(count.applyAsLong(expected));
+    return expected == null ? LARGEST : Units.number(count.applyAsLong(expected));
   }
 
   /// The row of a report; above the first one, the heads of the columns.
@@ -48,9 +48,9 @@ public final class ReportTable {
     var kernel = report.kernel();
     return line(
         name(report.work()),
-        number(kernel.distinct()),
-        number(kernel.transitions()),
-        number(kernel.depth()),
+        Units.number(kernel.distinct()),
+        Units.number(kernel.transitions()),
+        Units.number(kernel.depth()),
         equal(report),
         "%.1f".formatted(report.seconds()),
         result(report) + (report.cached() ? " (cached)" : ""));
@@ -100,9 +100,5 @@ public final class ReportTable {
   private static String holding(Report report) {
     long holding = report.properties().stream().filter(it -> !it.isReach() && it.holds()).count();
     return holding == 1 ? "1 property holds" : "%d properties hold".formatted(holding);
-  }
-
-  private static String number(long number) {
-    return "%,d".formatted(number);
   }
 }

@@ -40,4 +40,14 @@ public final class Units {
   public static String count(int number, String noun) {
     return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
   }
+
+  /// Rounds seconds to milliseconds, for JSON.
+  public static double rounded(double seconds) {
+    return Math.round(seconds * 1000) / 1000.0;
+  }
+
+  /// Returns a number with commas between the thousands.
+  public static String number(long number) {
+    return "%,d".formatted(number);
+  }
 }

@@ -8,6 +8,7 @@ import tern.checker.tlc.ActionCall;
 import tern.kernel.Assertion;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
+import tern.tla.trace.TraceHead;
 import tern.words.story.Actions;
 
 /// Something that should hold and does not.
@@ -33,6 +34,22 @@ public record Violation(String property, List<ActionCall> trace) {
             .exists(it -> it.kind() == Property.Kind.INV && it.name().equals(property))
         ? Optional.of(property + " fails")
         : Optional.empty();
+  }
+
+  /// Returns the arguments with which `tern` shows the first violation in a browser; empty if there
+  /// is none.
+  ///
+  /// @param model the arguments that select the model
+  public static String pageCommand(String model, List<Violation> violations) {
+    if (violations.isEmpty()) {
+      return "";
+    }
+    var steps = violations.getFirst().trace().stream().map(Actions::text).toList();
+    return violations
+        .getFirst()
+        .situation()
+        .map(it -> "find %s %s --format html".formatted(model, TraceHead.quoted(it)))
+        .orElse("page %s --steps %s".formatted(model, TraceHead.quoted(String.join(";", steps))));
   }
 
   /// Its name and its steps, a line each.

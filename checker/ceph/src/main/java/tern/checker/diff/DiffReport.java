@@ -1,5 +1,7 @@
 package tern.checker.diff;
 
+import static tern.checker.check.Units.number;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -28,10 +30,6 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
   private List<String> alone(
       String what, long inLeft, long inRight, long leftOnly, long rightOnly) {
     return List.of(what, number(inLeft), number(inRight), number(leftOnly), number(rightOnly));
-  }
-
-  private static String number(long number) {
-    return "%,d".formatted(number);
   }
 
   /// A table with the numbers of states for each report, and the actions that differ in the same

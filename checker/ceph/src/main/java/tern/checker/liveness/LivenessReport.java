@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tern.checker.check.TextTable;
+import tern.checker.check.Units;
 import tern.checker.engine.liveness.Answer;
 import tern.checker.engine.liveness.Ends;
 import tern.checker.engine.liveness.Lasso;
@@ -13,7 +14,7 @@ import tern.checker.engine.liveness.Rest;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.NdjsonTrace;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What was found of one model under one protocol, for a reader.
@@ -29,8 +30,6 @@ public record LivenessReport(
     Liveness<Cluster, Event> liveness,
     double seconds,
     LivenessStory story) {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
-
   /// Whether everything holds, whatever becomes of the ranks.
   public boolean holds() {
     return liveness.answers().stream().allMatch(Answer.HOLDS::equals);
@@ -147,16 +146,16 @@ public record LivenessReport(
   }
 
   /// The same as one line of JSON.
-  public String json() {
-    var json = JSON.createObjectNode();
+  public ObjectNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
     json.put("model", model).put("protocol", protocol).put("states", liveness.states());
     var unfair = json.putArray("without");
     without.forEach(kind -> unfair.add(kind.toString()));
     var properties = json.putArray("properties");
     rest(properties.addObject());
     liveness.ends().forEach(ends -> ends(properties.addObject(), ends));
-    json.put("seconds", Math.round(seconds * 1000) / 1000.0);
-    return JSON.writeValueAsString(json);
+    json.put("seconds", Units.rounded(seconds));
+    return json;
   }
 
   private void rest(ObjectNode json) {

@@ -3,6 +3,7 @@ package tern.checker.liveness;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import tern.checker.check.Deadline;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
@@ -21,15 +22,12 @@ import tern.kernel.cluster.Model;
 public record LivenessRun(
     Set<FairSource> without, Deadline deadline, int threads, Progress progress) {
 
-  /// Is told how far it is.
+  /// Shows how far the check has come.
+  @FunctionalInterface
   public interface Progress {
-    Progress NONE = new Progress() {};
+    Progress NONE = _ -> {};
 
-    /// While the model is explored.
-    default void exploring(int states, int waiting) {}
-
-    /// While its states are gone over once more.
-    default void checking(int done, int all) {}
+    void show(Supplier<String> line);
   }
 
   /// Empty if there was too little time.
@@ -53,7 +51,7 @@ public record LivenessRun(
   }
 
   private boolean goOn(int done, int all) {
-    progress.checking(done, all);
+    progress.show(() -> "checking %,d of %,d states".formatted(done, all));
     return !deadline.isOver();
   }
 
@@ -65,7 +63,8 @@ public record LivenessRun(
                 new ClusterSystem(model),
                 List.of(),
                 limits,
-                (states, waiting, _, _) -> progress.exploring(states, waiting));
+                (states, waiting, _, _) ->
+                    progress.show(() -> "%,d states, %,d to go".formatted(states, waiting)));
     return graph.complete() ? Optional.of(graph) : Optional.empty();
   }
 }

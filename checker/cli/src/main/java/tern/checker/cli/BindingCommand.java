@@ -1,14 +1,20 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.bind.Binding;
+import tern.checker.bind.CommandResult;
+import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
+import tern.checker.page.Browser;
+import tern.checker.page.PageHint;
 import tern.checker.userclass.ClassBinding;
 import tern.checker.userclass.ClassPath;
 import tern.checker.userclass.UserCodeErrors;
@@ -105,5 +111,33 @@ abstract class BindingCommand extends Subcommand {
   void refuseClassOptions() {
     refuse(
         ONLY_FOR_CLASSES::contains, "%s goes with the name of a class, such as org.example.Commit");
+  }
+
+  /// Prints a result as JSON, as text, or as its counterexample in the chosen format. Returns
+  /// whether nothing is violated.
+  boolean print(CommandResult result, boolean json, FormatOptions formats) {
+    var trace =
+        json || formats.forReader() ? Optional.<TraceView>empty() : result.counterexample().get();
+    if (json) {
+      print(result.json().get().toString());
+    } else if (trace.isPresent()) {
+      formats.print(trace.get(), out());
+    } else {
+      out().print(result.text().apply(formats.paper()));
+      if (!result.pageCommand().isEmpty()) {
+        PageHint.print(result.pageCommand(), out());
+      } else if (Browser.isWatched() && result.counterexample().get().isPresent()) {
+        PageHint.again(spec);
+      }
+    }
+    out().flush();
+    return result.holds().getAsBoolean();
+  }
+
+  /// Refuses a class among several models.
+  void requireSingleClass(List<String> names) {
+    if (names.size() > 1 && names.stream().anyMatch(this::isClass)) {
+      throw new UserError("name one class at a time, and no model beside it");
+    }
   }
 }

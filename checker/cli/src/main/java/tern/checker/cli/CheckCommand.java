@@ -22,6 +22,7 @@ import tern.checker.check.Shard;
 import tern.checker.check.TlcCache;
 import tern.checker.check.TlcUse;
 import tern.checker.check.Verdict;
+import tern.checker.check.Violation;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
 import tern.harness.Plain;
@@ -155,7 +156,8 @@ final class CheckCommand extends Subcommand {
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()
-        .ifPresent(it -> PageHint.of(it.work().words(), it.violations(), out()));
+        .ifPresent(
+            it -> PageHint.print(Violation.pageCommand(it.work().words(), it.violations()), out()));
     return reports;
   }
 

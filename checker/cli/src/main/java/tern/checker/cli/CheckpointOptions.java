@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.engine.CheckpointFile;
 import tern.checker.engine.Checkpoints;
@@ -48,8 +49,10 @@ final class CheckpointOptions {
   private volatile @Nullable CheckpointFile file;
   private volatile @Nullable Checkpoints<Member, Input, Event> checkpoints;
 
-  /// The model to explore, by its name or from the checkpoint.
-  CephBinding choose(ModelOptions models, String name) {
+  /// Checks the options, and returns the file to resume from, if any.
+  ///
+  /// @param name the model on the command line; empty if there is none
+  Optional<Path> check(String name) {
     if (resume != null && checkpoint != null) {
       throw new UserError(
           "--resume saves to the file that it goes on from: leave out --checkpoint");
@@ -60,17 +63,18 @@ final class CheckpointOptions {
     if (resume == null && name.isEmpty()) {
       throw new UserError("which model? Name one, or a checkpoint with --resume");
     }
-    if (resume != null) {
-      return resumed(models, name, resume);
-    }
     if (checkpoint != null) {
-      requireNew(checkpoint);
+      if (Files.isRegularFile(checkpoint)) {
+        throw new UserError(
+            checkpoint + " is there already: go on from it with --resume, or delete it");
+      }
       FilesInUse.writing(checkpoint);
     }
-    return models.choose(name);
+    return Optional.ofNullable(resume);
   }
 
-  private CephBinding resumed(ModelOptions models, String name, Path path) {
+  /// Opens a checkpoint, and returns its model.
+  CephBinding resume(ModelOptions models, String name, Path path) {
     FilesInUse.reading(path);
     var saved = CheckpointFile.open(path);
     SavedModel model;
@@ -91,20 +95,14 @@ final class CheckpointOptions {
     return model.chosen();
   }
 
-  private static void requireNew(Path path) {
-    if (Files.isRegularFile(path)) {
-      throw new UserError(path + " is there already: go on from it with --resume, or delete it");
-    }
-  }
-
   /// Begins the file of a model that is to be explored from its beginning; `err` is told if that is
   /// not what was asked for.
-  void begin(CephBinding chosen, PrintWriter err) {
+  void begin(Binding<?, ?, ?> binding, PrintWriter err) {
     if (!note.isEmpty()) {
       err.println("tern: " + note);
     }
     if (checkpoint != null) {
-      file = CheckpointFile.create(checkpoint, SavedModel.identity(chosen));
+      file = CheckpointFile.create(checkpoint, SavedModel.identity((CephBinding) binding));
     }
     Cleanup.onInterrupt(() -> {
       if (checkpoints != null) {
@@ -115,7 +113,8 @@ final class CheckpointOptions {
   }
 
   /// What saves the exploration, null if nothing is to. A signal makes it save once more.
-  @Nullable Checkpoints<Member, Input, Event> checkpoints(Progress progress, PrintWriter err) {
+  @SuppressWarnings("unchecked") // only Ceph's models take the options of this class
+  <N, M, E> @Nullable Checkpoints<N, M, E> checkpoints(Progress progress, PrintWriter err) {
     if (file != null) {
       checkpoints =
           new Checkpoints<>(
@@ -127,7 +126,7 @@ final class CheckpointOptions {
                 err.println("tern: " + message);
               });
     }
-    return checkpoints;
+    return (Checkpoints<N, M, E>) checkpoints;
   }
 
   /// How to go on from what was saved. A file in which nothing is, is of no use: it goes.

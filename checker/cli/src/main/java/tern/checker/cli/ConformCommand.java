@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Case;
 import tern.checker.check.Conforming;
+import tern.checker.check.Violation;
 import tern.checker.conform.Outcome;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
@@ -50,7 +51,7 @@ final class ConformCommand extends Subcommand {
       out().println(conforming.json());
     } else {
       conforming.lines().forEach(out()::println);
-      PageHint.of(chosen.head().words(), conforming.violations(), out());
+      PageHint.print(Violation.pageCommand(chosen.head().words(), conforming.violations()), out());
     }
     return switch (conforming.outcome()) {
       case Outcome.Equal _ when !conforming.complete() -> throw tooLittleTime();

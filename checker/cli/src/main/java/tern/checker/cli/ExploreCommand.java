@@ -1,19 +1,18 @@
 package tern.checker.cli;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.ceph.CephBinding;
-import tern.checker.check.Exploring;
+import tern.checker.bind.Binding;
 import tern.checker.check.Units;
+import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
-import tern.checker.model.Manifest.Expected;
-import tern.checker.page.PageHint;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 import tern.tla.UserError;
@@ -35,7 +34,7 @@ import tern.words.format.Dot;
       "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint bound.ckpt",
       "  tern explore --resume bound.ckpt",
     })
-final class ExploreCommand extends Subcommand {
+final class ExploreCommand extends BindingCommand {
   /// More than any machine has use for.
   private static final int MOST_THREADS = 1024;
 
@@ -67,74 +66,77 @@ final class ExploreCommand extends Subcommand {
   @Mixin private ExploreLimits limits = new ExploreLimits();
   @Mixin private CheckpointOptions saving = new CheckpointOptions();
   @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
   boolean run() {
-    var within = limits.limits();
     Units.within("--threads", threads, 1, MOST_THREADS);
+    formats.check(json);
     OutputFile.checkAny(dot);
-    var chosen = saving.choose(models, name);
+    var saved = saving.check(name);
+    if (saved.isEmpty() || isClass(name)) {
+      return explore(bind(models, name));
+    }
+    refuseClassOptions();
+    var _ = limits.limits(Limits.NONE); // a bad limit must not set an old checkpoint aside
+    return explore(saving.resume(models, name, saved.get()));
+  }
+
+  private <S, N, E> boolean explore(Binding<S, N, E> binding) {
+    var within = limits.limits(binding.limits());
     if (dot != null) {
-      draw(chosen, dot);
+      var tooLarge = "%s has more than %d states, too many to draw: lower a bound with --set";
+      OutputFile.write(
+          dot,
+          binding
+              .dot()
+              .orElseThrow(() -> new UserError(tooLarge.formatted(binding.name(), Dot.MOST))));
     }
-    saving.begin(chosen, err());
-    PrintWriter out = out();
-    if (!json) {
-      chosen.expected().ifPresent(expected -> out.println(forecast(chosen, expected)));
-      out.flush();
+    saving.begin(binding, err());
+    var size = binding.expectedSize();
+    if (size.isPresent() && !json && formats.forReader()) {
+      print(
+          "%s %s has %,d states and %,d transitions, depth %d, says the manifest"
+              .formatted(
+                  binding.name(),
+                  binding.protocol(),
+                  size.get().states(),
+                  size.get().transitions(),
+                  size.get().depth()));
     }
-    var exploring = explore(chosen, within);
-    if (json) {
-      out.println(exploring.json(chosen.file().name(), chosen.protocol()));
-    } else {
-      exploring.lines(chosen.file().name() + " " + chosen.protocol()).forEach(out::println);
-      exploring
-          .stopped()
-          .map(why -> "%nStopped by %s. %s".formatted(limits.words(why), onward(chosen, why)))
-          .ifPresent(out::println);
-      PageHint.of(chosen.head().words(), exploring.violations(), out);
+    long begin = System.nanoTime();
+    var graph = graph(binding, binding.system(), within);
+    boolean holds =
+        print(binding.evaluate(graph, within, (System.nanoTime() - begin) / 1e9), json, formats);
+    if (graph.stopped().isPresent() && !json) {
+      var why = graph.stopped().get();
+      (formats.forReader() ? out() : err())
+          .println(
+              "%nStopped by %s. %s".formatted(limits.words(why), onward(binding, why, within)));
     }
-    out.flush();
-    return exploring.violations().isEmpty();
+    return holds;
   }
 
-  private static void draw(CephBinding chosen, Path file) {
-    var name = chosen.file().name() + " " + chosen.protocol();
-    var graph = Dot.of(name, chosen.model());
-    if (graph.isEmpty()) {
-      throw new UserError(
-          "%s has more than %d states, too many to draw: lower a bound with --set"
-              .formatted(chosen.file().name(), Dot.MOST));
-    }
-    OutputFile.write(file, graph.get());
-  }
-
-  private static String forecast(CephBinding chosen, Expected expected) {
-    return "%s %s has %,d states and %,d transitions, depth %d, says the manifest"
-        .formatted(
-            chosen.file().name(),
-            chosen.protocol(),
-            expected.distinct(),
-            expected.transitions(),
-            expected.depth());
-  }
-
-  private Exploring explore(CephBinding chosen, Limits within) {
-    var all = chosen.expected().stream().mapToLong(Expected::distinct).findFirst();
+  private <S, N, M, E> StateGraph<S, E> graph(
+      Binding<S, N, E> binding, NodeSystem<S, N, M, E> system, Limits within) {
+    var expected = binding.expectedSize().stream().mapToLong(Binding.Size::states).findFirst();
     try (var progress = new Progress()) {
-      var line = new ExploreLine(progress, chosen.file().name(), all);
-      var checkpoints = saving.checkpoints(progress, err());
-      return Exploring.run(chosen.model(), within, threads, line, checkpoints);
+      var line = new ExploreLine(progress, binding.name(), expected);
+      var checkpoints = saving.<N, M, E>checkpoints(progress, err());
+      return checkpoints == null
+          ? new Explorer(threads).explore(system, binding.questions(), within, line)
+          : new Explorer(threads).explore(system, binding.questions(), within, line, checkpoints);
     } catch (OutOfMemoryError e) {
-      throw new UserError("out of memory. " + onward(chosen, Stop.MEMORY), e);
+      throw new UserError("out of memory. " + onward(binding, Stop.MEMORY, within), e);
     }
   }
 
-  /// How to go on from where a limit ended it.
-  private String onward(CephBinding chosen, Stop why) {
+  /// Returns a sentence on how to continue after a limit was reached.
+  private String onward(Binding<?, ?, ?> binding, Stop why, Limits reached) {
+    var further = " " + limits.further(why, reached);
     return saving
         .goOn()
-        .map(command -> why == Stop.MEMORY ? command + " " + limits.further(why) : command)
-        .orElse("To go further: tern explore " + chosen.head().words() + " " + limits.further(why));
+        .map(command -> why == Stop.MEMORY ? command + further : command)
+        .orElse("To go further: tern explore " + binding.arguments() + further);
   }
 }

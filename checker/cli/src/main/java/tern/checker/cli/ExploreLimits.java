@@ -1,7 +1,7 @@
 package tern.checker.cli;
 
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
@@ -15,13 +15,9 @@ final class ExploreLimits {
       names = "--max-states",
       paramLabel = "NUMBER",
       description = "Stop when more states than this are found.")
-  private int maxStates = Integer.MAX_VALUE;
+  private @Nullable Integer maxStates;
 
-  @Option(
-      names = "--time",
-      paramLabel = "TIME",
-      description = "Stop after this time, such as 90s, 10m or 2h.")
-  private Duration time = Durations.ENDLESS;
+  @Mixin private TimeOption time = new TimeOption();
 
   @Option(
       names = "--max-memory",
@@ -33,17 +29,17 @@ final class ExploreLimits {
       })
   private @Nullable Long maxMemory;
 
-  Limits limits() {
-    if (maxStates < 1) {
-      throw new UserError("--max-states must be at least 1: " + maxStates);
+  /// Returns the limits that the user gave, with `defaults` for the states and the time.
+  Limits limits(Limits defaults) {
+    int states = maxStates == null ? defaults.states() : maxStates;
+    if (states < 1) {
+      throw new UserError("--max-states must be at least 1: " + states);
     }
-    if (maxMemory == null) {
-      return new Limits(maxStates, time, Runtime.getRuntime().maxMemory());
-    }
-    if (maxMemory < LEAST_MEMORY) {
+    if (maxMemory != null && maxMemory < LEAST_MEMORY) {
       throw new UserError("--max-memory must be at least 256m");
     }
-    return new Limits(maxStates, time, heap(maxMemory));
+    return new Limits(
+        states, time.limits(defaults).time(), maxMemory == null ? memory() : heap(maxMemory));
   }
 
   /// What is left of so much memory for the heap. `checker/tern` reckons the same, so that the heap
@@ -53,10 +49,10 @@ final class ExploreLimits {
   }
 
   /// The option that lets an exploration go further than where it stopped.
-  String further(Stop why) {
+  String further(Stop why, Limits reached) {
     return switch (why) {
-      case STATES -> "--max-states " + (int) Math.min(2L * maxStates, Integer.MAX_VALUE);
-      case TIME -> "--time " + 2 * Math.max(1, time.toSeconds()) + "s";
+      case STATES -> "--max-states " + (int) Math.min(2L * reached.states(), Integer.MAX_VALUE);
+      case TIME -> "--time " + 2 * Math.max(1, reached.time().toSeconds()) + "s";
       case MEMORY -> "--max-memory " + (Math.max(2 * memory(), LEAST_MEMORY) >> 20) + "m";
     };
   }

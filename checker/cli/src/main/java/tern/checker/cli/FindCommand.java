@@ -71,12 +71,9 @@ final class FindCommand extends BindingCommand {
 
   @Override
   boolean run() {
-    formats.check();
+    formats.check(json);
     OutputFile.checkAny(trace);
     waiting.check(formats, json);
-    if (json) {
-      formats.checkJson();
-    }
     return find(bind(models, name), String.join(" ", predicate));
   }
 

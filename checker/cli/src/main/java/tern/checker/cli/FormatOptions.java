@@ -68,6 +68,14 @@ final class FormatOptions {
     }
   }
 
+  /// Also refuses these options together with `--json`, if that is given.
+  void check(boolean json) {
+    check();
+    if (json) {
+      checkJson();
+    }
+  }
+
   /// The same when there is no trace to tell, but a table: it would not be what was asked for.
   void checkTable(String more) {
     if (!forReader()) {
@@ -125,7 +133,7 @@ final class FormatOptions {
   }
 
   /// What stdout is: `checker/tern` tells the width of a terminal by the property `tern.paper`.
-  private Paper paper() {
+  Paper paper() {
     int terminal = Integer.getInteger("tern.paper", 0);
     int columns = terminal == 0 ? Paper.PLAIN.width() : terminal;
     boolean colour = terminal > 0 && System.getenv("NO_COLOR") == null;

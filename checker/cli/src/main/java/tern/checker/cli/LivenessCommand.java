@@ -3,24 +3,18 @@ package tern.checker.cli;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
-import tern.checker.check.Deadline;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.LivenessReport;
-import tern.checker.liveness.LivenessRun;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
-import tern.tla.Progress;
-import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
 /// `tern liveness`: what must come about in time.
@@ -39,7 +33,7 @@ import tern.tla.trace.TraceHead;
       "  tern liveness handover --protocol sound     one of them",
       "  tern liveness handover --without channels   if messages may stay in flight",
     })
-final class LivenessCommand extends Subcommand {
+final class LivenessCommand extends BindingCommand {
   @Parameters(
       arity = "0..*",
       paramLabel = "MODEL",
@@ -65,86 +59,57 @@ final class LivenessCommand extends Subcommand {
 
   @Override
   boolean run() {
-    formats.check();
+    formats.check(json && names.size() == 1);
     if (names.size() != 1) {
-      formats.checkTable("name one model");
-    } else if (json) {
-      formats.checkJson();
+      return checkSeveral();
     }
+    var binding = bind(models, names.getFirst());
+    if (without.isEmpty()) {
+      return print(binding.liveness(time.limits(binding.limits())), json, formats);
+    }
+    var ceph = (CephBinding) binding;
+    return print(ceph.result(ceph.liveness(unfair(), time.deadline())), json, formats);
+  }
+
+  private Set<FairSource> unfair() {
+    return new TreeSet<>(without);
+  }
+
+  /// Checks several of Ceph's models, and prints a line for each.
+  private boolean checkSeveral() {
+    formats.checkTable("name one model");
+    requireSingleClass(names);
+    refuseClassOptions();
     var deadline = time.deadline();
     var reports = new ArrayList<LivenessReport>();
-    var all = chosen();
-    for (var chosen : all) {
-      var report = check(chosen, deadline);
-      reports.add(report);
+    var hint = "";
+    for (var ceph : chosen()) {
+      reports.add(ceph.liveness(unfair(), deadline));
       if (json) {
-        print(report.json());
-      } else if (names.size() == 1) {
-        tell(chosen, report);
+        print(reports.getLast().json().toString());
+      } else if (hint.isEmpty() && !reports.getLast().holds()) {
+        var options = without.stream().map(source -> " --without " + source).collect(joining());
+        hint = "liveness " + ceph.arguments() + options + " --format html";
       }
     }
-    if (!json && names.size() != 1) {
+    if (!json) {
       print(LivenessReport.table(reports));
-      var unfair = without.stream().map(source -> " --without " + source).collect(joining());
-      IntStream.range(0, all.size())
-          .filter(i -> !reports.get(i).holds())
-          .findFirst()
-          .ifPresent(i -> PageHint.html("liveness " + all.get(i).head().words() + unfair, out()));
+      PageHint.print(hint, out());
     }
     return reports.stream().allMatch(LivenessReport::holds);
   }
 
+  /// Returns the named models; or else the small ones, under both protocols unless one is asked
+  /// for.
   private List<CephBinding> chosen() {
     if (!names.isEmpty()) {
       return names.stream().map(models::choose).toList();
     }
-    var chosen = new ArrayList<CephBinding>();
-    for (var name : ModelOptions.smallModels()) {
-      protocols().forEach(protocol -> chosen.add(models.choose(name, TraceHead.of(protocol))));
-    }
-    return chosen;
-  }
-
-  /// Both, unless one is asked for.
-  private List<String> protocols() {
-    return givenOptions().contains("--protocol") || givenOptions().contains("--repair")
-        ? List.of(Protocol.SEED.toString())
-        : Arrays.stream(Protocol.values()).map(Protocol::toString).toList();
-  }
-
-  private LivenessReport check(CephBinding chosen, Deadline deadline) {
-    var kinds = without.isEmpty() ? Set.<FairSource>of() : EnumSet.copyOf(without);
-    var name = chosen.file().name();
-    try (var progress = new Progress()) {
-      var run = new LivenessRun(kinds, deadline, CORES, new Shown(name, progress));
-      return run.of(name, chosen.protocol(), chosen.model())
-          .orElseThrow(() -> new UserError(name + " ran out of time: give more with --time"));
-    }
-  }
-
-  private record Shown(String model, Progress progress) implements LivenessRun.Progress {
-    @Override
-    public void exploring(int states, int waiting) {
-      progress.show(() -> "%s: %,d states, %,d to go".formatted(model, states, waiting));
-    }
-
-    @Override
-    public void checking(int done, int all) {
-      progress.show(() -> "%s: checking %,d of %,d states".formatted(model, done, all));
-    }
-  }
-
-  private void tell(CephBinding chosen, LivenessReport report) {
-    var tale = report.story().shortest(report.liveness(), chosen.repairs());
-    if (formats.forReader() || tale.isEmpty()) {
-      print(report.lines());
-    }
-    if (tale.isPresent()) {
-      var out = out();
-      if (formats.forReader()) {
-        out.println();
-      }
-      formats.print(chosen.view(tale.get().behaviour(), tale.get().ending()), out);
-    }
+    boolean one = givenOptions().contains("--protocol") || givenOptions().contains("--repair");
+    var protocols = one ? List.of(Protocol.SEED) : List.of(Protocol.values());
+    return ModelOptions.smallModels().stream()
+        .flatMap(
+            name -> protocols.stream().map(it -> models.choose(name, TraceHead.of(it.toString()))))
+        .toList();
   }
 }

@@ -67,11 +67,9 @@ final class ReplayCommand extends BindingCommand {
 
   @Override
   boolean run() {
-    formats.check();
+    formats.check(json && files.size() == 1);
     if (files.size() > 1) {
       formats.checkTable("name one file");
-    } else if (json) {
-      formats.checkJson();
     }
     var written = test == null ? null : new TestFile(test);
     int agreeing = 0;

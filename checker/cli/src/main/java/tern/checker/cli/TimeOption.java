@@ -1,8 +1,10 @@
 package tern.checker.cli;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.check.Deadline;
+import tern.checker.engine.Limits;
 
 /// How much time there is: the option of every command that must come to an end.
 final class TimeOption {
@@ -10,10 +12,15 @@ final class TimeOption {
       names = "--time",
       paramLabel = "TIME",
       description = "How much time there is in all, such as 90s, 10m or 2h.")
-  private Duration time = Durations.ENDLESS;
+  private @Nullable Duration time;
 
   /// The end of that, from now.
   Deadline deadline() {
-    return Deadline.in(time);
+    return Deadline.in(limits(Limits.NONE).time());
+  }
+
+  /// Returns `defaults` with the time that the user gave, if any.
+  Limits limits(Limits defaults) {
+    return time == null ? defaults : new Limits(defaults.states(), time, defaults.heap());
   }
 }

@@ -4,18 +4,28 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.bind.Binding;
+import tern.checker.bind.CommandResult;
+import tern.checker.bind.Search;
 import tern.checker.bind.TraceView;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
 import tern.harness.Check;
+import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
+import tern.harness.Property.Kind;
+import tern.harness.Result;
 import tern.harness.Walk;
 import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
@@ -24,6 +34,7 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
+import tern.words.format.Dot;
 import tern.words.why.Ending;
 
 /// A protocol that is a class of the user's.
@@ -91,6 +102,29 @@ public record ClassBinding(
     return new TraceHead(name, null, List.of(), set, null);
   }
 
+  @Override
+  public String arguments() {
+    var words = new StringBuilder(TraceHead.quoted(name));
+    if (!classPath.text().equals(".")) {
+      words.append(" --class-path ").append(TraceHead.quoted(classPath.text()));
+    }
+    set.forEach(
+        (key, value) -> words.append(" --set ").append(TraceHead.quoted(key + "=" + value)));
+    return words.toString();
+  }
+
+  @Override
+  public List<Question<Object, Object>> questions() {
+    return properties().stream()
+        .filter(it -> it.kind() != Kind.EVENTUALLY)
+        .map(it ->
+            Question.ofState(
+                it.name(),
+                it.kind() == Kind.ALWAYS ? Question.Kind.INVARIANT : Question.Kind.REACH,
+                it.test()))
+        .toList();
+  }
+
   /// Returns finite limits, since a class may have infinitely many states.
   @Override
   public Limits limits() {
@@ -103,6 +137,63 @@ public record ClassBinding(
     properties().forEach(property -> tests.put(property.name(), property.test()));
     var predicate = PredicateParser.parse(text, Forms.of(initial().getClass()).keySet(), tests);
     return state -> predicate.test(new StateView(state));
+  }
+
+  /// Also checks the liveness properties, if the graph is complete.
+  @Override
+  public CommandResult evaluate(StateGraph<Object, Object> graph, Limits limits, double seconds) {
+    return new ClassResult(this, properties(), Check.of(system).within(limits).evaluate(graph))
+        .forCommand();
+  }
+
+  @Override
+  public CommandResult liveness(Limits limits) {
+    var wanted = properties(Kind.EVENTUALLY).toList();
+    if (wanted.isEmpty()) {
+      throw new UserError(
+          name + " has no liveness property: add an eventually(...) to properties()");
+    }
+    var graph = Search.all(name, system, questions(), limits);
+    var violations =
+        Check.of(system).evaluate(graph).violations().stream()
+            .filter(
+                violation -> wanted.stream().anyMatch(it -> it.name().equals(violation.property())))
+            .toList();
+    return new ClassResult(this, wanted, new Result<>(graph, wanted.size(), violations))
+        .forCommand();
+  }
+
+  /// Draws initial states in bold, and states that violate an invariant in red.
+  @Override
+  public Optional<String> dot() {
+    var graph =
+        new Explorer(1)
+            .explore(
+                system, List.of(), new Limits(Dot.MOST, limits().time()), ExploreProgress.NONE);
+    if (!graph.complete()) {
+      return Optional.empty();
+    }
+    var text = new StringBuilder("digraph %s {\n  node [shape=box];\n".formatted(quoted(name)));
+    for (int number = 0; number < graph.size(); number++) {
+      int from = number;
+      var state = graph.state(from);
+      var style =
+          (from < graph.starts() ? ", style=bold" : "")
+              + (violated(state).findAny().isPresent() ? ", color=red" : "");
+      text.append("  %d [label=%s%s];\n".formatted(from, quoted(ClassSteps.state(state)), style));
+      graph.forEachStep(
+          from,
+          (event, to) ->
+              text.append(
+                  "  %d -> %d [label=%s];\n".formatted(from, to, quoted(ClassSteps.call(event)))));
+    }
+    return Optional.of(text + "}\n");
+  }
+
+  private static String quoted(Object label) {
+    return '"'
+        + Plain.of(label.toString()).replaceAll("[\"\\\\]", "\\\\$0").replace("&", "&amp;")
+        + '"';
   }
 
   /// Parses a trace; throws a [BadTrace] unless its states have the variables of this class.
@@ -150,12 +241,10 @@ public record ClassBinding(
 
   /// Returns the names of the invariants that a state violates.
   private Stream<String> violated(Object state) {
-    return properties(Property.Kind.ALWAYS)
-        .filter(it -> !it.test().test(state))
-        .map(Property::name);
+    return properties(Kind.ALWAYS).filter(it -> !it.test().test(state)).map(Property::name);
   }
 
-  Stream<Property<Object>> properties(Property.Kind kind) {
+  Stream<Property<Object>> properties(Kind kind) {
     return properties().stream().filter(it -> it.kind() == kind);
   }
 }

@@ -39,10 +39,6 @@ public final class OwnCommands {
 
   private static final Map<String, Command> COMMANDS =
       Map.of(
-          "explore",
-          new Command(Exploring::explore, EXAMPLE, Set.of("--json", "--max-states", "--time")),
-          "liveness",
-          new Command(Exploring::liveness, EXAMPLE, withPage("--json", "--time", "--width")),
           "fuzz",
           new Command(
               Fuzzing::fuzz,
@@ -68,12 +64,6 @@ public final class OwnCommands {
               Set.of("--json", "--time", "--width")));
 
   private OwnCommands() {}
-
-  private static Set<String> withPage(String... options) {
-    var all = new TreeSet<>(List.of(options));
-    all.addAll(List.of(OwnPage.FORMAT, OwnPage.OUTPUT));
-    return all;
-  }
 
   /// Adds the options for classes to the commands, and takes over those that name one.
   public static CommandLine addTo(CommandLine tern) {
@@ -197,9 +187,6 @@ public final class OwnCommands {
             "%s is for models of Ceph's protocol, and %s is a class: with one, %s takes %s"
                 .formatted(given, name, word, String.join(", ", known)));
       }
-    }
-    if (command.options().contains(OwnPage.FORMAT)) {
-      OwnPage.check(options);
     }
     return UserCodeErrors.guard(
         () -> name, () -> command.work().applyAsInt(new Request(name, options)));

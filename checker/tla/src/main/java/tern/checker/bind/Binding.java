@@ -1,13 +1,18 @@
 package tern.checker.bind;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A protocol as the commands see it: one of Ceph's models, or a user's class.
@@ -28,13 +33,30 @@ public interface Binding<S, N, E> {
   /// Returns the header of a trace of this protocol.
   TraceHead head();
 
+  /// Returns the arguments that select this protocol on a command line.
+  String arguments();
+
   NodeSystem<S, N, ?, E> system();
+
+  /// Returns the properties that the explorer evaluates on states and steps.
+  List<Question<S, N>> questions();
 
   /// Returns the limits of a search for which the user gives none.
   Limits limits();
 
   /// Parses a predicate on states; throws a [tern.tla.UserError] if it is malformed.
   Predicate<S> situation(String text);
+
+  /// Evaluates a graph that was explored with [#questions].
+  ///
+  /// @param seconds the duration of the exploration
+  CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
+
+  /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
+  CommandResult liveness(Limits limits);
+
+  /// Returns the state graph for Graphviz; empty if it has too many states to draw.
+  Optional<String> dot();
 
   /// Replays a trace up to the first step that the protocol does not allow.
   Replay.Outcome replay(Trace trace);
@@ -50,6 +72,14 @@ public interface Binding<S, N, E> {
     return Optional.empty();
   }
 
+  /// The size of a state graph.
+  record Size(long states, long transitions, int depth) {}
+
+  /// Returns the size of the state graph, if it is known before exploring.
+  default Optional<Size> expectedSize() {
+    return Optional.empty();
+  }
+
   /// Returns the name with the variant, such as `cancel (seed)`.
   default String title() {
     return protocol().isEmpty() ? name() : name() + " (" + protocol() + ")";
@@ -59,5 +89,17 @@ public interface Binding<S, N, E> {
   default ObjectNode identify(ObjectNode json) {
     json.put("model", name());
     return protocol().isEmpty() ? json : json.put("protocol", protocol());
+  }
+
+  /// Returns the JSON fields of an exploration that do not concern properties.
+  default ObjectNode describe(StateGraph<S, E> graph) {
+    var json = identify(JsonNodeFactory.instance.objectNode());
+    head().set().forEach(json.putObject("set")::put);
+    json.put("complete", graph.complete()).put("completeDepth", graph.completeDepth());
+    graph.stopped().ifPresent(why -> json.put("stopped", why.name().toLowerCase(Locale.ROOT)));
+    var counts = json.putObject("kernel").put("distinct", graph.size());
+    counts.put("transitions", graph.transitions()).put("depth", graph.depth());
+    graph.actionCounts().forEach(json.putObject("actions")::put);
+    return json;
   }
 }

@@ -1,5 +1,6 @@
 package tern.checker.bind;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.ExploreProgress;
@@ -8,6 +9,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
 import tern.tla.Progress;
 import tern.tla.UserError;
 
@@ -30,6 +32,20 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
                 .formatted(name, graph.expanded()));
       }
       return new Search<>(path, graph.expanded());
+    }
+  }
+
+  /// Explores every state; throws a [UserError] if a limit is reached first.
+  public static <S, N, E> StateGraph<S, E> all(
+      String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
+    try (var progress = new Progress()) {
+      var graph = explorer().explore(system, questions, limits, line(name, progress));
+      if (!graph.complete()) {
+        throw new UserError(
+            "%s: %,d states and no end: bound what grows, such as counters and lists, or give more with --time"
+                .formatted(name, graph.expanded()));
+      }
+      return graph;
     }
   }
 
