@@ -1,6 +1,7 @@
 package tern.checker.ceph;
 
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,16 +9,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.TraceView;
+import tern.checker.check.Case;
+import tern.checker.check.Conforming;
 import tern.checker.check.Deadline;
 import tern.checker.check.Exploring;
 import tern.checker.check.Violation;
+import tern.checker.diff.DiffStory;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.diff.Change;
 import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.explore.Member;
@@ -30,6 +36,7 @@ import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.checker.tlc.TlcJar;
 import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.Repair;
@@ -152,6 +159,25 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   @Override
+  public CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module) {
+    return Conforming.run(
+        new Case(
+            name(),
+            protocol(),
+            arguments(),
+            isSound(),
+            Installation.spec(),
+            config,
+            model,
+            List.of(),
+            false,
+            file.properties(),
+            null),
+        tlc,
+        Deadline.in(time));
+  }
+
+  @Override
   public Optional<String> dot() {
     return Dot.of(name() + " " + protocol(), model);
   }
@@ -199,13 +225,27 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   @Override
+  public CephTrace view(
+      Change<Cluster, Event> change,
+      Binding<Cluster, Member, Event> other,
+      List<String> labels,
+      boolean first) {
+    var after = (CephBinding) other;
+    var story = new DiffStory(model, after.model, labels.getFirst(), labels.getLast());
+    var trace =
+        (change.kind() == Change.Kind.NEW ? after : this)
+            .view(story.behaviour(change), story.ending(change));
+    return first ? trace : new CephTrace(trace.account().withoutLegend());
+  }
+
+  @Override
   public Optional<TraceView> viewRejected(Trace trace, String problem) {
     return trace.hasStates()
         ? Optional.of(view(Behaviour.of(trace), new Ending(true, problem)))
         : Optional.empty();
   }
 
-  /// Translates a path to the values of the spec.
+  @Override
   public Behaviour behaviour(Path<Cluster, Event> path) {
     return new KernelMachine(model).behaviour(path);
   }

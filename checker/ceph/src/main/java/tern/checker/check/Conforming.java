@@ -4,19 +4,22 @@ import static tern.checker.check.Units.number;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import tern.checker.bind.CommandResult;
 import tern.checker.conform.Certificate;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Plain;
 import tern.tla.Progress;
+import tern.tla.UserError;
 import tern.words.story.Actions;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The comparison of both sides of one case alone, for a reader.
 public final class Conforming {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private final Case work;
   private final KernelFindings findings;
@@ -32,34 +35,32 @@ public final class Conforming {
     this.seconds = seconds;
   }
 
-  public static Conforming run(
-      Case work, TlcJar tlc, int threads, Deadline deadline, Progress progress) {
+  /// Compares the kernel with the spec, on all processors.
+  public static CommandResult run(Case work, TlcJar tlc, Deadline deadline) {
     long begin = System.nanoTime();
-    try (var pool = SpecJob.pool(tlc, List.of(work), 1)) {
+    int threads = Runtime.getRuntime().availableProcessors();
+    try (var progress = new Progress();
+        var pool = SpecJob.pool(tlc, List.of(work), 1)) {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
       var job = new CaseJob(work, spec, threads, deadline, new Board(progress, 1, 1));
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
-      double seconds = (System.nanoTime() - begin) / 1e9;
-      return new Conforming(work, found, seconds);
+      var it = new Conforming(work, found, (System.nanoTime() - begin) / 1e9);
+      var page = Violation.pageCommand(work.words(), it.named.violations());
+      return new CommandResult(
+          it::holds, _ -> CommandResult.text(it.lines()), it::json, Optional::empty, page);
     }
   }
 
-  public Outcome outcome() {
-    return outcome;
-  }
-
-  /// What is violated of the properties that the model names for TLC.
-  public List<Violation> violations() {
-    return named.violations();
-  }
-
-  /// Whether each of these properties has been checked.
-  public boolean complete() {
-    return named.complete();
+  private boolean holds() {
+    if (!(outcome instanceof Outcome.Different
+        || (outcome instanceof Outcome.Equal && named.complete()))) {
+      throw new UserError("it ran out of time: give more with --time");
+    }
+    return outcome instanceof Outcome.Equal && named.violations().isEmpty();
   }
 
   /// The certificate, or the story of the difference, line by line; then what is violated.
-  public List<String> lines() {
+  private List<String> lines() {
     var lines = new ArrayList<>(compared());
     for (var property : named.properties()) {
       if (property.holds()) {
@@ -110,13 +111,12 @@ public final class Conforming {
   }
 
   /// The result as one line of JSON.
-  public String json() {
-    var json = JSON.createObjectNode();
+  private ObjectNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
     json.put("model", work.model()).put("protocol", work.protocol());
-    boolean equal = false;
+
     switch (outcome) {
       case Outcome.Equal(var certificate) -> {
-        equal = true;
         json.put("states", certificate.states()).put("transitions", certificate.transitions());
         json.set("specActions", ReportJson.actions(certificate.specActions()));
         json.set("kernelActions", ReportJson.actions(certificate.kernelActions()));
@@ -134,7 +134,7 @@ public final class Conforming {
       json.set("properties", ReportJson.properties(named.properties()));
       json.set("violations", ReportJson.violations(named.violations(), _ -> ""));
     }
-    json.put("equal", equal).put("seconds", Units.rounded(seconds));
-    return JSON.writeValueAsString(json);
+    return json.put("equal", outcome instanceof Outcome.Equal)
+        .put("seconds", Units.rounded(seconds));
   }
 }

@@ -3,11 +3,14 @@ package tern.checker.diff;
 import static tern.checker.check.Units.number;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tern.checker.check.TextTable;
+import tern.checker.check.Units;
 import tern.checker.engine.Path;
 import tern.checker.engine.diff.Change;
 import tern.checker.engine.diff.Change.Kind;
@@ -15,7 +18,7 @@ import tern.checker.engine.diff.GraphDiff;
 import tern.checker.engine.diff.Side;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// How a model differs under two protocols, for a reader.
@@ -24,12 +27,11 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param left the name of the protocol that is there before
 /// @param right the name of the one that is there after
 public record DiffReport<S, E>(String model, String left, String right, GraphDiff<S, E> diff) {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /// What of the model under one protocol is not there under the other.
-  private List<String> alone(
-      String what, long inLeft, long inRight, long leftOnly, long rightOnly) {
-    return List.of(what, number(inLeft), number(inRight), number(leftOnly), number(rightOnly));
+  /// Returns a row of the table: a label, then numbers.
+  private static String[] row(String label, long... numbers) {
+    return Stream.concat(Stream.of(label), Arrays.stream(numbers).mapToObj(Units::number))
+        .toArray(String[]::new);
   }
 
   /// A table with the numbers of states for each report, and the actions that differ in the same
@@ -75,9 +77,9 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     lines.add("%s: from %s to %s".formatted(model, left, right));
     lines.add("");
     var sizes = new TextTable(1);
-    add(sizes, List.of("", left, right, "only " + left, "only " + right));
-    add(sizes, alone("states", l.states(), r.states(), l.statesAlone(), r.statesAlone()));
-    add(sizes, alone("steps", l.steps(), r.steps(), l.allStepsAlone(), r.allStepsAlone()));
+    sizes.add("", left, right, "only " + left, "only " + right);
+    sizes.add(row("states", l.states(), r.states(), l.statesAlone(), r.statesAlone()));
+    sizes.add(row("steps", l.steps(), r.steps(), l.allStepsAlone(), r.allStepsAlone()));
     lines.addAll(sizes.lines());
     lines.add("");
     lines.addAll(actions());
@@ -97,10 +99,6 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     }
     lines.addAll(changes.lines());
     return lines;
-  }
-
-  private static void add(TextTable table, List<String> cells) {
-    table.add(cells.toArray(new String[0]));
   }
 
   private List<String> actions() {
@@ -138,7 +136,8 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
   ///
   /// @param behaviour a path as a trace has it
   public String json(Function<Path<S, E>, Behaviour> behaviour) {
-    var json = JSON.createObjectNode().put("model", this.model).put("equal", diff.equal());
+    var json =
+        JsonNodeFactory.instance.objectNode().put("model", this.model).put("equal", diff.equal());
     side(json.putObject("left"), left, diff.left());
     side(json.putObject("right"), right, diff.right());
     var changes = json.putArray("changes");
@@ -152,7 +151,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
       var trace = object.putArray("trace");
       NdjsonTrace.steps(behaviour.apply(change.way())).forEach(trace::add);
     }
-    return JSON.writeValueAsString(json);
+    return json.toString();
   }
 
   private static void side(ObjectNode json, String protocol, Side side) {

@@ -3,26 +3,18 @@ package tern.checker.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.CephTrace;
+import tern.checker.bind.Binding;
 import tern.checker.diff.DiffReport;
-import tern.checker.diff.DiffStory;
-import tern.checker.engine.Explorer;
-import tern.checker.engine.Limits;
-import tern.checker.engine.StateGraph;
-import tern.checker.engine.diff.Change;
 import tern.checker.engine.diff.GraphDiff;
-import tern.checker.explore.ClusterSystem;
 import tern.checker.model.ModelFile;
-import tern.kernel.Event;
-import tern.kernel.cluster.Cluster;
-import tern.tla.Progress;
+import tern.checker.userclass.ClassBinding;
 import tern.tla.UserError;
-import tern.words.story.KernelMachine;
+import tern.tla.trace.TraceHead;
 
 /// `tern diff`: what a repair changes.
 @Command(
@@ -42,7 +34,7 @@ import tern.words.story.KernelMachine;
       "  tern diff cancel seed seed+MatchCancel      what one repair changes",
       "  tern diff cancel sound-MatchCancel sound    what it changes among the others",
     })
-final class DiffCommand extends Subcommand {
+final class DiffCommand extends BindingCommand {
   @Parameters(
       arity = "0..*",
       hideParamSyntax = true,
@@ -57,27 +49,29 @@ final class DiffCommand extends Subcommand {
   private final ModelOptions models = new ModelOptions();
 
   @Mixin private SetOption set = new SetOption();
+  @Mixin private TimeOption time = new TimeOption();
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
   boolean run() {
     formats.check();
+    if (words.stream().anyMatch(this::isClass)) {
+      return compareClasses().diff().equal();
+    }
+    refuseClassOptions();
     if (words.size() < 2) {
       throw new UserError("expected two protocols, such as seed sound (see tern diff --help)");
     }
     if (words.size() > 3) {
       throw new UserError("one argument too many: " + words.get(3) + " (see tern diff --help)");
     }
+    var labels = words.subList(words.size() - 2, words.size());
+    var heads = labels.stream().map(this::head).toList();
     boolean one = words.size() == 3;
-    if (!one || json) {
-      formats.checkTable("name a model, without --json");
-    }
-    var left = protocol(words.get(words.size() - 2));
-    var right = protocol(words.getLast());
-    var names = one ? words.subList(0, 1) : ModelOptions.smallModels();
-    var reports = new ArrayList<DiffReport<Cluster, Event>>();
-    for (var name : names) {
-      reports.add(compare(choose(name, left), choose(name, right), left, right));
+    var reports = new ArrayList<DiffReport<?, ?>>();
+    for (var name : one ? words.subList(0, 1) : ModelOptions.smallModels()) {
+      var left = models.choose(name, heads.getFirst());
+      reports.add(compare(left.name(), left, models.choose(name, heads.getLast()), labels, one));
     }
     if (!one && !json) {
       print(DiffReport.table(reports));
@@ -85,63 +79,62 @@ final class DiffCommand extends Subcommand {
     return reports.stream().allMatch(report -> report.diff().equal());
   }
 
-  private static NamedProtocol protocol(String word) {
-    if (ModelFile.isThere(ModelOptions.directory(), word)) {
+  private TraceHead head(String protocol) {
+    if (ModelFile.isThere(ModelOptions.directory(), protocol)) {
       throw new UserError(
           "%s is a model: it comes first, before two protocols, as in tern diff %1$s seed sound (see tern diff --help)"
-              .formatted(word));
+              .formatted(protocol));
     }
-    return NamedProtocol.parse(word);
+    return NamedProtocol.parse(protocol).head(set.over(Map.of()));
   }
 
-  private CephBinding choose(String name, NamedProtocol protocol) {
-    return models.choose(name, protocol.head(set.over(Map.of())));
+  private DiffReport<?, ?> compareClasses() {
+    var first = words.getFirst();
+    if (words.size() == 2 && words.stream().allMatch(this::isClass)) {
+      var components = set.over(Map.of());
+      return compare(
+          "the protocol", load(first, components), load(words.getLast(), components), words, true);
+    }
+    var labels = words.subList(1, words.size());
+    if (labels.size() == 2 && labels.stream().allMatch(word -> word.contains("="))) {
+      return compare(first, variant(labels.getFirst()), variant(labels.getLast()), labels, true);
+    }
+    throw new UserError(
+        "expected two classes, or a class and twice its components, such as org.example.Commit managers=2 managers=3");
   }
 
-  private DiffReport<Cluster, Event> compare(
-      CephBinding before, CephBinding after, NamedProtocol left, NamedProtocol right) {
-    var name = before.file().name();
-    var diff = GraphDiff.of(explore(before), explore(after));
-    var report = new DiffReport<>(name, left.text(), right.text(), diff);
+  /// Loads the class with these components: `NAME=VALUE`, separated by commas.
+  private ClassBinding variant(String changes) {
+    var components = set.over(Map.of());
+    Stream.of(changes.split(",", -1)).forEach(change -> TraceHead.addChange(components, change));
+    return load(words.getFirst(), components);
+  }
+
+  /// Compares two protocols, and prints the result unless it is a row of a table.
+  private <S, N, E> DiffReport<S, E> compare(
+      String name,
+      Binding<S, N, E> left,
+      Binding<S, N, E> right,
+      List<String> labels,
+      boolean alone) {
+    if (!alone || json) {
+      formats.checkTable("name a model, without --json");
+    }
+    var limits = time.limits(left.limits());
+    var diff = GraphDiff.of(left.comparableGraph(limits), right.comparableGraph(limits));
+    var report = new DiffReport<>(name, labels.getFirst(), labels.getLast(), diff);
+    var changes = diff.changes();
     if (json) {
-      print(report.json(new KernelMachine(before.model())::behaviour));
-    } else if (words.size() == 3) {
-      tell(report, before, after);
+      print(report.json(left::behaviour));
+    } else if (alone && !formats.forReader() && !changes.isEmpty()) {
+      formats.print(left.view(changes.getFirst(), right, labels, true), out());
+    } else if (alone) {
+      print(report.lines());
+      for (int i = 0; i < changes.size(); i++) {
+        print(List.of("", report.title(changes.get(i))));
+        formats.print(left.view(changes.get(i), right, labels, i == 0), out());
+      }
     }
     return report;
-  }
-
-  private static StateGraph<Cluster, Event> explore(CephBinding chosen) {
-    try (var progress = new Progress()) {
-      return new Explorer(CORES)
-          .explore(
-              new ClusterSystem(chosen.model()),
-              List.of(),
-              Limits.NONE,
-              (states, waiting, _, depth) ->
-                  progress.show(() ->
-                      "%s: %,d states, %,d to go, depth %d"
-                          .formatted(chosen.file().name(), states, waiting, depth)));
-    }
-  }
-
-  /// Every change for a reader, only the first in a format for tools.
-  private void tell(DiffReport<Cluster, Event> report, CephBinding before, CephBinding after) {
-    var changes = report.diff().changes();
-    if (formats.forReader() || changes.isEmpty()) {
-      print(report.lines());
-    }
-    var story = new DiffStory(before.model(), after.model(), report.left(), report.right());
-    var out = out();
-    int told = formats.forReader() ? changes.size() : Math.min(1, changes.size());
-    for (int i = 0; i < told; i++) {
-      var change = changes.get(i);
-      var under = change.kind() == Change.Kind.NEW ? after : before;
-      var account = under.view(story.behaviour(change), story.ending(change)).account();
-      if (formats.forReader()) {
-        print(List.of("", report.title(change)));
-      }
-      formats.print(new CephTrace(i == 0 ? account : account.withoutLegend()), out);
-    }
   }
 }

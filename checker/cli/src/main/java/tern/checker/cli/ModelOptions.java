@@ -151,8 +151,14 @@ public final class ModelOptions {
     return name.startsWith("-") ? "./" + name : name;
   }
 
-  /// The same for a command in which TLC runs, too.
-  CephBinding chooseForSpec(String name, TraceHead trace) {
+  /// Omits the note on properties that only TLC can check, for a command that runs TLC.
+  ModelOptions withTlc() {
+    told = true;
+    return this;
+  }
+
+  /// Returns the model with the options applied on top of the header of a trace.
+  private CephBinding chooseForSpec(String name, TraceHead trace) {
     if (ClassPath.isClassName(name, false) && !ModelFile.isThere(directory(), name)) {
       throw new UserError(
           name

@@ -1,6 +1,7 @@
 package tern.checker.userclass;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.Search;
@@ -20,6 +22,10 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.diff.Change;
+import tern.checker.tlc.TlcJar;
+import tern.checker.value.Diff;
+import tern.checker.value.Value;
 import tern.harness.Check;
 import tern.harness.Plain;
 import tern.harness.Promises;
@@ -29,6 +35,7 @@ import tern.harness.Result;
 import tern.harness.Walk;
 import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
+import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
@@ -163,6 +170,24 @@ public record ClassBinding(
         .forCommand();
   }
 
+  @Override
+  public CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module) {
+    return ClassConformance.run(this, SpecFile.of(this, module), tlc, time);
+  }
+
+  /// Translates states and events to the values of the spec, so that two classes can be compared.
+  @Override
+  public StateGraph<Object, Object> comparableGraph(Limits limits) {
+    var translated = TranslatedGraph.of(Binding.super.comparableGraph(limits));
+    return Search.all(name, translated, List.of(), limits);
+  }
+
+  @Override
+  public Behaviour behaviour(Path<Object, Object> path) {
+    return new Behaviour(
+        ClassSteps.state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
+  }
+
   /// Draws initial states in bold, and states that violate an invariant in red.
   @Override
   public Optional<String> dot() {
@@ -237,6 +262,25 @@ public record ClassBinding(
   public TraceView view(Path<Object, Object> path, String headline) {
     return new ClassTrace(
         this, path, -1, violated(path.last()).findAny().isPresent(), List.of(headline));
+  }
+
+  @Override
+  public TraceView view(
+      Change<Object, Object> change,
+      Binding<Object, Object, Object> other,
+      List<String> labels,
+      boolean first) {
+    var lines = new ArrayList<String>();
+    if (change.instead().isPresent()) {
+      lines.add("Under %s instead:".formatted(labels.getLast()));
+      for (var it :
+          Diff.between((Value) change.way().last(), (Value) change.instead().get().next())) {
+        lines.add("  • %s: %s".formatted(it.path(), it.right() == null ? "nothing" : it.right()));
+      }
+    }
+    var under = change.kind() == Change.Kind.NEW ? (ClassBinding) other : this;
+    return new ClassTrace(
+        under, ClassMachine.path(under, behaviour(change.way())), -1, false, lines);
   }
 
   /// Returns the names of the invariants that a state violates.

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import tern.checker.conform.ByName;
-import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
@@ -29,6 +28,9 @@ final class ClassSteps {
 
   /// An event as the call of an action. One that is no record is read as text: `Ask(1)`.
   static Call call(Object event) {
+    if (event instanceof Call translated) {
+      return translated;
+    }
     if (event instanceof Record call) {
       return new Call(call.getClass().getSimpleName(), NAMES.fields(call));
     }
@@ -54,13 +56,11 @@ final class ClassSteps {
 
   /// A state as the spec writes it; as text if it is no record, since then there are no variables.
   static Value state(Object state) {
-    return state instanceof Record ? NAMES.state(state) : Value.of(state.toString());
-  }
-
-  /// A path with its states as the spec writes them.
-  static Behaviour behaviour(Path<Object, Object> path) {
-    return new Behaviour(
-        state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
+    return switch (state) {
+      case Value translated -> translated;
+      case Record _ -> NAMES.state(state);
+      default -> Value.of(state.toString());
+    };
   }
 
   static Behaviour.Move move(Step<Object, Object> step) {

@@ -95,7 +95,7 @@ record ClassTrace(
   }
 
   private Behaviour behaviour() {
-    var steps = ClassSteps.behaviour(path);
+    var steps = binding.behaviour(path);
     return repeated < 0
         ? steps
         : new Behaviour(steps.initial(), steps.moves(), OptionalInt.of(repeated));

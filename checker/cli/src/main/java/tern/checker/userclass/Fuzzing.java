@@ -71,7 +71,7 @@ final class Fuzzing {
                     directory.resolve(file + ".ndjson"),
                     NdjsonTrace.write(
                         protocol.head(),
-                        ClassSteps.behaviour(path(schedule)),
+                        protocol.behaviour(path(schedule)),
                         protocol.mayBeginElsewhere()));
               }
             }));

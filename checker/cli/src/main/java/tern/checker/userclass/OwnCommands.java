@@ -54,14 +54,7 @@ public final class OwnCommands {
                   "--until",
                   "--corpus",
                   "--network",
-                  "--output")),
-          "conform",
-          new Command(Conforming::conform, EXAMPLE, Set.of("--json", "--time", "--tlc", SPEC)),
-          "diff",
-          new Command(
-              Diffing::diff,
-              " org.example.Commit managers=2 managers=3 --class-path target/classes",
-              Set.of("--json", "--time", "--width")));
+                  "--output")));
 
   private OwnCommands() {}
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
-import tern.checker.value.Value;
 import tern.harness.StateMachine;
 import tern.tla.trace.Call;
 
@@ -15,12 +14,12 @@ import tern.tla.trace.Call;
 ///
 /// @param states by their numbers in the graph
 record TranslatedGraph(
-    StateGraph<Object, Object> graph, List<Value> states, Map<Value, Integer> numbers)
-    implements StateMachine<Value, Call> {
+    StateGraph<Object, Object> graph, List<Object> states, Map<Object, Integer> numbers)
+    implements StateMachine<Object, Object> {
 
   static TranslatedGraph of(StateGraph<Object, Object> graph) {
-    var states = new ArrayList<Value>();
-    var numbers = new HashMap<Value, Integer>();
+    var states = new ArrayList<Object>();
+    var numbers = new HashMap<Object, Integer>();
     for (int number = 0; number < graph.size(); number++) {
       var state = ClassSteps.state(graph.state(number));
       states.add(state);
@@ -30,18 +29,18 @@ record TranslatedGraph(
   }
 
   @Override
-  public Value initial() {
+  public Object initial() {
     return states.getFirst();
   }
 
   @Override
-  public List<Value> initialStates() {
+  public List<Object> initialStates() {
     return states.subList(0, graph.starts());
   }
 
   @Override
-  public List<Step<Value, Call>> steps(Value state) {
-    var steps = new ArrayList<Step<Value, Call>>();
+  public List<Step<Object, Object>> steps(Object state) {
+    var steps = new ArrayList<Step<Object, Object>>();
     graph.forEachStep(
         numbers.getOrDefault(state, StateGraph.INITIAL),
         (event, successor) -> steps.add(new Step<>(ClassSteps.call(event), states.get(successor))));
@@ -49,7 +48,7 @@ record TranslatedGraph(
   }
 
   @Override
-  public String action(Call event) {
-    return event.action();
+  public String action(Object event) {
+    return ((Call) event).action();
   }
 }

@@ -1,14 +1,19 @@
 package tern.checker.bind;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.diff.Change;
+import tern.checker.tlc.TlcJar;
+import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
@@ -54,6 +59,25 @@ public interface Binding<S, N, E> {
 
   /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
   CommandResult liveness(Limits limits);
+
+  /// Compares the state graph with that of the TLA+ spec.
+  ///
+  /// @param module the spec of a class, or null to look for it
+  CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module);
+
+  /// Returns the complete state graph, in a form that can be compared with another variant's.
+  default StateGraph<S, E> comparableGraph(Limits limits) {
+    return Search.all(name(), system(), List.of(), limits);
+  }
+
+  /// Translates a path to the values of the spec.
+  Behaviour behaviour(Path<S, E> path);
+
+  /// Explains a difference between the [#comparableGraph]s of this protocol and of `other`.
+  ///
+  /// @param labels the names of the two protocols, this one's first
+  /// @param first whether the reader has seen no other difference, and so needs a legend
+  TraceView view(Change<S, E> change, Binding<S, N, E> other, List<String> labels, boolean first);
 
   /// Returns the state graph for Graphviz; empty if it has too many states to draw.
   Optional<String> dot();
