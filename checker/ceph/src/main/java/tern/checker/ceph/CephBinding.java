@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
+import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
 import tern.checker.check.Case;
 import tern.checker.check.Conforming;
@@ -37,6 +40,9 @@ import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 import tern.checker.tlc.TlcJar;
+import tern.checker.value.Int;
+import tern.checker.value.Value;
+import tern.harness.Fault;
 import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.Repair;
@@ -50,6 +56,7 @@ import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
+import tern.words.codec.ModelCodec;
 import tern.words.format.Account;
 import tern.words.format.Dot;
 import tern.words.format.InForce;
@@ -156,6 +163,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
             CommandResult.text(report.lines())
                 + trace.get().map(it -> "\n" + it.diagram(paper)).orElse("");
     return new CommandResult(report::holds, text, report::json, trace, "");
+  }
+
+  @Override
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int times) {
+    return new CephFuzzTarget(this, situation, faults, times);
   }
 
   @Override
@@ -290,6 +302,29 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         : manifest()
             .entry(name())
             .map(entry -> entry.protocols().get(isSound() ? Protocol.SOUND : Protocol.SEED));
+  }
+
+  /// Returns this model with every budget multiplied. The header names the larger budgets, so that
+  /// a trace replays without `--scale`.
+  public CephBinding scaled(int scale) {
+    var set = new TreeMap<>(head.set());
+    var larger = config;
+    for (var name : ModelCodec.DEFAULTS.keySet()) {
+      if (name.startsWith("Max")
+          && config.constant(name) instanceof Int bound
+          && bound.number() > 0) {
+        int budget = Math.clamp((long) scale * bound.number(), 0, Integer.MAX_VALUE);
+        set.put(name, String.valueOf(budget));
+        larger = larger.with(name, Value.of(budget));
+      }
+    }
+    return with(larger, set, null);
+  }
+
+  /// Returns this model with other constants, and a header that names them and a violation.
+  CephBinding with(Config changed, SortedMap<String, String> set, @Nullable String violates) {
+    var header = new TraceHead(head.model(), head.protocol(), head.repairs(), set, violates);
+    return new CephBinding(file, changed, file.model(changed), header);
   }
 
   /// Whether the protocol `sound` was asked for.

@@ -2,6 +2,7 @@ package tern.checker.ceph;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import tern.checker.bind.TraceView;
 import tern.harness.Paper;
 import tern.tla.trace.NdjsonTrace;
@@ -13,7 +14,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of Ceph's protocol with its explanation.
-public record CephTrace(Account account) implements TraceView {
+///
+/// @param drawing draws the sequence diagram
+public record CephTrace(Account account, Function<Paper, String> drawing) implements TraceView {
+  /// Creates a trace with the usual diagram.
+  public CephTrace(Account account) {
+    this(account, paper -> TraceFormat.TERMINAL.text(account, "", paper));
+  }
+
   @Override
   public boolean violates() {
     return account.ending().bad();
@@ -31,7 +39,7 @@ public record CephTrace(Account account) implements TraceView {
 
   @Override
   public String diagram(Paper paper) {
-    return TraceFormat.TERMINAL.text(account, "", paper);
+    return drawing.apply(paper);
   }
 
   @Override

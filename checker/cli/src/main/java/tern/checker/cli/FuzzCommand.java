@@ -1,12 +1,11 @@
 package tern.checker.cli;
 
-import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,14 +16,10 @@ import tern.checker.check.Units;
 import tern.checker.engine.fuzz.Plan;
 import tern.checker.large.Size;
 import tern.checker.model.ModelFile;
-import tern.checker.value.Int;
-import tern.checker.value.Value;
 import tern.tla.OutputFile;
+import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
-import tern.words.codec.ModelCodec;
-import tern.words.situation.Situation;
-import tern.words.situation.Vocabulary;
 
 /// `tern fuzz`: message orders at random.
 @Command(
@@ -41,7 +36,7 @@ import tern.words.situation.Vocabulary;
       "  tern fuzz --ranks 128 --directories 100000 --clients 1000",
       "  tern fuzz --findings",
     })
-final class FuzzCommand extends Subcommand {
+final class FuzzCommand extends BindingCommand {
   private static final int MOST_SCALE = 1_000_000;
 
   @Parameters(
@@ -74,29 +69,27 @@ final class FuzzCommand extends Subcommand {
 
   @Mixin private LargeOptions large = new LargeOptions();
 
-  @Mixin(name = FuzzOptions.NAME)
-  private FuzzOptions options = new FuzzOptions();
+  @Mixin private FuzzOptions options = new FuzzOptions();
 
   @Mixin private ModelOptions models = new ModelOptions();
 
   @Override
   boolean run() {
     Units.within("--scale", scale, 1, MOST_SCALE);
-    var out = out();
     if (findings) {
       allowOnly("--findings", "--events --scheduler --json");
-      return FindingsTrials.run(words, options, out);
+      return FindingsTrials.run(words, options, out());
     }
     OutputFile.checkAny(log);
-    boolean found =
-        large
-            .size()
-            .map(size -> finds(size, out))
-            .orElseGet(() -> FuzzOptions.withCorpus(() -> finds(out)));
-    return !found;
+    try {
+      return !large.size().map(this::findsInCluster).orElseGet(this::findsInModels);
+    } catch (UncheckedIOException e) { // from the corpus
+      throw new UserError(
+          e.getMessage() + ": " + TextFiles.reason(Objects.requireNonNull(e.getCause())), e);
+    }
   }
 
-  private boolean finds(Size size, PrintWriter out) {
+  private boolean findsInCluster(Size size) {
     if (!words.isEmpty()) {
       throw new UserError("--ranks generates a cluster: it goes without " + words.getFirst());
     }
@@ -104,17 +97,13 @@ final class FuzzCommand extends Subcommand {
         "--ranks",
         "--directories --clients --check-every --protocol --repair --set --time --events --random-seed --steps --until --output --log --json");
     var _ = options.output();
-    var run =
-        new LargeRun(models.generate(size, TraceHead.UNKNOWN), options, large.checkEvery(), out);
-    boolean found = run.run(err());
-    if (log != null) {
-      OutputFile.write(log, run.log());
-    }
-    return found;
+    return new LargeRun(models.generate(size, TraceHead.UNKNOWN), options, large.checkEvery(), this)
+        .run(log);
   }
 
-  private boolean finds(PrintWriter out) {
+  private boolean findsInModels() {
     var names = names();
+    requireSingleClass(names);
     if ((log != null || replay != null) && names.size() > 1) {
       throw new UserError((log != null ? "--log" : "--replay") + " is for one model");
     }
@@ -122,26 +111,27 @@ final class FuzzCommand extends Subcommand {
       throw new UserError("--log goes without --network: the spec has no such steps");
     }
     var plan = options.plan(names.size(), Plan.STEPS);
-    var text = String.join(" ", words.subList(names.size(), words.size()));
+    var situation = String.join(" ", words.subList(names.size(), words.size()));
     // Every mistake is reported before the first model takes its time.
-    var runs = new ArrayList<Supplier<FuzzRun>>();
+    var runs = new ArrayDeque<FuzzRun>();
     for (var name : new LinkedHashSet<>(names)) {
-      var chosen = scaled(models.choose(name));
-      var situation = text.isEmpty() ? null : situation(text, chosen);
-      runs.add(() -> new FuzzRun(chosen, situation, options, plan, scale, out));
+      var binding = bind(models, name);
+      runs.add(
+          new FuzzRun(
+              scale == 1 ? binding : ((CephBinding) binding).scaled(scale),
+              situation,
+              scale,
+              options,
+              this));
     }
     if (replay != null) {
-      allowOnly("--replay", "--protocol --repair --set --scale --network");
-      return runs.getFirst().get().replay(replay);
+      allowOnly("--replay", "--protocol --repair --set --scale --network --class-path");
+      return runs.remove().replay(replay);
     }
     var _ = options.output();
     boolean found = false;
-    for (int i = 0; i < runs.size() && !(found && options.untilFirst()); i++) {
-      var run = runs.get(i).get();
-      found |= run.run(err());
-      if (log != null) {
-        OutputFile.write(log, run.log());
-      }
+    while (!runs.isEmpty() && !(found && options.untilFirst())) {
+      found |= runs.remove().run(plan, log);
     }
     return found;
   }
@@ -159,35 +149,5 @@ final class FuzzCommand extends Subcommand {
     return String.join(" ", words.subList(end, words.size())).contains(" ")
         ? words.subList(0, end)
         : words;
-  }
-
-  private static Situation situation(String text, CephBinding chosen) {
-    try {
-      return Situation.parse(text, Vocabulary.of(chosen.model()));
-    } catch (Situation.BadSituation e) {
-      throw new UserError(e.getMessage() + " (see tern find --help)", e);
-    }
-  }
-
-  /// The head names each larger budget, so that a trace replays without `--scale`.
-  private CephBinding scaled(CephBinding chosen) {
-    var head = chosen.head();
-    var set = new TreeMap<>(head.set());
-    var config = chosen.config();
-    for (var name : ModelCodec.DEFAULTS.keySet()) {
-      if (scale > 1
-          && name.startsWith("Max")
-          && config.constant(name) instanceof Int bound
-          && bound.number() > 0) {
-        int larger = Math.clamp((long) scale * bound.number(), 0, Integer.MAX_VALUE);
-        set.put(name, String.valueOf(larger));
-        config = config.with(name, Value.of(larger));
-      }
-    }
-    return new CephBinding(
-        chosen.file(),
-        config,
-        chosen.file().model(config),
-        new TraceHead(head.model(), head.protocol(), head.repairs(), set, null));
   }
 }

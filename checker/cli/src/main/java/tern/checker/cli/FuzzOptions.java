@@ -1,7 +1,6 @@
 package tern.checker.cli;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.engine.Strategy;
@@ -19,10 +17,7 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 
 /// The options of `fuzz` that mean the same for every protocol.
-public final class FuzzOptions {
-  /// Its name among the mixins of the command.
-  public static final String NAME = "fuzzing";
-
+final class FuzzOptions {
   private static final Duration TIME = Duration.ofSeconds(30);
 
   private enum Until {
@@ -95,7 +90,7 @@ public final class FuzzOptions {
   private boolean json;
 
   /// The plan for one of so many models; `longest` is the default for `--steps`.
-  public Plan plan(int models, int longest) {
+  Plan plan(int models, int longest) {
     seed = seed == null ? Plan.drawSeed() : seed;
     var all = Objects.requireNonNullElse(time, events == null ? TIME : Durations.ENDLESS);
     try {
@@ -115,15 +110,15 @@ public final class FuzzOptions {
     return events == null ? otherwise : events;
   }
 
-  public boolean untilFirst() {
+  boolean untilFirst() {
     return until == Until.FIRST;
   }
 
-  public List<Fault> faults() {
+  List<Fault> faults() {
     return faults.stream().distinct().sorted().toList();
   }
 
-  public boolean json() {
+  boolean json() {
     return json;
   }
 
@@ -131,7 +126,7 @@ public final class FuzzOptions {
   ///
   /// @param keys the settings as each release has written them, latest first. The first whose
   ///   directory exists is used; if there is none, the first one's is created.
-  public Optional<Path> corpus(String model, List<?> keys) {
+  Optional<Path> corpus(String model, List<?> keys) {
     if (corpus == null) {
       return Optional.empty();
     }
@@ -147,12 +142,12 @@ public final class FuzzOptions {
   }
 
   /// Where violations go, created if it is missing.
-  public Optional<Path> output() {
+  Optional<Path> output() {
     return Optional.ofNullable(output).map(FuzzOptions::directory);
   }
 
   /// The name of the files of a violation.
-  public static String fileName(String... words) {
+  static String fileName(String... words) {
     return String.join(" ", words).strip().replaceAll("\\W+", "-");
   }
 
@@ -169,16 +164,6 @@ public final class FuzzOptions {
               + ": "
               + (Files.exists(path) ? "it is no directory" : TextFiles.reason(e)),
           e);
-    }
-  }
-
-  /// Does some work with a corpus, whose errors the user can put right.
-  public static <T> T withCorpus(Supplier<T> work) {
-    try {
-      return work.get();
-    } catch (UncheckedIOException e) {
-      throw new UserError(
-          e.getMessage() + ": " + TextFiles.reason(Objects.requireNonNull(e.getCause())), e);
     }
   }
 }

@@ -1,86 +1,67 @@
 package tern.checker.cli;
 
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.CephBinding;
-import tern.checker.engine.fuzz.Plan;
 import tern.checker.findings.Findings;
 import tern.checker.fuzz.EventLog;
 import tern.checker.large.LargeFuzz;
 import tern.checker.large.LargeTrace;
-import tern.harness.Paper;
-import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.OutputFile;
 import tern.tla.trace.NdjsonTrace;
-import tools.jackson.databind.node.ObjectNode;
 
-/// A run of `fuzz` on a generated cluster, and its report.
-final class LargeRun {
-  private final CephBinding chosen;
-  private final FuzzOptions options;
-  private final Plan plan;
-  private final Cluster initial;
-  private final LargeFuzz fuzz;
-  private final PrintWriter out;
-
-  LargeRun(CephBinding chosen, FuzzOptions options, int checkEvery, PrintWriter out) {
-    this.chosen = chosen;
-    this.options = options;
-    this.out = out;
-    this.plan = options.plan(1, LargeFuzz.STEPS);
-    this.initial = Cluster.initial(chosen.model());
-    this.fuzz = new LargeFuzz(chosen.model(), initial, plan, checkEvery);
-  }
-
+/// A run of `fuzz` on a generated cluster.
+///
+/// @param checkEvery the number of steps of a rank between two checks of the invariants
+record LargeRun(CephBinding ceph, FuzzOptions options, int checkEvery, Subcommand command) {
   /// Fuzzes and reports; returns whether something was found.
-  boolean run(PrintWriter err) {
-    (options.json() ? err : out).println(FuzzRun.heading(chosen, plan));
-    try (var meter = new FuzzMeter(fuzz::events, err)) {
-      fuzz.run(() -> {
-        meter.show(() -> fuzz.violations().size() + " found");
-        return options.untilFirst() && !fuzz.violations().isEmpty();
-      });
-    }
+  ///
+  /// @param log the file for the longest walk, or null
+  boolean run(@Nullable Path log) {
+    var plan = options.plan(1, LargeFuzz.STEPS);
+    var initial = Cluster.initial(ceph.model());
+    var fuzz = new LargeFuzz(ceph.model(), initial, plan, checkEvery);
+    var report = new FuzzReport(ceph, plan, options, command, fuzz::events);
+    fuzz.run(() -> {
+      report.show(() -> fuzz.violations().size() + " found");
+      return options.untilFirst() && !fuzz.violations().isEmpty();
+    });
+    report.stopClock();
     fuzz.checkWhole();
-    var json = FuzzRun.json(chosen, plan).put("events", fuzz.events()).put("walks", fuzz.walks());
-    var violations = json.putArray("violations");
-    var lines = new ArrayList<>(List.of(fuzz.violations().isEmpty() ? "Nothing found." : ""));
     fuzz.violations().entrySet().stream()
         .limit(options.untilFirst() ? 1 : Long.MAX_VALUE)
-        .forEach(it -> report(it.getKey(), it.getValue(), violations.addObject(), lines));
-    lines.add("%,d events in %,d walks".formatted(fuzz.events(), fuzz.walks()));
-    out.println(options.json() ? json : String.join("\n", lines));
-    return !violations.isEmpty();
-  }
-
-  private void report(String name, List<Event> walk, ObjectNode json, List<String> lines) {
-    var trace = new LargeTrace(chosen.model(), initial, name, walk);
-    trace.reduce();
-    var repair = trace.repair(Findings.of(ModelOptions.spec()).all());
-    json.put("property", name)
-        .put("repair", repair.orElse(null))
-        .put("steps", trace.events().size());
-    json.putArray("trace").addAll(NdjsonTrace.steps(EventLog.stateless(trace.events())));
-    lines.add("✗ %s: %,d steps (from %,d)".formatted(name, trace.events().size(), walk.size()));
-    repair.ifPresent(it -> lines.add("  removed by: " + it));
-    var output = options.output();
-    if (output.isPresent()) {
-      var file =
-          output.get().resolve(FuzzOptions.fileName(String.valueOf(chosen.head().model()), name));
-      OutputFile.write(Path.of(file + ".ndjson"), EventLog.text(chosen.head(), trace.events()));
-      OutputFile.write(Path.of(file + ".txt"), trace.diagram(_ -> repair, Paper.PLAIN));
-      json.put("file", file + ".ndjson");
-      lines.add("  " + file + ".ndjson");
-    } else if (!options.json()) {
-      new FormatOptions().print(paper -> trace.diagram(_ -> repair, paper), out);
+        .forEach(it ->
+            add(
+                it.getKey(),
+                new LargeTrace(ceph.model(), initial, it.getKey(), it.getValue()),
+                report));
+    boolean found = report.finish(fuzz.walks(), "", List.of());
+    if (log != null) {
+      OutputFile.write(log, EventLog.text(ceph.head(), fuzz.longest()));
     }
+    return found;
   }
 
-  /// The longest walk as a trace.
-  String log() {
-    return EventLog.text(chosen.head(), fuzz.longest());
+  private void add(String name, LargeTrace trace, FuzzReport report) {
+    var walked = "(from %,d)".formatted(trace.events().size());
+    trace.reduce();
+    var events = trace.events();
+    var repair = trace.repair(Findings.of(ModelOptions.spec()).all());
+    var stem = FuzzOptions.fileName(String.valueOf(ceph.head().model()), name);
+    var file =
+        report.publish(
+            stem,
+            paper -> trace.diagram(_ -> repair, paper),
+            ".ndjson",
+            () -> EventLog.text(ceph.head(), events));
+    report.add(
+        name,
+        repair.orElse(""),
+        events.size(),
+        walked,
+        file,
+        () -> NdjsonTrace.steps(EventLog.stateless(events)));
   }
 }

@@ -17,7 +17,6 @@ import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tern.checker.engine.CheckpointException;
 import tern.checker.model.Manifest.Protocol;
-import tern.checker.userclass.OwnCommands;
 import tern.harness.OneLine;
 import tern.harness.Plain;
 import tern.kernel.Repair;
@@ -143,7 +142,7 @@ public final class Main {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e)))
         .setExecutionExceptionHandler((e, command, _) -> main.failure(command, e));
-    return OwnCommands.addTo(tern);
+    return tern;
   }
 
   /// Runs a command, [#DEFAULT_COMMAND] when `args` name none; returns the exit code.

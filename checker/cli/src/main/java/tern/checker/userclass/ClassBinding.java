@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
+import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.Search;
 import tern.checker.bind.TraceView;
 import tern.checker.engine.ExploreProgress;
@@ -27,6 +28,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.harness.Check;
+import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
@@ -168,6 +170,11 @@ public record ClassBinding(
             .toList();
     return new ClassResult(this, wanted, new Result<>(graph, wanted.size(), violations))
         .forCommand();
+  }
+
+  @Override
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int times) {
+    return new ClassFuzzTarget(this, situation, faults, times);
   }
 
   @Override

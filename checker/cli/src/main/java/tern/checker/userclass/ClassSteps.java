@@ -12,6 +12,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
+import tern.harness.Unreliable;
 import tern.harness.Walk;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
@@ -30,6 +31,9 @@ final class ClassSteps {
   static Call call(Object event) {
     if (event instanceof Call translated) {
       return translated;
+    }
+    if (event instanceof Unreliable.OfProtocol<?>(var wrapped, _)) {
+      return call(wrapped);
     }
     if (event instanceof Record call) {
       return new Call(call.getClass().getSimpleName(), NAMES.fields(call));

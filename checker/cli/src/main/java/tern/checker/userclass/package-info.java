@@ -1,10 +1,7 @@
-/// The commands for a protocol that is a class of the user's: `tern explore org.example.Commit`.
+/// A protocol that is a user's class, as in `tern explore org.example.Commit`.
 ///
-/// ```text
-/// command line ──OwnCommands──▶ Request ──▶ Exploring, Finding, Conforming, Replaying
-///                                  │
-/// class, --set ──ClassPath, Components──▶ ClassBinding
-/// ```
+/// [tern.checker.userclass.ClassPath] loads the class, `Components` creates an instance from the
+/// values of `--set`, and [tern.checker.userclass.ClassBinding] presents it to the commands.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

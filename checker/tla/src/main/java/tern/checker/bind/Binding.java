@@ -13,6 +13,7 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change;
 import tern.checker.tlc.TlcJar;
+import tern.harness.Fault;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
@@ -64,6 +65,12 @@ public interface Binding<S, N, E> {
   ///
   /// @param module the spec of a class, or null to look for it
   CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module);
+
+  /// Prepares a run of the fuzzer.
+  ///
+  /// @param situation the predicate to look for instead of violations; empty for none
+  /// @param faults the faults that the network may cause, up to `times` in a trace
+  FuzzTarget fuzz(String situation, List<Fault> faults, int times);
 
   /// Returns the complete state graph, in a form that can be compared with another variant's.
   default StateGraph<S, E> comparableGraph(Limits limits) {

@@ -1,0 +1,158 @@
+package tern.checker.ceph;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tern.checker.bind.FuzzTarget;
+import tern.checker.bind.TraceView;
+import tern.checker.engine.Question;
+import tern.checker.engine.Subject;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.Causes;
+import tern.checker.engine.fuzz.Triage;
+import tern.checker.explore.Member;
+import tern.checker.findings.Findings;
+import tern.checker.fuzz.ClusterTarget;
+import tern.checker.fuzz.CorpusKeys;
+import tern.checker.fuzz.EventLog;
+import tern.checker.fuzz.FaultyTarget;
+import tern.checker.fuzz.Reach;
+import tern.checker.fuzz.Target;
+import tern.checker.model.Installation;
+import tern.checker.value.Str;
+import tern.harness.Fault;
+import tern.harness.OneLine;
+import tern.harness.Paper;
+import tern.kernel.cluster.Cluster;
+import tern.words.causality.Breach;
+import tern.words.format.Diagram;
+import tern.words.why.Ending;
+import tern.words.why.Endings;
+import tools.jackson.databind.node.ObjectNode;
+
+/// One of Ceph's models, prepared for the fuzzer.
+final class CephFuzzTarget implements FuzzTarget {
+  private final CephBinding ceph;
+  private final boolean seeksSituation;
+  private final @Nullable Reach reach;
+  private final Target target;
+
+  CephFuzzTarget(CephBinding ceph, String situation, List<Fault> faults, int times) {
+    this.ceph = ceph;
+    this.seeksSituation = !situation.isEmpty();
+    List<Question<Cluster, Member>> questions =
+        seeksSituation
+            ? List.of(
+                Question.ofState(
+                    situation, Question.Kind.INVARIANT, ceph.situation(situation).negate()))
+            : ClusterTarget.properties(ceph.model());
+    this.reach =
+        ceph.expected()
+            .filter(_ -> faults.isEmpty())
+            .map(it -> Reach.of(Installation.manifest().entry(ceph.name()).orElseThrow(), it))
+            .orElse(null);
+    this.target =
+        faults.isEmpty()
+            ? new ClusterTarget(ceph.model(), questions, reach == null ? null : reach.census())
+            : new FaultyTarget(ceph.model(), questions, faults, times);
+  }
+
+  @Override
+  public Subject subject() {
+    return target.subject();
+  }
+
+  @Override
+  public Triage triage() {
+    var causes =
+        seeksSituation ? Causes.NONE : target.causes(Findings.of(Installation.spec()).all());
+    return new Triage(subject(), causes, target.searchLimit());
+  }
+
+  @Override
+  public List<?> corpusKeys() {
+    return CorpusKeys.of(ceph.config().constants());
+  }
+
+  @Override
+  public String fileName() {
+    return ceph.name();
+  }
+
+  @Override
+  public TraceView view(String name, String cause, List<String> schedule) {
+    var behaviour = target.behaviour(schedule);
+    var otherwise = "After %d steps: %s".formatted(schedule.size(), OneLine.of(name));
+    if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
+      var ending = Endings.at(behaviour.last(), faulty.breaches(schedule), Endings.Repairs.NONE);
+      var account =
+          ceph.view(behaviour, ending.bad() ? ending : new Ending(false, otherwise)).account();
+      var story = faulty.story(schedule);
+      return new CephTrace(
+          account, paper -> Diagram.of(story, account.legend(), account.ending(), paper));
+    }
+    Endings.Repairs repairs =
+        violated -> Optional.of(cause).filter(it -> !it.isEmpty() && violated.equals(name));
+    var violating =
+        ceph.with(
+            ceph.config(), ceph.head().set(), Breach.named(name).map(Breach::name).orElse(null));
+    return violating.view(behaviour, Endings.of(ceph.model(), behaviour, repairs, otherwise));
+  }
+
+  @Override
+  public String log(List<String> schedule) {
+    return EventLog.text(ceph.head(), ((ClusterTarget) target).events(schedule));
+  }
+
+  @Override
+  public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
+    if (reach == null) {
+      return target instanceof ClusterTarget && campaign.isSaturated()
+          ? List.of(
+              "Walks have long found nothing novel: tern explore may complete, and miss nothing.")
+          : List.of();
+    }
+    var coverage = json.putObject("coverage");
+    coverage.put("states", reach.census().states()).put("distinct", reach.searched().distinct());
+    coverage
+        .put("steps", reach.census().steps())
+        .put("transitions", reach.searched().transitions());
+    reach.never(campaign).forEach(coverage.putArray("never")::add);
+    var lines = new ArrayList<String>();
+    if (!early) {
+      lines.addAll(Paper.wrap("Reached " + reach.text(campaign) + ".", Paper.LEAST, 2));
+    }
+    var advice =
+        "This model has %,d states: tern %s does better, it misses none. Fuzzing is for larger bounds, such as --scale 3."
+            .formatted(reach.searched().distinct(), seeksSituation ? "find" : "explore");
+    lines.addAll(Paper.wrap(advice, Paper.LEAST, 0));
+    return lines;
+  }
+
+  @Override
+  public String progress(Campaign campaign) {
+    return reach == null ? FuzzTarget.super.progress(campaign) : reach.text(campaign);
+  }
+
+  @Override
+  public boolean isExhausted() {
+    return reach != null && reach.isAll();
+  }
+
+  @Override
+  public void writeTest(Path directory, String name, TraceView trace) {
+    if (ceph.config().constant("Shape") instanceof Str) {
+      var camel =
+          Pattern.compile("-+(.?)")
+              .matcher("-" + name)
+              .replaceAll(it -> it.group(1).toUpperCase(Locale.ROOT));
+      var test = new TestFile(directory.resolve("Fuzz" + camel + "Test.java"));
+      test.add(ceph, ((CephTrace) trace).account().behaviour());
+      test.write();
+    }
+  }
+}

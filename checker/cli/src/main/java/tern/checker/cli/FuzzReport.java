@@ -1,0 +1,130 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import tern.checker.bind.Binding;
+import tern.checker.check.Units;
+import tern.checker.engine.fuzz.Plan;
+import tern.harness.OneLine;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.tla.OutputFile;
+import tern.tla.Progress;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The report of one run of the fuzzer, as text or JSON. Lines that depend on the clock go to the
+/// standard error, so that the standard output of a run can be repeated.
+final class FuzzReport {
+  /// The report as JSON, to which a run adds the fields that only it has.
+  final ObjectNode json = JsonNodeFactory.instance.objectNode();
+
+  private final FuzzOptions options;
+  private final Subcommand command;
+  private final LongSupplier events;
+  private final Progress progress = new Progress();
+  private final long begin = System.nanoTime();
+  private final List<String> lines = new ArrayList<>();
+  private final List<ObjectNode> violations = new ArrayList<>();
+
+  /// Prints the heading and starts the clock.
+  ///
+  /// @param events returns the number of steps taken so far
+  FuzzReport(
+      Binding<?, ?, ?> binding,
+      Plan plan,
+      FuzzOptions options,
+      Subcommand command,
+      LongSupplier events) {
+    this.options = options;
+    this.command = command;
+    this.events = events;
+    var model = String.valueOf(binding.head().model());
+    var title = model + binding.title().substring(binding.name().length());
+    (options.json() ? command.err() : command.out())
+        .println(Plain.of("Fuzzing %s, --random-seed %d".formatted(title, plan.seed())));
+    binding.head().set().forEach(binding.identify(json).put("model", model).putObject("set")::put);
+    json.put("randomSeed", plan.seed()).put("threads", plan.threads());
+  }
+
+  /// Shows the rate and `status` on the terminal.
+  void show(Supplier<String> status) {
+    progress.show(() -> rate() + ", " + status.get());
+  }
+
+  /// Prints the time and the rate of the run.
+  void stopClock() {
+    progress.close();
+    if (events.getAsLong() > 0) {
+      command.err().println(rate());
+    }
+  }
+
+  private String rate() {
+    double seconds = (System.nanoTime() - begin) / 1e9;
+    return "%s, %,.0f events/s".formatted(Units.time(seconds), events.getAsLong() / seconds);
+  }
+
+  /// Prints the diagram of a violation. With `--output`, writes the diagram and the trace instead,
+  /// and returns the file of the trace.
+  Optional<Path> publish(
+      String name, Function<Paper, String> diagram, String suffix, Supplier<String> trace) {
+    progress.clear();
+    var directory = options.output();
+    if (directory.isPresent()) {
+      OutputFile.write(directory.get().resolve(name + ".txt"), diagram.apply(Paper.PLAIN));
+      OutputFile.write(directory.get().resolve(name + suffix), trace.get());
+    } else if (!options.json()) {
+      new FormatOptions().print(paper -> "\n" + diagram.apply(paper), command.out());
+    }
+    return directory.map(it -> it.resolve(name + suffix));
+  }
+
+  /// Adds a violation to the summary, and returns its JSON object.
+  ///
+  /// @param repair the repair that removes the violation; empty if none is known
+  /// @param details the text after the number of steps
+  ObjectNode add(
+      String name,
+      String repair,
+      int steps,
+      String details,
+      Optional<Path> file,
+      Supplier<List<ObjectNode>> trace) {
+    var object = json.objectNode().put("property", name);
+    object.put("repair", repair.isEmpty() ? null : repair).put("steps", steps);
+    lines.add("✗ %s: %,d steps %s".formatted(OneLine.of(name), steps, details));
+    if (!repair.isEmpty()) {
+      lines.add("  removed by: " + repair);
+    }
+    file.ifPresent(it -> lines.add("  " + it));
+    file.ifPresent(it -> object.put("file", it.toString()));
+    if (options.json()) {
+      object.putArray("trace").addAll(trace.get());
+    }
+    violations.add(object);
+    return object;
+  }
+
+  /// Prints the summary; returns whether it has a violation.
+  ///
+  /// @param more the text after the number of walks
+  /// @param notes the last lines
+  boolean finish(long walks, String more, List<String> notes) {
+    json.put("events", events.getAsLong())
+        .put("walks", walks)
+        .putArray("violations")
+        .addAll(violations);
+    lines.addFirst(violations.isEmpty() ? "Nothing found." : "");
+    var found = violations.isEmpty() ? "" : ": " + violations.size() + " violated";
+    lines.add("%,d events in %,d walks%s%s".formatted(events.getAsLong(), walks, more, found));
+    lines.addAll(notes);
+    command.print(options.json() ? List.of(json.toString()) : lines);
+    return !violations.isEmpty();
+  }
+}

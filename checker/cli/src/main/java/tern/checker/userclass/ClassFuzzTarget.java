@@ -1,0 +1,123 @@
+package tern.checker.userclass;
+
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tern.checker.bind.FuzzTarget;
+import tern.checker.bind.TraceView;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
+import tern.checker.engine.Subject;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.Causes;
+import tern.checker.engine.fuzz.Found;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.Triage;
+import tern.harness.Fault;
+import tern.harness.Fuzz;
+import tern.harness.Paper;
+import tern.harness.Property;
+import tern.harness.Property.Kind;
+import tern.harness.Unreliable;
+import tern.harness.Walk;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A user's class, prepared for the fuzzer.
+final class ClassFuzzTarget implements FuzzTarget {
+  private final ClassBinding plain;
+  private final ClassBinding binding;
+  private final List<String> goals;
+  private final Set<String> unreached;
+  private final Subject subject;
+
+  @SuppressWarnings("unchecked") // the network passes the class's values through unchanged
+  ClassFuzzTarget(ClassBinding plain, String situation, List<Fault> faults, int times) {
+    NodeSystem<Object, ?, ?, ?> system =
+        faults.isEmpty()
+            ? plain.system()
+            : Unreliable.of(plain.system(), times, faults.toArray(Fault[]::new));
+    this.plain = plain;
+    this.binding =
+        new ClassBinding(
+            plain.name(),
+            plain.classPath(),
+            plain.set(),
+            (NodeSystem<Object, Object, Object, Object>) system);
+    this.goals = plain.properties(Kind.SOMETIMES).map(Property::name).toList();
+    this.unreached = new LinkedHashSet<>(goals);
+    // A goal or a situation is reached where its negation is violated.
+    var fuzz = Fuzz.of(system);
+    plain
+        .properties(Kind.SOMETIMES)
+        .forEach(it -> fuzz.check(Property.always(it.name(), it.test().negate())));
+    if (!situation.isEmpty()) {
+      fuzz.check(Property.always(situation, plain.situation(situation).negate()));
+    }
+    this.subject = fuzz.sampler().subject();
+  }
+
+  @Override
+  public Subject subject() {
+    return subject;
+  }
+
+  @Override
+  public Triage triage() {
+    return new Triage(subject, Causes.NONE, Shrinker.STATES);
+  }
+
+  @Override
+  public List<?> corpusKeys() {
+    return List.of(plain.set());
+  }
+
+  @Override
+  public String fileName() {
+    return plain.simpleName();
+  }
+
+  @Override
+  public TraceView view(String name, String cause, List<String> steps) {
+    var schedule = Fuzz.of(binding.system()).replay(steps);
+    var states = schedule.states();
+    var taken =
+        IntStream.range(1, states.size())
+            .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
+    var path = new Path<>(states.getFirst(), taken.toList());
+    // A schedule prints its diagram, then its violations and the call that replays it.
+    long drawn = Walk.along(binding.system(), path).diagram(-1, Paper.PLAIN).lines().count();
+    var conclusion = schedule.toString().lines().skip(drawn).toList();
+    return new ClassTrace(binding, path, -1, !schedule.holds(), conclusion);
+  }
+
+  @Override
+  public String log(List<String> schedule) {
+    return view("", "", schedule).ndjson();
+  }
+
+  @Override
+  public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
+    unreached.forEach(json.putArray("unreached")::add);
+    var liveness = plain.properties(Kind.EVENTUALLY).map(Property::name).toList();
+    return Stream.of(
+            "Not reached: " + String.join(", ", unreached),
+            "Liveness is not checked: " + String.join(", ", liveness))
+        .filter(line -> !line.endsWith(": "))
+        .toList();
+  }
+
+  @Override
+  public boolean reachesGoal(String name) {
+    unreached.remove(name);
+    return goals.contains(name);
+  }
+
+  @Override
+  public Comparator<Found> order() {
+    return Comparator.comparing(Found::name);
+  }
+}
