@@ -20,11 +20,30 @@ public final class JUnitXml {
     this.xml = xml;
   }
 
+  /// The test cases of one model or class.
+  ///
+  /// @param className the name under which a build server groups the cases
+  public record Suite(String name, String className, double seconds, List<PropertyCase> cases) {}
+
+  /// Returns the XML with a suite for each report.
   public static String of(List<Report> reports) {
+    return ofSuites(reports.stream().map(JUnitXml::suite).toList());
+  }
+
+  private static Suite suite(Report report) {
+    var work = report.work();
+    return new Suite(
+        work.model() + " under " + work.protocol(),
+        work.model() + "." + work.protocol(),
+        report.seconds(),
+        PropertyCase.of(report));
+  }
+
+  public static String ofSuites(List<Suite> suites) {
     var text = new StringWriter();
     try {
       var xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
-      new JUnitXml(xml).suites(reports);
+      new JUnitXml(xml).write(suites);
       xml.close();
     } catch (XMLStreamException e) {
       throw new IllegalStateException(e);
@@ -32,34 +51,29 @@ public final class JUnitXml {
     return text + "\n";
   }
 
-  private void suites(List<Report> reports) throws XMLStreamException {
-    var cases = reports.stream().map(PropertyCase::of).toList();
+  private void write(List<Suite> suites) throws XMLStreamException {
     xml.writeStartDocument("UTF-8", "1.0");
     line(0);
     xml.writeStartElement("testsuites");
     attribute("name", "tern check");
     totals(
-        cases.stream().flatMap(List::stream).toList(),
-        reports.stream().mapToDouble(Report::seconds).sum());
-    for (int i = 0; i < reports.size(); i++) {
-      suite(reports.get(i), cases.get(i));
+        suites.stream().flatMap(suite -> suite.cases().stream()).toList(),
+        suites.stream().mapToDouble(Suite::seconds).sum());
+    for (var suite : suites) {
+      line(1);
+      xml.writeStartElement("testsuite");
+      attribute("name", suite.name());
+      totals(suite.cases(), suite.seconds());
+      attribute("skipped", count(suite.cases(), Outcome.SKIPPED));
+      for (var property : suite.cases()) {
+        testCase(suite, property);
+      }
+      line(1);
+      xml.writeEndElement();
     }
     line(0);
     xml.writeEndElement();
     xml.writeEndDocument();
-  }
-
-  private void suite(Report report, List<PropertyCase> cases) throws XMLStreamException {
-    line(1);
-    xml.writeStartElement("testsuite");
-    attribute("name", report.work().model() + " under " + report.work().protocol());
-    totals(cases, report.seconds());
-    attribute("skipped", count(cases, Outcome.SKIPPED));
-    for (var property : cases) {
-      testCase(report, property, property.equals(cases.getLast()) ? report.seconds() : 0);
-    }
-    line(1);
-    xml.writeEndElement();
   }
 
   private void totals(List<PropertyCase> cases, double seconds) throws XMLStreamException {
@@ -82,13 +96,12 @@ public final class JUnitXml {
     return Long.toString(cases.stream().filter(it -> it.outcome() == outcome).count());
   }
 
-  private void testCase(Report report, PropertyCase property, double seconds)
-      throws XMLStreamException {
+  private void testCase(Suite suite, PropertyCase property) throws XMLStreamException {
     line(2);
     xml.writeStartElement("testcase");
-    attribute("classname", report.work().model() + "." + report.work().protocol());
+    attribute("classname", suite.className());
     attribute("name", property.name());
-    time(seconds);
+    time(property.equals(suite.cases().getLast()) ? suite.seconds() : 0);
     switch (property.outcome()) {
       case PASSED -> {
         if (!property.message().isEmpty()) {

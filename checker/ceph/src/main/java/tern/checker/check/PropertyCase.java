@@ -9,14 +9,14 @@ import tern.checker.model.Manifest;
 ///
 /// @param name the property's or the assertion's
 /// @param message why it is so; may be empty if it has passed
-record PropertyCase(String name, Outcome outcome, String message) {
+public record PropertyCase(String name, Outcome outcome, String message) {
   /// What is said of everything that is no single property.
   private static final String WHOLE = "as the manifest says";
 
   private static final String NO_ASSERTION = "NoAssertionInv";
 
   /// How it went.
-  enum Outcome {
+  public enum Outcome {
     PASSED,
     FAILURE,
     ERROR,

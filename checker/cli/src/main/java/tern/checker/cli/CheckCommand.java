@@ -3,6 +3,7 @@ package tern.checker.cli;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,6 +26,8 @@ import tern.checker.check.Verdict;
 import tern.checker.check.Violation;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
+import tern.checker.userclass.ClassBinding;
+import tern.checker.userclass.ClassCheck;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.OutputFile;
@@ -53,7 +56,7 @@ import tern.tla.UserError;
       "  tern check --all --shard 3/16 --fresh   a sixteenth of all models, ignoring the cache",
       "  tern check --junit-xml tern.xml         and a report for a build server",
     })
-final class CheckCommand extends Subcommand {
+final class CheckCommand extends BindingCommand {
 
   /// The system property with Tern's cache directory. Only the launcher sets it, so tests and other
   /// programs never use the user's cache.
@@ -82,12 +85,7 @@ final class CheckCommand extends Subcommand {
       description = "Nautilus with this repair, too; tern repairs lists them.")
   private List<Repair> repairs = new ArrayList<>();
 
-  @Option(
-      names = "--set",
-      paramLabel = "NAME=VALUE",
-      description =
-          "Another value for a constant of the model, such as MaxPins=2; the manifest's numbers are not compared then.")
-  private List<String> set = new ArrayList<>();
+  @Mixin private SetOption set = new SetOption();
 
   @Option(
       names = "--json",
@@ -122,17 +120,21 @@ final class CheckCommand extends Subcommand {
 
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
+  @Mixin private SpecOption module = new SpecOption();
 
   @Override
   boolean run() {
     if (fresh && kernelOnly) {
       throw new UserError("--fresh runs TLC and --kernel-only does not: give only one of them");
     }
-    if (junitXml != null) {
-      OutputFile.check(junitXml);
+    OutputFile.checkAny(junitXml);
+    requireSingleClass(models);
+    if (models.size() == 1 && isClass(models.getFirst())) {
+      return check(load(models.getFirst(), set.over(Map.of())));
     }
+    refuseClassOptions();
     var deadline = time.deadline();
-    var wanted = new CaseList.Wanted(models, all, protocol, repairs, set);
+    var wanted = new CaseList.Wanted(models, all, protocol, repairs, set.changes);
     var selected = CaseList.of(ModelOptions.spec(), wanted);
     var cases = shard == null ? selected : Shard.parse(shard).of(selected);
     if (all && !kernelOnly) {
@@ -143,6 +145,16 @@ final class CheckCommand extends Subcommand {
       OutputFile.write(junitXml, JUnitXml.of(reports));
     }
     return allHold(reports);
+  }
+
+  private boolean check(ClassBinding binding) {
+    var check =
+        new ClassCheck(
+            binding, time.limits(binding.limits()), kernelOnly ? null : tlc.jar(), module.file);
+    if (junitXml != null) {
+      OutputFile.write(junitXml, check.junitXml());
+    }
+    return print(check.result(), json, new FormatOptions());
   }
 
   private List<Report> json(List<Case> cases, Deadline deadline) {

@@ -15,12 +15,12 @@ final class SetOption {
       paramLabel = "NAME=VALUE",
       description =
           "Another value for a constant of the model, such as MaxPins=2, or the value of a component of a class.")
-  private List<String> set = new ArrayList<>();
+  List<String> changes = new ArrayList<>();
 
   /// Returns `others` with the values of `--set` added or replaced.
   SortedMap<String, String> over(Map<String, String> others) {
     var all = new TreeMap<>(others);
-    set.forEach(change -> TraceHead.addChange(all, change));
+    changes.forEach(change -> TraceHead.addChange(all, change));
     return all;
   }
 }

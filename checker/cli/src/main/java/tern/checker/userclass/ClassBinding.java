@@ -16,8 +16,6 @@ import tern.checker.bind.CommandResult;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.Search;
 import tern.checker.bind.TraceView;
-import tern.checker.engine.ExploreProgress;
-import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -72,6 +70,11 @@ public record ClassBinding(
     var protocol = (NodeSystem<Object, Object, Object, Object>) Components.create(name, type, set);
     var _ = Check.of(protocol); // says whether it is pure
     return new ClassBinding(name, classPath, set, protocol);
+  }
+
+  /// Returns the TLA+ module that the class declares; empty if it declares none.
+  String module() {
+    return system instanceof Promises<?> promises ? promises.module() : "";
   }
 
   /// Its name without the package.
@@ -198,10 +201,7 @@ public record ClassBinding(
   /// Draws initial states in bold, and states that violate an invariant in red.
   @Override
   public Optional<String> dot() {
-    var graph =
-        new Explorer(1)
-            .explore(
-                system, List.of(), new Limits(Dot.MOST, limits().time()), ExploreProgress.NONE);
+    var graph = Search.explore(name, system, List.of(), new Limits(Dot.MOST, limits().time()));
     if (!graph.complete()) {
       return Optional.empty();
     }

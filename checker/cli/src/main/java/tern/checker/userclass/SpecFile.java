@@ -4,9 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tern.harness.Promises;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
@@ -16,15 +16,29 @@ record SpecFile(Path path) {
   private static final List<String> SOURCES = List.of("src/main", "src/test");
   private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
-  /// The one that is given; else the one that the protocol names or that is named like it: where
-  /// Maven projects have sources, beside the class or in the working directory.
+  /// Returns the given module, or else the one that [#find] finds; throws a [UserError] if there is
+  /// none.
   static SpecFile of(ClassBinding protocol, @Nullable Path given) {
-    if (given != null) {
-      return new SpecFile(given);
-    }
-    var said = protocol.system() instanceof Promises<?> promises ? promises.module() : "";
-    var name = said.isEmpty() ? protocol.simpleName() : said;
-    var file = name.endsWith(SUFFIX) ? name : name + SUFFIX;
+    return given != null
+        ? new SpecFile(given)
+        : find(protocol).orElseThrow(() -> new UserError(missing(protocol)));
+  }
+
+  /// Returns the message for a module that was not found.
+  static String missing(ClassBinding protocol) {
+    return "no %s for %s in src/main/tla, beside its source or class, or in the working directory: say with --spec where it is"
+        .formatted(fileName(protocol), protocol.name());
+  }
+
+  private static String fileName(ClassBinding protocol) {
+    var name = protocol.module().isEmpty() ? protocol.simpleName() : protocol.module();
+    return name.endsWith(SUFFIX) ? name : name + SUFFIX;
+  }
+
+  /// Looks for the module that the class declares, or that has its name: in the source directories
+  /// of a Maven project, beside the class, and in the working directory.
+  static Optional<SpecFile> find(ClassBinding protocol) {
+    var file = fileName(protocol);
     var directories = new ArrayList<Path>();
     var folder = protocol.system().getClass().getPackageName().replace('.', '/');
     var entries = protocol.classPath().entries();
@@ -36,11 +50,7 @@ record SpecFile(Path path) {
         .map(directory -> directory.resolve(file))
         .filter(Files::isRegularFile)
         .findFirst()
-        .map(SpecFile::new)
-        .orElseThrow(() ->
-            new UserError(
-                "no %s for %s in src/main/tla, beside its source or class, or in the working directory: say with --spec where it is"
-                    .formatted(file, protocol.name())));
+        .map(SpecFile::new);
   }
 
   private static void addSources(List<Path> directories, Path project, String folder) {

@@ -35,18 +35,24 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
     }
   }
 
+  /// Explores states until a limit is reached.
+  public static <S, N, E> StateGraph<S, E> explore(
+      String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
+    try (var progress = new Progress()) {
+      return explorer().explore(system, questions, limits, line(name, progress));
+    }
+  }
+
   /// Explores every state; throws a [UserError] if a limit is reached first.
   public static <S, N, E> StateGraph<S, E> all(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    try (var progress = new Progress()) {
-      var graph = explorer().explore(system, questions, limits, line(name, progress));
-      if (!graph.complete()) {
-        throw new UserError(
-            "%s: %,d states and no end: bound what grows, such as counters and lists, or give more with --time"
-                .formatted(name, graph.expanded()));
-      }
-      return graph;
+    var graph = explore(name, system, questions, limits);
+    if (!graph.complete()) {
+      throw new UserError(
+          "%s: %,d states and no end: bound what grows, such as counters and lists, or give more with --time"
+              .formatted(name, graph.expanded()));
     }
+    return graph;
   }
 
   private static Explorer explorer() {

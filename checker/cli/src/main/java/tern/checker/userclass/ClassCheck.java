@@ -1,0 +1,119 @@
+package tern.checker.userclass;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tern.checker.bind.CommandResult;
+import tern.checker.bind.Search;
+import tern.checker.check.Deadline;
+import tern.checker.check.JUnitXml;
+import tern.checker.check.PropertyCase;
+import tern.checker.check.PropertyCase.Outcome;
+import tern.checker.check.Verdict;
+import tern.checker.engine.Limits;
+import tern.checker.tlc.TlcJar;
+import tern.harness.OneLine;
+import tern.harness.Paper;
+import tern.harness.Property;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `tern check` on a user's class: checks its properties, then compares it with its TLA+ spec if it
+/// has one.
+public final class ClassCheck {
+  private final ClassBinding binding;
+  private final CommandResult explored;
+  private final @Nullable CommandResult compared;
+  private final String skipped;
+  private final double seconds;
+
+  /// Runs the check.
+  ///
+  /// @param tlc null to skip the comparison
+  /// @param module the spec, or null to look for it
+  public ClassCheck(
+      ClassBinding binding, Limits limits, @Nullable TlcJar tlc, @Nullable Path module) {
+    long begin = System.nanoTime();
+    var deadline = Deadline.in(limits.time());
+    var graph = Search.explore(binding.name(), binding.system(), binding.questions(), limits);
+    boolean hasSpec =
+        module != null || !binding.module().isEmpty() || SpecFile.find(binding).isPresent();
+    this.binding = binding;
+    this.explored = binding.evaluate(graph, limits, 0);
+    this.compared =
+        tlc != null && hasSpec && graph.complete()
+            ? binding.conform(tlc, deadline.left(), module)
+            : null;
+    this.skipped =
+        tlc == null
+            ? "--kernel-only was given"
+            : hasSpec ? "the exploration reached a limit" : SpecFile.missing(binding);
+    this.seconds = (System.nanoTime() - begin) / 1e9;
+  }
+
+  /// Returns the result, which has no trace in another format.
+  public CommandResult result() {
+    return new CommandResult(
+        () -> explored.holds().getAsBoolean() && !differs(),
+        paper -> explored.text().apply(paper) + comparison(),
+        this::json,
+        Optional::empty,
+        "");
+  }
+
+  private boolean differs() {
+    return compared != null && !compared.holds().getAsBoolean();
+  }
+
+  private String comparison() {
+    if (compared == null) {
+      return "Not compared with a TLA+ spec: " + skipped + "\n";
+    }
+    var shared =
+        compared.json().get().path("properties").valueStream().map(JsonNode::asString).toList();
+    var others =
+        binding.properties().stream()
+            .map(Property::name)
+            .filter(it -> !shared.contains(it))
+            .toList();
+    return compared.text().apply(Paper.PLAIN)
+        + (differs() || others.isEmpty()
+            ? ""
+            : "Checked on the class only: " + String.join(", ", others) + "\n");
+  }
+
+  private ObjectNode json() {
+    var json = explored.json().get();
+    var verdict =
+        differs()
+            ? Verdict.DIFFERENT
+            : explored.holds().getAsBoolean() ? Verdict.HOLDS : Verdict.VIOLATED;
+    json.put("verdict", verdict.toString());
+    return compared == null
+        ? json.putNull("equal").put("notCompared", skipped)
+        : json.put("equal", !differs()).set("comparison", compared.json().get());
+  }
+
+  /// Returns a JUnit XML report, with a test case for each property, each failure and the
+  /// comparison.
+  public String junitXml() {
+    var json = explored.json().get();
+    var unviolated = json.get("complete").asBoolean() ? Outcome.PASSED : Outcome.SKIPPED;
+    var cases = new LinkedHashMap<String, PropertyCase>();
+    binding
+        .properties()
+        .forEach(it -> cases.put(it.name(), new PropertyCase(it.name(), unviolated, "")));
+    for (var violation : json.get("violations")) {
+      var name = violation.get("property").asString();
+      cases.put(name, new PropertyCase(name, Outcome.FAILURE, violation.get("what").asString()));
+    }
+    var outcome = compared == null ? Outcome.SKIPPED : differs() ? Outcome.FAILURE : Outcome.PASSED;
+    cases.put("", new PropertyCase("equal to the spec", outcome, OneLine.of(comparison())));
+    return JUnitXml.ofSuites(
+        List.of(
+            new JUnitXml.Suite(
+                binding.name(), binding.name(), seconds, List.copyOf(cases.values()))));
+  }
+}
