@@ -279,7 +279,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     var said = trace.head();
     boolean same =
         (said.model() == null || said.model().equals(head.model()))
-            && (said.protocol() == null || said.protocol().equals(head.protocol()))
+            && (said.protocol() == null
+                || Protocol.withoutAlias(said.protocol()).equals(head.protocol()))
             && Set.copyOf(said.repairs()).equals(Set.copyOf(head.repairs()))
             && said.set().equals(head.set());
     var violated = said.violates();

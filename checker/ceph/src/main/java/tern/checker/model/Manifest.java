@@ -39,10 +39,16 @@ public record Manifest(List<Entry> models) {
       this.word = word;
     }
 
-    /// The protocol with this name, in letters of any case.
+    /// Replaces the alias `nautilus` or `repaired` at the start of `text` by the protocol's name.
+    public static String withoutAlias(String text) {
+      return text.replaceFirst("(?i)^nautilus\\b", SEED.word)
+          .replaceFirst("(?i)^repaired\\b", SOUND.word);
+    }
+
+    /// Returns the protocol with this name or alias, ignoring case.
     public static Protocol of(String word) {
       return Arrays.stream(values())
-          .filter(protocol -> protocol.word.equalsIgnoreCase(word))
+          .filter(protocol -> protocol.word.equalsIgnoreCase(withoutAlias(word)))
           .findFirst()
           .orElseThrow(() -> new UserError("no protocol " + word + "; there are seed, sound"));
     }

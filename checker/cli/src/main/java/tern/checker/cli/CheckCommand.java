@@ -24,6 +24,7 @@ import tern.checker.check.TlcCache;
 import tern.checker.check.TlcUse;
 import tern.checker.check.Verdict;
 import tern.checker.check.Violation;
+import tern.checker.model.Installation;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
 import tern.checker.userclass.ClassBinding;
@@ -33,6 +34,7 @@ import tern.kernel.Repair;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 import tern.tla.UserError;
+import tern.tla.trace.TraceHead;
 
 /// `tern check`: the main job.
 @Command(
@@ -165,6 +167,13 @@ final class CheckCommand extends BindingCommand {
     var table = new ReportTable(cases);
     var reports = check(cases, deadline, report -> print(table.next(report)), _ -> {});
     print(ReportText.of(reports));
+    var model = models.size() == 1 ? " " + TraceHead.quoted(models.getFirst()) : "";
+    print(
+        Plain.of(
+            "To check that migrations and recoveries end: "
+                + Installation.COMMAND
+                + " liveness"
+                + model));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()

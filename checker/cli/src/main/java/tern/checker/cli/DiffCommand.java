@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
 import tern.checker.diff.DiffReport;
 import tern.checker.engine.diff.GraphDiff;
+import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 import tern.checker.userclass.ClassBinding;
 import tern.tla.UserError;
@@ -65,7 +66,7 @@ final class DiffCommand extends BindingCommand {
     if (words.size() > 3) {
       throw new UserError("one argument too many: " + words.get(3) + " (see tern diff --help)");
     }
-    var labels = words.subList(words.size() - 2, words.size());
+    var labels = words.stream().skip(words.size() - 2L).map(Protocol::withoutAlias).toList();
     var heads = labels.stream().map(this::head).toList();
     boolean one = words.size() == 3;
     var reports = new ArrayList<DiffReport<?, ?>>();

@@ -48,7 +48,7 @@ final class FuzzOptions {
   private int threads = 1;
 
   @Option(
-      names = "--steps",
+      names = {"--steps", "--max-steps"},
       paramLabel = "N",
       description = "The length of the longest walk; " + Plan.STEPS + " in a model.")
   private @Nullable Integer steps;
@@ -81,7 +81,7 @@ final class FuzzOptions {
   private List<Fault> faults = new ArrayList<>();
 
   @Option(
-      names = "--output",
+      names = {"--output", "--output-dir"},
       paramLabel = "DIR",
       description = "Write each violation there as a diagram, a trace, a JUnit test and a page.")
   private @Nullable Path output;

@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.tla.UserError;
 
@@ -18,9 +19,13 @@ final class HelpCommand extends Subcommand {
   @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A command.")
   private List<String> words = List.of();
 
+  @Option(names = "--all", description = "Also list the commands for Tern's maintainers.")
+  private boolean all;
+
   @Override
   boolean run() {
     var command = spec.parent().commandLine();
+    HelpLayout.install(command, all);
     for (var word : words) {
       var next = command.getSubcommands().get(word);
       if (next == null) {

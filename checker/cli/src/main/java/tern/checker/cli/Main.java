@@ -61,8 +61,7 @@ import tern.tla.trace.BadTrace;
       VersionCommand.class,
     },
     synopsisSubcommandLabel = "COMMAND",
-    optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands (without one: check):%n",
+    commandListHeading = "",
     footerHeading = "%nExamples:%n",
     footer = {
       "  tern               check every small model",
@@ -142,12 +141,18 @@ public final class Main {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e)))
         .setExecutionExceptionHandler((e, command, _) -> main.failure(command, e));
+    HelpLayout.install(tern, false);
     return tern;
   }
 
   /// Runs a command, [#DEFAULT_COMMAND] when `args` name none; returns the exit code.
   static int execute(CommandLine tern, String... args) {
     try {
+      if (args.length == 0) {
+        tern.getErr()
+            .println(
+                "Running tern check, which takes minutes until its results are cached. For the other commands, see tern help.");
+      }
       var words =
           namesCommand(tern, args)
               ? args

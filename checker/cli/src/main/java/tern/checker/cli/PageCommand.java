@@ -41,7 +41,7 @@ final class PageCommand extends Subcommand {
   private @Nullable String name;
 
   @Option(
-      names = "--steps",
+      names = {"--steps", "--actions"},
       paramLabel = "EVENTS",
       description = "Take these events first, with semicolons between them.")
   private String steps = "";
@@ -52,10 +52,24 @@ final class PageCommand extends Subcommand {
       description = "Write it there and do not open it; by default, a new tern.html here.")
   private @Nullable Path output;
 
+  @Option(
+      names = "--serve",
+      description = "Serve the page on 127.0.0.1 until interrupted, instead of writing a file.")
+  private boolean serve;
+
+  @Mixin private PortOption port = new PortOption();
   @Mixin private ModelOptions models = new ModelOptions();
 
   @Override
   boolean run() {
+    if (serve) {
+      allowOnly("--serve", "--port");
+      if (name != null) {
+        throw new UserError("--serve takes no model: choose one in the page's free play");
+      }
+      port.serve(out());
+    }
+    refuse("--port"::equals, "%s needs --serve");
     OutputFile.checkAny(output);
     if (name == null) {
       refuse(

@@ -1,11 +1,7 @@
 package tern.checker.cli;
 
-import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import tern.checker.check.Units;
-import tern.checker.page.Browser;
-import tern.checker.page.PageServer;
+import picocli.CommandLine.Mixin;
 
 /// `tern serve`: the page from a server on this machine.
 @Command(
@@ -18,18 +14,11 @@ import tern.checker.page.PageServer;
     footer = {"  tern serve", "  tern serve --port 0"})
 final class ServeCommand extends Subcommand {
 
-  @Option(
-      names = "--port",
-      paramLabel = "NUMBER",
-      description = "The port, by default ${DEFAULT-VALUE}; 0 is any that is free.")
-  private int port = 8376;
+  @Mixin private PortOption port = new PortOption();
 
   @Override
   boolean run() {
-    try (var server = PageServer.start(Units.within("--port", port, 0, 65_535))) {
-      Browser.open(server.address(), out());
-      new Semaphore(0).acquireUninterruptibly(); // until a signal ends the process
-    }
+    port.serve(out());
     return true;
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
+import tern.kernel.Repair;
 
 final class FindingsCommandTest {
   @Test
@@ -40,7 +41,10 @@ final class FindingsCommandTest {
   void withoutItsRepairEachViolationComesBack() {
     var told = MainTest.tern("findings");
     assertEquals(0, told.status(), told.err());
-    assertTrue(told.out().endsWith("68 findings, 49 repairs\n"), told.out());
+    var findings = Findings.of(ModelOptions.spec()).all();
+    findings.forEach(it -> assertTrue(told.out().contains(it.name()), it.name()));
+    var counts = "%d findings, %d repairs\n".formatted(findings.size(), Repair.values().length);
+    assertTrue(told.out().endsWith(counts), told.out());
   }
 
   @Test

@@ -9,24 +9,32 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.check.CaseList;
-import tern.checker.model.Manifest;
-import tern.checker.model.Seconds;
 import tern.words.codec.SmallModel;
 
 final class ForecastTest {
   private static final Path SPEC = SmallModel.SPEC;
 
+  /// The file has the seconds of both protocols together.
   @Test
-  void allModelsTakeWhatTheyTookTogether() {
-    var manifest = Manifest.read(SPEC.resolve("models/manifest.json"));
-    var seconds = Seconds.read(SPEC.resolve("models/seconds.json"), manifest);
-    long sum = manifest.models().stream().mapToLong(model -> seconds.of(model.name())).sum();
-    var cases = CaseList.of(SPEC, new CaseList.Wanted(List.of(), true, null, List.of(), List.of()));
+  void theCasesShareTheMeasuredTimeAmongTheCores(@TempDir Path spec) throws Exception {
+    var models = Files.createDirectories(spec.resolve("models"));
+    Files.copy(SPEC.resolve("models/manifest.json"), models.resolve("manifest.json"));
+    var measured = Files.readString(SPEC.resolve("models/seconds.json"));
+    Files.writeString(
+        models.resolve("seconds.json"),
+        measured
+            .replaceFirst("(\"cancel\": *)\\d+", "$1" + 1200)
+            .replaceFirst("(\"handover\": *)\\d+", "$1" + 2400));
+    var cases =
+        CaseList.of(
+            SPEC,
+            new CaseList.Wanted(List.of("cancel", "handover"), false, null, List.of(), List.of()));
     assertEquals(
-        Optional.of(
-            "%d cases, 1 at a time, are likely to take about %d minutes"
-                .formatted(2 * manifest.models().size(), Math.round(sum / 60.0))),
-        Forecast.of(SPEC, cases, 1));
+        Optional.of("4 cases, 3 at a time, are likely to take about 20 minutes"),
+        Forecast.of(spec, cases, 3));
+    assertEquals(
+        Optional.of("1 cases, 1 at a time, are likely to take about 10 minutes"),
+        Forecast.of(spec, cases.subList(0, 1), 1));
   }
 
   @Test

@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.Command;
 import tern.checker.cli.MainTest.Outcome;
 
 /// `--version`, `help` and `completion`.
@@ -31,6 +33,43 @@ final class HelpTest {
     assertEquals(
         new Outcome(2, "", "tern: no such command: chekc, did you mean check? (see tern help)\n"),
         MainTest.tern("help", "chekc"));
+  }
+
+  @Command(name = "measure", description = "Measures.")
+  static final class Measure implements ToolCommand {
+    @Override
+    public Integer call() {
+      return Main.HOLDS;
+    }
+  }
+
+  @Test
+  void theHelpListsEveryCommandOnceAndToolsOnlyOnRequest() {
+    var help = MainTest.tern(new Measure(), "help").out();
+    for (var name : Main.commandLine().getSubcommands().keySet()) {
+      assertEquals(
+          1, help.lines().filter(line -> line.startsWith("  " + name + "  ")).count(), name);
+    }
+    assertTrue(help.contains("Verify:\n  check "), help);
+    assertFalse(help.contains("measure"), help);
+    assertTrue(
+        MainTest.tern(new Measure(), "help", "--all").out().contains("maintainers:\n  measure "));
+  }
+
+  @Test
+  void optionsAreListedByTopicAndNoneIsLost() {
+    Main.commandLine()
+        .getSubcommands()
+        .forEach((name, command) -> {
+          var help = command.getUsageMessage();
+          var list = help.substring(help.indexOf("Exit code"));
+          command
+              .getCommandSpec()
+              .options()
+              .forEach(it -> assertTrue(list.contains(it.longestName()), name + " " + it));
+        });
+    var help = MainTest.tern("help", "explore").out();
+    assertTrue(help.matches("(?s).*\nLimits:\n.*--threads.*\nSaved state:\n.*--resume.*"), help);
   }
 
   /// What bash offers for the last of some words.
