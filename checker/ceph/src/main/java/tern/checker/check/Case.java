@@ -46,32 +46,6 @@ public record Case(
     reaches = List.copyOf(reaches);
   }
 
-  /// One that names nothing to be checked.
-  public Case(
-      String model,
-      String protocol,
-      String words,
-      boolean sound,
-      Path spec,
-      Config config,
-      Model kernel,
-      List<String> reaches,
-      boolean large,
-      @Nullable Expected expected) {
-    this(
-        model,
-        protocol,
-        words,
-        sound,
-        spec,
-        config,
-        kernel,
-        reaches,
-        large,
-        SpecProperties.NONE,
-        expected);
-  }
-
   /// Estimates the work of checking this case, in states compared with TLC.
   public long cost() {
     long states = expected == null ? USUAL_STATES : expected.distinct();

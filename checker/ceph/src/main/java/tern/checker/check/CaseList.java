@@ -14,6 +14,7 @@ import tern.checker.model.Manifest.Entry;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
+import tern.checker.model.Repairs;
 import tern.kernel.Repair;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
@@ -97,13 +98,17 @@ public final class CaseList {
   /// @param label what the model is called: as it was named where two files are called alike
   private Case make(
       String name, String label, ModelFile file, @Nullable Entry entry, Protocol protocol) {
-    var config = file.changed(wanted.set(), repairs(protocol));
+    var repairs = wanted.repairs().stream().map(Repair::toString).toList();
+    var config = file.changed(wanted.set(), protocol == Protocol.SOUND ? Repairs.NAMES : repairs);
+    var set = new TreeMap<String, String>();
+    wanted.set().forEach(change -> TraceHead.addChange(set, change));
+    var word = name.startsWith("-") ? "./" + name : name;
     var model = file.model(config);
     boolean changed = !wanted.set().isEmpty() || !wanted.repairs().isEmpty();
     return new Case(
         label,
         InForce.of(model.repairs()).word(),
-        words(name, protocol),
+        new TraceHead(word, protocol.toString(), repairs, set, null).words(),
         protocol == Protocol.SOUND,
         spec,
         config,
@@ -112,19 +117,5 @@ public final class CaseList {
         entry != null && entry.size() == Size.LARGE,
         file.properties(),
         changed || entry == null ? null : entry.protocols().get(protocol));
-  }
-
-  private String words(String name, Protocol protocol) {
-    var repairs = wanted.repairs().stream().map(Repair::toString).toList();
-    var set = new TreeMap<String, String>();
-    wanted.set().forEach(change -> TraceHead.addChange(set, change));
-    var word = name.startsWith("-") ? "./" + name : name;
-    return new TraceHead(word, protocol.toString(), repairs, set, null).words();
-  }
-
-  private List<String> repairs(Protocol protocol) {
-    var repairs =
-        protocol == Protocol.SOUND ? List.of(Repair.values()) : List.copyOf(wanted.repairs());
-    return repairs.stream().map(Repair::toString).toList();
   }
 }

@@ -22,4 +22,19 @@ public final class Deadline {
   public Duration left() {
     return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
   }
+
+  /// Starts a thread that runs `action` at the deadline, unless it is interrupted before.
+  Thread watch(Runnable action) {
+    return Thread.ofPlatform()
+        .daemon()
+        .name("deadline")
+        .start(() -> {
+          try {
+            Thread.sleep(left());
+            action.run();
+          } catch (InterruptedException _) {
+            // The watched work has ended in time.
+          }
+        });
+  }
 }

@@ -5,11 +5,10 @@ import java.util.List;
 import tern.checker.engine.Footprint;
 import tern.checker.engine.StateGraph;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /// What an exploration takes of memory.
 final class MemoryReport {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /// The parts that grow with each state: visited set, index, paths.
   private static final int OF_STATES = 3;
@@ -53,7 +52,7 @@ final class MemoryReport {
   }
 
   JsonNode json() {
-    var json = JSON.createObjectNode();
+    var json = JsonNodeFactory.instance.objectNode();
     var list = json.putArray("parts");
     for (var part : parts) {
       list.addObject()

@@ -7,34 +7,34 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.value.ValueJson;
 import tern.words.codec.EventCodec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A report as one line of JSON.
 public final class ReportJson {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final EventCodec EVENTS = new EventCodec();
 
   private ReportJson() {}
 
   public static String line(Report report) {
-    var json = JSON.createObjectNode();
+    var json = JsonNodeFactory.instance.objectNode();
     json.put("model", report.work().model());
     json.put("protocol", report.work().protocol());
-    json.set("spec", report.spec() == null ? JSON.nullNode() : counts(report.spec()));
+    json.set("spec", report.spec() == null ? null : counts(report.spec()));
     json.set("kernel", counts(report.kernel()));
-    json.set("equal", report.spec() == null ? JSON.nullNode() : JSON.valueToTree(report.equal()));
+    json.put("equal", report.spec() == null ? null : Boolean.valueOf(report.equal()));
     json.set("actions", actions(report.actions()));
     json.put("graphHash", report.graphHash());
     json.set("properties", properties(report.properties()));
     json.set("violations", violations(report.violations(), report::repair));
     json.put("verdict", report.verdict().toString());
     json.put("cached", report.cached());
-    return JSON.writeValueAsString(json);
+    return json.toString();
   }
 
   static JsonNode counts(Counts counts) {
-    return JSON.createObjectNode()
+    return JsonNodeFactory.instance
+        .objectNode()
         .put("distinct", counts.distinct())
         .put("transitions", counts.transitions())
         .put("depth", counts.depth())
@@ -42,13 +42,13 @@ public final class ReportJson {
   }
 
   static JsonNode actions(Map<String, Long> counts) {
-    var json = JSON.createObjectNode();
+    var json = JsonNodeFactory.instance.objectNode();
     counts.forEach(json::put);
     return json;
   }
 
   static JsonNode properties(List<PropertyReport> properties) {
-    var json = JSON.createArrayNode();
+    var json = JsonNodeFactory.instance.arrayNode();
     for (var property : properties) {
       var object =
           json.addObject()
@@ -64,7 +64,7 @@ public final class ReportJson {
   }
 
   static JsonNode violations(List<Violation> violations, Function<Violation, String> repair) {
-    var json = JSON.createArrayNode();
+    var json = JsonNodeFactory.instance.arrayNode();
     for (var violation : violations) {
       var object = json.addObject();
       object.put("property", violation.property()).put("steps", violation.steps());

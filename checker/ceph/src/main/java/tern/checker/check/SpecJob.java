@@ -82,7 +82,7 @@ final class SpecJob {
 
   private TlcResult await(TlcRun started) {
     try (var run = started) {
-      var watch = Watch.start(deadline, run::cancel);
+      var watch = deadline.watch(run::cancel);
       var result = run.await();
       watch.interrupt();
       return result;

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
@@ -19,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.GraphDigest;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
+import tern.tla.Draft;
+import tern.tla.Sha256;
 import tern.tla.TextFiles;
 
 /// A directory of TLC's results, one file for each key of [TlcInputs].
@@ -36,7 +37,8 @@ public final class TlcCache {
           "((\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,9}) (\\d{1,18}) (\\w+) (\\w+)) (\\w+)\n");
 
   /// Entries, and the temporary files that a killed process may have left.
-  private static final Pattern OWN_FILE = Pattern.compile("\\p{XDigit}{64}(-\\d+\\.tmp)?");
+  private static final Pattern OWN_FILE =
+      Pattern.compile("\\p{XDigit}{64}(-\\d+\\.tmp)?|\\.tern-[\\p{XDigit}-]{36}");
 
   private final Path directory;
   private final int capacity;
@@ -141,12 +143,8 @@ public final class TlcCache {
 
   private void write(String key, String text) throws IOException {
     Files.createDirectories(directory);
-    var draft = Files.createTempFile(directory, key + "-", ".tmp");
-    try {
-      Files.writeString(draft, text, ISO_8859_1);
-      Files.move(draft, directory.resolve(key), StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(draft);
+    try (var draft = Draft.of(directory.resolve(key), text)) {
+      Draft.publish(List.of(draft));
     }
   }
 
@@ -171,6 +169,6 @@ public final class TlcCache {
 
   private static String checksum(String key, String fields) {
     var bytes = (key + " " + fields).getBytes(ISO_8859_1);
-    return HexFormat.of().formatHex(TlcInputs.sha256().digest(bytes));
+    return HexFormat.of().formatHex(Sha256.create().digest(bytes));
   }
 }

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
+import tern.tla.Sha256;
 
 /// Computes the key of a cache entry: a SHA-256 of everything that TLC's result depends on. The key
 /// holds no absolute path, so copies of a spec share their entries.
@@ -42,7 +42,7 @@ final class TlcInputs {
 
   /// The key of these runs of TLC, or empty if one of their files cannot be read.
   Optional<String> key(List<TlcSpec> runs) {
-    var sha = sha256();
+    var sha = Sha256.create();
     try {
       add(sha, codeHash());
       for (var run : runs) {
@@ -61,7 +61,7 @@ final class TlcInputs {
 
   private synchronized byte[] codeHash() throws IOException {
     if (codeHash == null) {
-      var sha = sha256();
+      var sha = Sha256.create();
       for (var entry : code) {
         try (var files = Files.walk(entry.toRealPath())) {
           addFiles(sha, entry.toRealPath(), files);
@@ -101,13 +101,5 @@ final class TlcInputs {
   private static void add(MessageDigest sha, byte[] bytes) {
     sha.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
     sha.update(bytes);
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

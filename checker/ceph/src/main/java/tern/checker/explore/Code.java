@@ -7,11 +7,11 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import tern.checker.engine.Explorer;
 import tern.checker.value.Value;
 import tern.kernel.Kernel;
+import tern.tla.Sha256;
 import tern.words.codec.ClusterCodec;
 
 /// The code that decides which states there are and how they are numbered and written.
@@ -21,7 +21,7 @@ public final class Code {
   /// A hash of its classes: of the whole kernel, and of what explores it.
   public static String hash() {
     try {
-      var digest = MessageDigest.getInstance("SHA-256");
+      var digest = Sha256.create();
       add(Kernel.class, "tern/kernel", digest);
       add(Explorer.class, "tern/checker/engine", digest);
       add(Value.class, "tern/checker/value", digest);
@@ -30,7 +30,7 @@ public final class Code {
       return HexFormat.of().formatHex(digest.digest(), 0, 16);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (NoSuchAlgorithmException | URISyntaxException e) {
+    } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
     }
   }

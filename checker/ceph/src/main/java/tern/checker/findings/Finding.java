@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.Repairs;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.tla.trace.TraceHead;
@@ -86,9 +87,6 @@ public record Finding(
 
   /// The names of all repairs but one.
   public static List<String> allBut(Repair one) {
-    return Arrays.stream(Repair.values())
-        .filter(repair -> repair != one)
-        .map(Repair::toString)
-        .toList();
+    return Repairs.NAMES.stream().filter(name -> !name.equals(one.toString())).toList();
   }
 }

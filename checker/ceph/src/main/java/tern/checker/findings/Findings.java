@@ -3,12 +3,12 @@ package tern.checker.findings;
 import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import tern.checker.model.LocatedJson;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.Repairs;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.tla.UserError;
@@ -80,9 +80,7 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         repair,
         model,
         seed ? Protocol.SEED : Protocol.of(fields.get("protocol").string()),
-        fields.has("changes")
-            ? fields.get("changes").array().stream().map(LocatedJson::string).toList()
-            : List.of(),
+        fields.list("changes", LocatedJson::string),
         seed
             ? known(json, manifest, model, property, repair).seedLines()
             : fields.get("seedLines").string(),
@@ -100,8 +98,14 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
             .orElseThrow(() ->
                 fields
                     .object()
-                    .error("%s is in none of %s".formatted(function, names(Component.values())))),
-        word(fields.get("today"), Today.values()),
+                    .error(
+                        "%s is in none of %s"
+                            .formatted(
+                                function,
+                                Stream.of(Component.values())
+                                    .map(Object::toString)
+                                    .collect(joining(", "))))),
+        fields.get("today").oneOf(Today.values()),
         optional(fields, "upstream"));
   }
 
@@ -114,25 +118,14 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
   private static Production production(LocatedJson.Fields fields, String property) {
     boolean aborts = Finding.assertion(property).isPresent() && !fields.has("effect");
     return new Production(
-        word(fields.get("likelihood"), Likelihood.values()),
+        fields.get("likelihood").oneOf(Likelihood.values()),
         fields.get("circumstances").string(),
-        aborts ? Effect.ABORT : word(fields.get("effect"), Effect.values()),
+        aborts ? Effect.ABORT : fields.get("effect").oneOf(Effect.values()),
         optional(fields, "remark"));
   }
 
   private static String optional(LocatedJson.Fields fields, String name) {
     return fields.has(name) ? fields.get(name).string() : "";
-  }
-
-  private static <E extends Enum<E>> E word(LocatedJson json, E[] values) {
-    return Arrays.stream(values)
-        .filter(value -> value.toString().equals(json.string()))
-        .findFirst()
-        .orElseThrow(() -> json.error("expected one of " + names(values)));
-  }
-
-  private static String names(Object[] values) {
-    return Arrays.stream(values).map(Object::toString).collect(joining(", "));
   }
 
   private static Manifest.Violation known(
@@ -157,10 +150,7 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
   }
 
   private static Repair repair(LocatedJson json) {
-    return Arrays.stream(Repair.values())
-        .filter(repair -> repair.toString().equals(json.string()))
-        .findFirst()
-        .orElseThrow(() -> json.error("no such repair"));
+    return Repairs.find(json.string()).orElseThrow(() -> json.error("no such repair"));
   }
 
   /// Returns the finding with this name; throws a [UserError] that suggests similar names.

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import tern.harness.Paper;
 import tern.tla.trace.NdjsonTrace;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The findings for a reader and for a machine.
 public final class FindingsText {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private FindingsText() {}
 
@@ -81,7 +80,8 @@ public final class FindingsText {
   public static String json(Witness witness) {
     var finding = witness.finding();
     var json =
-        JSON.createObjectNode()
+        JsonNodeFactory.instance
+            .objectNode()
             .put("name", finding.name())
             .put("consequence", finding.consequence())
             .put("property", finding.property())
@@ -101,10 +101,8 @@ public final class FindingsText {
             .put("function", finding.source().function())
             .put("today", finding.source().today().toString())
             .put("upstream", finding.source().upstream());
-    var without = json.putArray("repairsInForce");
-    finding.head().repairs().forEach(without::add);
-    var trace = json.putArray("trace");
-    NdjsonTrace.steps(witness.behaviour()).forEach(trace::add);
-    return JSON.writeValueAsString(json);
+    finding.head().repairs().forEach(json.putArray("repairsInForce")::add);
+    json.putArray("trace").addAll(NdjsonTrace.steps(witness.behaviour()));
+    return json.toString();
   }
 }

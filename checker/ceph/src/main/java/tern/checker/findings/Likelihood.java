@@ -1,22 +1,20 @@
 package tern.checker.findings;
 
+import java.util.Locale;
+
 /// How likely a finding is in production, judged by what its trace needs; the likeliest first.
 public enum Likelihood {
-  EVERYDAY("everyday", "Messages that cross in normal operation are enough."),
+  EVERYDAY("Messages that cross in normal operation are enough."),
   OCCASIONAL(
-      "occasional",
       "A rank fails or stops, or a client leaves, at a moment that lasts for seconds or longer."),
-  RARE("rare", "The moment lasts for milliseconds, or several ranks fail during one recovery."),
+  RARE("The moment lasts for milliseconds, or several ranks fail during one recovery."),
   IMPROBABLE(
-      "improbable",
       "A message, a map or a journal write is late by a whole migration, stop or recovery; several rare moments coincide; or two numbers happen to be equal."),
-  SETTING("setting", "Only with a setting that is far from its default.");
+  SETTING("Only with a setting that is far from its default.");
 
-  private final String word;
   private final String sentence;
 
-  Likelihood(String word, String sentence) {
-    this.word = word;
+  Likelihood(String sentence) {
     this.sentence = sentence;
   }
 
@@ -27,6 +25,6 @@ public enum Likelihood {
 
   @Override
   public String toString() {
-    return word;
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,17 +1,17 @@
 package tern.checker.findings;
 
+import java.util.Locale;
+
 /// Whether a finding is in today's Ceph, too. [Findings#compared()] says which sources that is.
 public enum Today {
-  THERE("there", "Still there."),
-  MOVED("moved", "It fails at another place."),
-  FIXED("fixed", "Fixed."),
-  UNREAD("unread", "Not compared yet.");
+  THERE("Still there."),
+  MOVED("It fails at another place."),
+  FIXED("Fixed."),
+  UNREAD("Not compared yet.");
 
-  private final String word;
   private final String sentence;
 
-  Today(String word, String sentence) {
-    this.word = word;
+  Today(String sentence) {
     this.sentence = sentence;
   }
 
@@ -22,6 +22,6 @@ public enum Today {
 
   @Override
   public String toString() {
-    return word;
+    return name().toLowerCase(Locale.ROOT);
   }
 }

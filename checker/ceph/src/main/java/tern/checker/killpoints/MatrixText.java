@@ -8,7 +8,7 @@ import tern.checker.check.TextTable;
 import tern.kernel.KillPoint;
 import tern.kernel.Rules.Wish;
 import tern.kernel.cluster.Model;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /// A matrix for a reader, and as JSON.
 ///
@@ -16,7 +16,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param protocol the protocol's
 public record MatrixText(
     String name, String protocol, Model model, KillMatrix matrix, KillPins pins) {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String UNREACHED = "-";
 
   /// Whether all of it is as the protocol promises, and as it is pinned.
@@ -133,7 +132,7 @@ public record MatrixText(
 
   /// All of it as one object.
   public String json() {
-    var json = JSON.createObjectNode().put("model", name).put("protocol", protocol);
+    var json = JsonNodeFactory.instance.objectNode().put("model", name).put("protocol", protocol);
     json.put("states", matrix.states()).put("asExpected", isAsExpected());
     var cells = json.putArray("cells");
     for (var cell : matrix.cells()) {

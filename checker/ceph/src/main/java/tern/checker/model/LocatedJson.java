@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -104,6 +106,11 @@ public record LocatedJson(String place, @Nullable Object content) {
       return value;
     }
 
+    /// Returns the elements of an array, each read by `element`; none if the field is missing.
+    public <T> List<T> list(String name, Function<LocatedJson, T> element) {
+      return has(name) ? get(name).array().stream().map(element).toList() : List.of();
+    }
+
     public boolean has(String name) {
       return fields.containsKey(name);
     }
@@ -121,6 +128,15 @@ public record LocatedJson(String place, @Nullable Object content) {
       return text;
     }
     throw error("expected a string");
+  }
+
+  /// Returns the one of `values` whose text is this string.
+  public <E> E oneOf(E[] values) {
+    var names = Stream.of(values).map(Object::toString).toList();
+    if (!names.contains(string())) {
+      throw error("expected one of " + String.join(", ", names));
+    }
+    return values[names.indexOf(string())];
   }
 
   public long whole() {

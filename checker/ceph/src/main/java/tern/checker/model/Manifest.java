@@ -6,11 +6,11 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.UserError;
@@ -29,26 +29,20 @@ public record Manifest(List<Entry> models) {
   /// A protocol that a model is checked under.
   public enum Protocol {
     /// As the seed does it, wrong steps included.
-    SEED("seed"),
+    SEED,
     /// With all repairs.
-    SOUND("sound");
-
-    private final String word;
-
-    Protocol(String word) {
-      this.word = word;
-    }
+    SOUND;
 
     /// Replaces the alias `nautilus` or `repaired` at the start of `text` by the protocol's name.
     public static String withoutAlias(String text) {
-      return text.replaceFirst("(?i)^nautilus\\b", SEED.word)
-          .replaceFirst("(?i)^repaired\\b", SOUND.word);
+      return text.replaceFirst("(?i)^nautilus\\b", "seed")
+          .replaceFirst("(?i)^repaired\\b", "sound");
     }
 
     /// Returns the protocol with this name or alias, ignoring case.
     public static Protocol of(String word) {
       return Arrays.stream(values())
-          .filter(protocol -> protocol.word.equalsIgnoreCase(withoutAlias(word)))
+          .filter(protocol -> protocol.name().equalsIgnoreCase(withoutAlias(word)))
           .findFirst()
           .orElseThrow(() -> new UserError("no protocol " + word + "; there are seed, sound"));
     }
@@ -56,29 +50,23 @@ public record Manifest(List<Entry> models) {
     /// As the manifest and the command line write it.
     @Override
     public String toString() {
-      return word;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /// How large a model is, and so what is done with it.
   public enum Size {
     /// Checked when nothing in particular is asked for.
-    DEFAULT("default"),
+    DEFAULT,
     /// Checked when all are asked for.
-    ALL("all"),
+    ALL,
     /// The same, but too large for the spec: the kernel alone is explored.
-    LARGE("large");
-
-    private final String word;
-
-    Size(String word) {
-      this.word = word;
-    }
+    LARGE;
 
     /// As the manifest writes it.
     @Override
     public String toString() {
-      return word;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -167,18 +155,9 @@ public record Manifest(List<Entry> models) {
         unique(fields.get("name"), names),
         fields.get("theme").string(),
         fields.get("purpose").string(),
-        size(fields.get("set")),
-        fields.has("reaches")
-            ? fields.get("reaches").array().stream().map(Manifest::reached).toList()
-            : List.of(),
+        fields.get("set").oneOf(Size.values()),
+        fields.list("reaches", it -> known(it, REACHABLE, "action and no situation")),
         protocols);
-  }
-
-  private static Size size(LocatedJson json) {
-    return Arrays.stream(Size.values())
-        .filter(size -> size.toString().equals(json.string()))
-        .findFirst()
-        .orElseThrow(() -> json.error("expected \"default\", \"all\" or \"large\""));
   }
 
   private static Expected expected(LocatedJson json) {
@@ -190,15 +169,8 @@ public record Manifest(List<Entry> models) {
         fields.get("transitions").whole(),
         fields.get("depth").count(),
         fields.get("graphHash").string(),
-        strings(fields, "properties"),
+        fields.list("properties", LocatedJson::string),
         fields.get("violations").array().stream().map(each -> violation(each, violated)).toList());
-  }
-
-  /// A list of strings that may be missing.
-  private static List<String> strings(LocatedJson.Fields fields, String name) {
-    return fields.has(name)
-        ? fields.get(name).array().stream().map(LocatedJson::string).toList()
-        : List.of();
   }
 
   private static Violation violation(LocatedJson json, Set<String> violated) {
@@ -207,26 +179,13 @@ public record Manifest(List<Entry> models) {
         unique(fields.get("property"), violated),
         fields.get("steps").count(),
         fields.get("seedLines").string(),
-        repair(fields.get("repair")));
-  }
-
-  private static String repair(LocatedJson json) {
-    return known(json, Arrays.stream(Repair.values()).map(Repair::toString).toList(), "repair");
-  }
-
-  private static String reached(LocatedJson json) {
-    return known(json, REACHABLE, "action and no situation");
+        known(fields.get("repair"), Repairs.NAMES, "repair"));
   }
 
   private static String known(LocatedJson json, Collection<String> names, String what) {
     String name = json.string();
     if (!names.contains(name)) {
-      List<String> near = Nearest.to(name, names);
-      throw json.error(
-          name
-              + " is no "
-              + what
-              + (near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?"));
+      throw json.error(name + " is no " + what + Nearest.suggestion(name, names));
     }
     return name;
   }

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,7 +19,6 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Manifest.Size;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
-import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -99,12 +97,7 @@ public record ModelFile(
 
   /// The kernel's model with the repairs of `protocol` added.
   public Model model(Protocol protocol) {
-    var repairs =
-        switch (protocol) {
-          case SEED -> List.<String>of();
-          case SOUND -> Arrays.stream(Repair.values()).map(Repair::name).toList();
-        };
-    return model(changed(List.of(), repairs));
+    return model(changed(List.of(), protocol == Protocol.SOUND ? Repairs.NAMES : List.of()));
   }
 
   /// The model of the kernel, with the configuration changed; a [UserError] says where what is

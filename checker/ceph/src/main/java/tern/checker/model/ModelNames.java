@@ -58,7 +58,9 @@ final class ModelNames {
     var definition = own.operator(name.text());
     if (definition == null) {
       throw error(
-          name, "%s defines no %s%s".formatted(own.file(), name.shown(), own.hint(name.text())));
+          name,
+          "%s defines no %s%s"
+              .formatted(own.file(), name.shown(), Nearest.suggestion(name.text(), own.names())));
     }
     try {
       return new ConfigParser(_ -> "", definition.body()).parseValue();

@@ -15,7 +15,6 @@ import tern.checker.value.Value;
 import tern.tla.Cleanup;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
-import tern.tla.config.Nearest;
 
 /// The module that lies beside a model and is called like it, `NAME.tla`: what the model names and
 /// the spec does not define. It is read only if a name calls for it.
@@ -64,12 +63,6 @@ final class OwnModule {
   /// The names of all of them that have no parameters.
   Set<String> names() {
     return modules().names();
-  }
-
-  /// The end of a message about a name that it does not have.
-  String hint(String name) {
-    List<String> near = Nearest.to(name, names());
-    return near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?";
   }
 
   /// The value of an operator, by TLC; a [UserError] says why it has none.

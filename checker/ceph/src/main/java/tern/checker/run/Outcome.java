@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tern.checker.fuzz.EventLog;
 import tern.tla.trace.TraceHead;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -36,7 +37,7 @@ public final class Outcome {
 
   /// The replayed steps as NDJSON.
   public String trace(TraceHead head) {
-    return Steps.trace(head, replay.events());
+    return EventLog.text(head, replay.events());
   }
 
   /// For a reader.

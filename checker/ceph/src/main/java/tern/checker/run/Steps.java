@@ -1,14 +1,9 @@
 package tern.checker.run;
 
-import java.util.List;
-import tern.checker.value.Str;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.runtime.Names;
 import tern.runtime.wire.Wire;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.TraceHead;
 import tern.words.codec.EventCodec;
 import tern.words.story.KernelMachine;
 
@@ -39,18 +34,5 @@ final class Steps {
           case Event.AtClient at -> cluster.clients().get(at.c()).get();
           case Event.AtMonitor _ -> cluster.monitor().map();
         });
-  }
-
-  /// An NDJSON trace without states.
-  static String trace(TraceHead head, List<Event> events) {
-    var unused = new Str("");
-    return NdjsonTrace.write(
-        head,
-        new Behaviour(
-            unused,
-            events.stream()
-                .map(it -> new Behaviour.Move(KernelMachine.call(EVENTS, it), unused))
-                .toList()),
-        false);
   }
 }

@@ -13,6 +13,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.SpecProperties;
 import tern.checker.tlc.TlcJar;
 import tern.kernel.KillPoint;
 import tern.tla.Progress;
@@ -33,6 +34,7 @@ class CheckerTest {
         seed.kernel(),
         List.of(),
         false,
+        SpecProperties.NONE,
         null);
   }
 
@@ -75,6 +77,7 @@ class CheckerTest {
             work.kernel().killingAt(TreeSet.of(KillPoint.ExportLocked)),
             List.of(),
             false,
+            SpecProperties.NONE,
             null);
     var report = check(changed, use, hour);
     assertFalse(report.cached());

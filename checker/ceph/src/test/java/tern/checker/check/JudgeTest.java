@@ -17,6 +17,7 @@ import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Expected;
+import tern.checker.model.SpecProperties;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
@@ -52,6 +53,7 @@ class JudgeTest {
         model.model(),
         List.of(reaches),
         false,
+        SpecProperties.NONE,
         expected);
   }
 

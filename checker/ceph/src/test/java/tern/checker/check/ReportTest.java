@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import tern.checker.conform.Mismatch;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Expected;
+import tern.checker.model.SpecProperties;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.tla.config.Config;
@@ -47,6 +48,7 @@ class ReportTest {
         model.model(),
         List.of(),
         false,
+        SpecProperties.NONE,
         expected);
   }
 

@@ -13,7 +13,6 @@ import tern.kernel.journal.Entry;
       "Lists the assertions of Ceph on which a rank can abort, and when it does.",
       "Exit code: 0.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern assertions",
       "  tern find cancel \"any aborted on HandleExportCancelUnknown\"",

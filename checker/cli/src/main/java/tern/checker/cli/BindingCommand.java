@@ -50,6 +50,9 @@ abstract class BindingCommand extends Subcommand {
               + " or the working directory.")
   private @Nullable String classPath;
 
+  @Option(names = "--json", description = "Print the result as JSON, one object on each line.")
+  boolean json;
+
   private String loaded = "";
 
   /// A trace file and its protocol, which is null if neither the file nor the user names one.
@@ -115,7 +118,7 @@ abstract class BindingCommand extends Subcommand {
 
   /// Prints a result as JSON, as text, or as its counterexample in the chosen format. Returns
   /// whether nothing is violated.
-  boolean print(CommandResult result, boolean json, FormatOptions formats) {
+  boolean print(CommandResult result, FormatOptions formats) {
     var trace =
         json || formats.forReader() ? Optional.<TraceView>empty() : result.counterexample().get();
     if (json) {

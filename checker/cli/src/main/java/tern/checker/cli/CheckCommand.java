@@ -49,7 +49,6 @@ import tern.tla.trace.TraceHead;
           + "again if the spec, the model or the kernel's graph has changed. An interrupted run continues from the cache.",
       "Exit code: 0 everything is as the manifest says, 1 something is not, 2 bad input or too little time.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern check                              every small model under both protocols",
       "  tern check attempts --protocol seed     one of them",
@@ -88,11 +87,6 @@ final class CheckCommand extends BindingCommand {
   private List<Repair> repairs = new ArrayList<>();
 
   @Mixin private SetOption set = new SetOption();
-
-  @Option(
-      names = "--json",
-      description = "Print one JSON object a line for each model and protocol.")
-  private boolean json;
 
   @Option(
       names = "--junit-xml",
@@ -156,7 +150,7 @@ final class CheckCommand extends BindingCommand {
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());
     }
-    return print(check.result(), json, new FormatOptions());
+    return print(check.result(), new FormatOptions());
   }
 
   private List<Report> json(List<Case> cases, Deadline deadline) {

@@ -2,7 +2,6 @@ package tern.checker.cli;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.engine.Limits;
 
@@ -14,7 +13,6 @@ import tern.checker.engine.Limits;
       "Also checks the properties that a .cfg file names and only the spec defines.",
       "Exit code: 0 they are equal, 1 they differ or such a property is violated, 2 bad input or too little time.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern conform attempts",
       "  tern conform handover --protocol sound --set MaxPins=2",
@@ -26,9 +24,6 @@ final class ConformCommand extends BindingCommand {
       description = "A model, by name or as a .cfg file, or a class with your own protocol.")
   private String name = "";
 
-  @Option(names = "--json", description = "Print one JSON object.")
-  private boolean json;
-
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
@@ -39,6 +34,6 @@ final class ConformCommand extends BindingCommand {
     var result =
         bind(models.withTlc(), name)
             .conform(tlc.jar(), time.limits(Limits.NONE).time(), module.file);
-    return print(result, json, new FormatOptions());
+    return print(result, new FormatOptions());
   }
 }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
 import tern.checker.diff.DiffReport;
@@ -28,7 +27,6 @@ import tern.tla.trace.TraceHead;
       "Exit code: 0 they are equal, 1 they differ, 2 bad input.",
     },
     customSynopsis = "tern diff [MODEL] A B [OPTIONS]",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern diff seed sound                        every small model, a line each",
       "  tern diff cancel seed sound                 one of them, with traces",
@@ -43,9 +41,6 @@ final class DiffCommand extends BindingCommand {
       description =
           "A model, by name or as a .cfg file, and two protocols: " + NamedProtocol.GRAMMAR + ".")
   private List<String> words = List.of();
-
-  @Option(names = "--json", description = "Print one JSON object a line for each model.")
-  private boolean json;
 
   private final ModelOptions models = new ModelOptions();
 

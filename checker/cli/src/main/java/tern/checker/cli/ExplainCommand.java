@@ -39,7 +39,6 @@ import tern.words.why.Reduction;
       "Reads Tern's NDJSON, ITF, and the text of TLC.",
       "Exit code: 0 printed, 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern explain cancel.ndjson",
       "  tern explain tlc.out --model cancel --reduce --fewest-faults",
@@ -78,11 +77,6 @@ final class ExplainCommand extends BindingCommand {
           "Of steps that are repeated for ever: no weak fairness for these sources of steps, as in tern"
               + " liveness. ${COMPLETION-CANDIDATES}.")
   private List<FairSource> without = List.of();
-
-  @Option(
-      names = "--json",
-      description = "Print what everyone waits for as one JSON object; goes with --waiting.")
-  private boolean json;
 
   @Mixin private WaitingOptions waiting = new WaitingOptions();
   @Mixin private ModelOptions models = new ModelOptions();

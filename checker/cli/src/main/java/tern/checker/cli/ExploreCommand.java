@@ -26,7 +26,6 @@ import tern.words.format.Dot;
       "If a limit stops it, it says which one, and how to continue.",
       "Exit code: 0 no violation was found, 1 one was, 2 bad input or interrupted.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern explore attempts --protocol sound",
       "  tern explore cancel --set MaxStops=0 --dot cancel.dot",
@@ -59,9 +58,6 @@ final class ExploreCommand extends BindingCommand {
       paramLabel = "NUMBER",
       description = "How many threads explore; all processors if not given.")
   private int threads = CORES;
-
-  @Option(names = "--json", description = "Print one JSON object.")
-  private boolean json;
 
   @Mixin private ExploreLimits limits = new ExploreLimits();
   @Mixin private CheckpointOptions saving = new CheckpointOptions();
@@ -107,7 +103,7 @@ final class ExploreCommand extends BindingCommand {
     long begin = System.nanoTime();
     var graph = graph(binding, binding.system(), within);
     boolean holds =
-        print(binding.evaluate(graph, within, (System.nanoTime() - begin) / 1e9), json, formats);
+        print(binding.evaluate(graph, within, (System.nanoTime() - begin) / 1e9), formats);
     if (graph.stopped().isPresent() && !json) {
       var why = graph.stopped().get();
       (formats.forReader() ? out() : err())

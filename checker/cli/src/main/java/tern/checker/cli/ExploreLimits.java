@@ -22,7 +22,7 @@ final class ExploreLimits {
   @Option(
       names = "--max-memory",
       paramLabel = "SIZE",
-      converter = Sizes.class,
+      converter = Converters.Size.class,
       description = {
         "Stop before the process takes more memory than this, such as 512m or 8g.",
         "Without it: before the heap is full, which is 70%% of the machine's memory."

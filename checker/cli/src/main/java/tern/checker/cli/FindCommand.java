@@ -62,9 +62,6 @@ final class FindCommand extends BindingCommand {
           "Of all traces, a shortest of those with the fewest faults and external events; print how many.")
   private boolean fewestFaults;
 
-  @Option(names = "--json", description = "Print one JSON object instead of a diagram.")
-  private boolean json;
-
   @Mixin private WaitingOptions waiting = new WaitingOptions();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();

@@ -37,7 +37,6 @@ import tern.words.why.Endings;
       "With a name: how it happens, step by step, what it takes, and how likely that is.",
       "Exit code: 0 as spec/findings.json says, 1 a repair is not needed as it says, 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern findings                    all of them",
       "  tern findings unknown-cancel     one of them as a sequence diagram",

@@ -3,6 +3,7 @@ package tern.checker.cli;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +15,9 @@ import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.engine.fuzz.Plan;
+import tern.checker.findings.Findings;
+import tern.checker.fuzz.Trial;
+import tern.checker.fuzz.TrialReport;
 import tern.checker.large.Size;
 import tern.checker.model.ModelFile;
 import tern.tla.OutputFile;
@@ -28,7 +32,6 @@ import tern.tla.trace.TraceHead;
       "Takes steps in random orders, and reduces each violation that it finds.",
       "Exit code: 0 nothing found, 1 a violation or the situation found, 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern fuzz cancel",
       "  tern fuzz thrash --protocol sound --scale 3 --time 10m --corpus corpus",
@@ -69,7 +72,7 @@ final class FuzzCommand extends BindingCommand {
 
   @Mixin private LargeOptions large = new LargeOptions();
 
-  @Mixin private FuzzOptions options = new FuzzOptions();
+  @Mixin FuzzOptions options = new FuzzOptions();
 
   @Mixin private ModelOptions models = new ModelOptions();
 
@@ -78,7 +81,7 @@ final class FuzzCommand extends BindingCommand {
     Units.within("--scale", scale, 1, MOST_SCALE);
     if (findings) {
       allowOnly("--findings", "--events --scheduler --json");
-      return FindingsTrials.run(words, options, out());
+      return benchmark();
     }
     OutputFile.checkAny(log);
     try {
@@ -89,6 +92,24 @@ final class FuzzCommand extends BindingCommand {
     }
   }
 
+  /// Fuzzes for the named findings, or for all; returns whether the median run finds each.
+  private boolean benchmark() {
+    var strategy = options.plan(1, Plan.STEPS).strategy();
+    var known = Findings.of(ModelOptions.spec());
+    var named = words.stream().map(known::named).toList();
+    print(json ? List.of() : List.of(TrialReport.head()));
+    var trials = new ArrayList<Trial>();
+    for (var finding : known.all()) {
+      if (named.isEmpty() || named.contains(finding)) {
+        trials.add(Trial.of(ModelOptions.spec(), finding, options.events(Trial.EVENTS), strategy));
+        print(json ? TrialReport.json(trials.getLast()) : TrialReport.row(trials.getLast()));
+      }
+    }
+    var report = new TrialReport(trials);
+    print(json ? List.of() : List.of(report.summary()));
+    return report.found() == trials.size();
+  }
+
   private boolean findsInCluster(Size size) {
     if (!words.isEmpty()) {
       throw new UserError("--ranks generates a cluster: it goes without " + words.getFirst());
@@ -97,7 +118,7 @@ final class FuzzCommand extends BindingCommand {
         "--ranks",
         "--directories --clients --check-every --protocol --repair --set --time --events --random-seed --steps --until --output --log --json");
     var _ = options.output();
-    return new LargeRun(models.generate(size, TraceHead.UNKNOWN), options, large.checkEvery(), this)
+    return new LargeRun(models.generate(size, TraceHead.UNKNOWN), large.checkEvery(), this)
         .run(log);
   }
 
@@ -121,7 +142,6 @@ final class FuzzCommand extends BindingCommand {
               scale == 1 ? binding : ((CephBinding) binding).scaled(scale),
               situation,
               scale,
-              options,
               this));
     }
     if (replay != null) {

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Plan;
 import tern.harness.Fault;
@@ -86,13 +87,10 @@ final class FuzzOptions {
       description = "Write each violation there as a diagram, a trace, a JUnit test and a page.")
   private @Nullable Path output;
 
-  @Option(names = "--json", description = "Print one JSON object for each model.")
-  private boolean json;
-
   /// The plan for one of so many models; `longest` is the default for `--steps`.
   Plan plan(int models, int longest) {
     seed = seed == null ? Plan.drawSeed() : seed;
-    var all = Objects.requireNonNullElse(time, events == null ? TIME : Durations.ENDLESS);
+    var all = Objects.requireNonNullElse(time, events == null ? TIME : Limits.NONE.time());
     try {
       return new Plan(
           seed,
@@ -116,10 +114,6 @@ final class FuzzOptions {
 
   List<Fault> faults() {
     return faults.stream().distinct().sorted().toList();
-  }
-
-  boolean json() {
-    return json;
   }
 
   /// Returns the model's subdirectory of the corpus, which is named after a hash of its settings.

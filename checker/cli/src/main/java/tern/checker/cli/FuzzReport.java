@@ -25,7 +25,7 @@ final class FuzzReport {
   final ObjectNode json = JsonNodeFactory.instance.objectNode();
 
   private final FuzzOptions options;
-  private final Subcommand command;
+  private final FuzzCommand command;
   private final LongSupplier events;
   private final Progress progress = new Progress();
   private final long begin = System.nanoTime();
@@ -35,18 +35,13 @@ final class FuzzReport {
   /// Prints the heading and starts the clock.
   ///
   /// @param events returns the number of steps taken so far
-  FuzzReport(
-      Binding<?, ?, ?> binding,
-      Plan plan,
-      FuzzOptions options,
-      Subcommand command,
-      LongSupplier events) {
-    this.options = options;
+  FuzzReport(Binding<?, ?, ?> binding, Plan plan, FuzzCommand command, LongSupplier events) {
+    this.options = command.options;
     this.command = command;
     this.events = events;
     var model = String.valueOf(binding.head().model());
     var title = model + binding.title().substring(binding.name().length());
-    (options.json() ? command.err() : command.out())
+    (command.json ? command.err() : command.out())
         .println(Plain.of("Fuzzing %s, --random-seed %d".formatted(title, plan.seed())));
     binding.head().set().forEach(binding.identify(json).put("model", model).putObject("set")::put);
     json.put("randomSeed", plan.seed()).put("threads", plan.threads());
@@ -79,7 +74,7 @@ final class FuzzReport {
     if (directory.isPresent()) {
       OutputFile.write(directory.get().resolve(name + ".txt"), diagram.apply(Paper.PLAIN));
       OutputFile.write(directory.get().resolve(name + suffix), trace.get());
-    } else if (!options.json()) {
+    } else if (!command.json) {
       new FormatOptions().print(paper -> "\n" + diagram.apply(paper), command.out());
     }
     return directory.map(it -> it.resolve(name + suffix));
@@ -98,13 +93,13 @@ final class FuzzReport {
       Supplier<List<ObjectNode>> trace) {
     var object = json.objectNode().put("property", name);
     object.put("repair", repair.isEmpty() ? null : repair).put("steps", steps);
-    lines.add("✗ %s: %,d steps %s".formatted(OneLine.of(name), steps, details));
+    lines.add("✗ %s: %s %s".formatted(OneLine.of(name), Units.count(steps, "step"), details));
     if (!repair.isEmpty()) {
       lines.add("  removed by: " + repair);
     }
     file.ifPresent(it -> lines.add("  " + it));
     file.ifPresent(it -> object.put("file", it.toString()));
-    if (options.json()) {
+    if (command.json) {
       object.putArray("trace").addAll(trace.get());
     }
     violations.add(object);
@@ -124,7 +119,7 @@ final class FuzzReport {
     var found = violations.isEmpty() ? "" : ": " + violations.size() + " violated";
     lines.add("%,d events in %,d walks%s%s".formatted(events.getAsLong(), walks, more, found));
     lines.addAll(notes);
-    command.print(options.json() ? List.of(json.toString()) : lines);
+    command.print(command.json ? List.of(json.toString()) : lines);
     return !violations.isEmpty();
   }
 }

@@ -31,22 +31,17 @@ final class FuzzRun {
   private final Binding<?, ?, ?> binding;
   private final String situation;
   private final FuzzOptions options;
-  private final Subcommand command;
+  private final FuzzCommand command;
   private final FuzzTarget target;
   private final Map<Found, TraceView> traces = new LinkedHashMap<>();
   private final Map<Found, Path> files = new HashMap<>();
 
   /// @param situation the predicate to look for instead of violations; empty for none
   /// @param scale the number of network faults that a trace may have
-  FuzzRun(
-      Binding<?, ?, ?> binding,
-      String situation,
-      int scale,
-      FuzzOptions options,
-      Subcommand command) {
+  FuzzRun(Binding<?, ?, ?> binding, String situation, int scale, FuzzCommand command) {
     this.binding = binding;
     this.situation = situation;
-    this.options = options;
+    this.options = command.options;
     this.command = command;
     this.target = binding.fuzz(situation, options.faults(), scale);
   }
@@ -58,7 +53,7 @@ final class FuzzRun {
     var corpus = options.corpus(binding.name(), target.corpusKeys()).map(CorpusDirectory::new);
     var campaign = new Campaign(target.subject(), plan, corpus.orElse(null));
     var triage = target.triage();
-    var report = new FuzzReport(binding, plan, options, command, campaign::events);
+    var report = new FuzzReport(binding, plan, command, campaign::events);
     var late = plan.clock();
     campaign.run(hits -> {
       for (var hit : hits) {

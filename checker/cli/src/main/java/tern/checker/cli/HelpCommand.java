@@ -13,7 +13,6 @@ import tern.tla.UserError;
       "Lists the commands, or shows the help of one.",
       "Exit code: 0 shown, 2 there is no such command.",
     },
-    footerHeading = "%nExample:%n",
     footer = "  tern help check")
 final class HelpCommand extends Subcommand {
   @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A command.")

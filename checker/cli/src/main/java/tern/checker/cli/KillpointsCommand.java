@@ -27,7 +27,6 @@ import tern.tla.UserError;
           + "and which pairs cannot be reached.",
       "Exit code: 0 as it should be and as spec/killpoints.json says, 1 it is not, 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern killpoints                               all of them",
       "  tern killpoints --exporter 10 --importer 8    EExport is submitted, the importer has acknowledged",

@@ -15,23 +15,23 @@ import tern.tla.trace.NdjsonTrace;
 /// A run of `fuzz` on a generated cluster.
 ///
 /// @param checkEvery the number of steps of a rank between two checks of the invariants
-record LargeRun(CephBinding ceph, FuzzOptions options, int checkEvery, Subcommand command) {
+record LargeRun(CephBinding ceph, int checkEvery, FuzzCommand command) {
   /// Fuzzes and reports; returns whether something was found.
   ///
   /// @param log the file for the longest walk, or null
   boolean run(@Nullable Path log) {
-    var plan = options.plan(1, LargeFuzz.STEPS);
+    var plan = command.options.plan(1, LargeFuzz.STEPS);
     var initial = Cluster.initial(ceph.model());
     var fuzz = new LargeFuzz(ceph.model(), initial, plan, checkEvery);
-    var report = new FuzzReport(ceph, plan, options, command, fuzz::events);
+    var report = new FuzzReport(ceph, plan, command, fuzz::events);
     fuzz.run(() -> {
       report.show(() -> fuzz.violations().size() + " found");
-      return options.untilFirst() && !fuzz.violations().isEmpty();
+      return command.options.untilFirst() && !fuzz.violations().isEmpty();
     });
     report.stopClock();
     fuzz.checkWhole();
     fuzz.violations().entrySet().stream()
-        .limit(options.untilFirst() ? 1 : Long.MAX_VALUE)
+        .limit(command.options.untilFirst() ? 1 : Long.MAX_VALUE)
         .forEach(it ->
             add(
                 it.getKey(),

@@ -27,7 +27,6 @@ import tern.tla.trace.TraceHead;
           + "that lead to a cycle, and steps that are repeated for ever.",
       "Exit code: 0 all properties hold, 1 one is violated, 2 bad input or too little time.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern liveness                               every small model under both protocols",
       "  tern liveness handover --protocol sound     one of them",
@@ -48,11 +47,6 @@ final class LivenessCommand extends BindingCommand {
       description = "No weak fairness for these: ${COMPLETION-CANDIDATES}.")
   private List<FairSource> without = new ArrayList<>();
 
-  @Option(
-      names = "--json",
-      description = "Print one JSON object a line for each model and protocol.")
-  private boolean json;
-
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
@@ -65,10 +59,10 @@ final class LivenessCommand extends BindingCommand {
     }
     var binding = bind(models, names.getFirst());
     if (without.isEmpty()) {
-      return print(binding.liveness(time.limits(binding.limits())), json, formats);
+      return print(binding.liveness(time.limits(binding.limits())), formats);
     }
     var ceph = (CephBinding) binding;
-    return print(ceph.result(ceph.liveness(unfair(), time.deadline())), json, formats);
+    return print(ceph.result(ceph.liveness(unfair(), time.deadline())), formats);
   }
 
   private Set<FairSource> unfair() {

@@ -2,8 +2,6 @@ package tern.checker.cli;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -13,13 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tern.checker.engine.CheckpointException;
-import tern.checker.model.Manifest.Protocol;
 import tern.harness.OneLine;
 import tern.harness.Plain;
-import tern.kernel.Repair;
 import tern.runtime.StopException;
 import tern.tla.Cleanup;
 import tern.tla.FilesInUse;
@@ -130,14 +125,8 @@ public final class Main {
     var main = new Main();
     var tern = new CommandLine(main);
     ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
+    Converters.register(tern);
     tern.setUsageHelpAutoWidth(true)
-        .registerConverter(Duration.class, new Durations())
-        .registerConverter(Protocol.class, Main::protocol)
-        .registerConverter(Repair.class, Main::repair)
-        .registerConverter(Path.class, Main::path)
-        .registerConverter(int.class, Main::number)
-        .registerConverter(Integer.class, Main::number)
-        .registerConverter(Long.class, Main::largeNumber)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler((e, _) -> fail(e.getCommandLine(), usageError(e)))
         .setExecutionExceptionHandler((e, command, _) -> main.failure(command, e));
@@ -186,49 +175,6 @@ public final class Main {
               "the input is nested too deep: make it flatter, or set TERN_OPTS=-Xss... to more";
           default -> "internal error: " + e + (debug ? "" : " (run with --debug for details)");
         });
-  }
-
-  private static Protocol protocol(String word) {
-    try {
-      return Protocol.of(word);
-    } catch (UserError e) {
-      throw new TypeConversionException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static Repair repair(String word) {
-    var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
-    return Arrays.stream(Repair.values())
-        .filter(repair -> repair.toString().equalsIgnoreCase(word))
-        .findFirst()
-        .orElseThrow(() ->
-            new TypeConversionException(
-                "no repair " + word + Nearest.hint(word, names, "tern repairs lists")));
-  }
-
-  private static Path path(String word) {
-    if (word.isEmpty()) {
-      throw new TypeConversionException("a file has a name");
-    }
-    return Path.of(word);
-  }
-
-  private static int number(String word) {
-    try {
-      return Integer.parseInt(word);
-    } catch (NumberFormatException _) {
-      throw new TypeConversionException(
-          "'%s' is no whole number up to %,d".formatted(word, Integer.MAX_VALUE));
-    }
-  }
-
-  private static long largeNumber(String word) {
-    try {
-      return Long.parseLong(word);
-    } catch (NumberFormatException _) {
-      throw new TypeConversionException(
-          "'%s' is no whole number of up to 18 digits".formatted(word));
-    }
   }
 
   private static String usageError(ParameterException e) {

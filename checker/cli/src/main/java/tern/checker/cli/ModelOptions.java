@@ -3,7 +3,6 @@ package tern.checker.cli;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +18,7 @@ import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.checker.model.Repairs;
 import tern.checker.userclass.ClassPath;
 import tern.harness.Plain;
 import tern.kernel.Repair;
@@ -174,7 +174,7 @@ public final class ModelOptions {
     var config =
         file.changed(
             changes.entrySet().stream().map(Object::toString).toList(),
-            protocol == Protocol.SOUND ? allRepairs() : extra);
+            protocol == Protocol.SOUND ? Repairs.NAMES : extra);
     var head =
         new TraceHead(
             unlikeOption(name), protocol.toString(), List.copyOf(extra), changes, trace.violates());
@@ -203,9 +203,5 @@ public final class ModelOptions {
 
   private static Protocol protocol(TraceHead trace) {
     return trace.protocol() == null ? Protocol.SEED : Protocol.of(trace.protocol());
-  }
-
-  private static List<String> allRepairs() {
-    return Arrays.stream(Repair.values()).map(Repair::toString).toList();
   }
 }

@@ -10,7 +10,6 @@ import tern.kernel.journal.Entry;
 @Command(
     name = "models",
     description = {"Lists the models, and what each is for.", "Exit code: 0."},
-    footerHeading = "%nExamples:%n",
     footer = {"  tern models", "  tern models | grep stop"})
 final class ModelsCommand extends ListCommand {
   @Override

@@ -1,12 +1,12 @@
 package tern.checker.cli;
 
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.Repairs;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
@@ -32,7 +32,11 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
       if (first && name.equalsIgnoreCase(Protocol.SOUND.toString())) {
         repairs.addAll(EnumSet.allOf(Repair.class));
       } else if (!first || !name.equalsIgnoreCase(Protocol.SEED.toString())) {
-        change(repairs, text, repair(text, name), matcher.group("sign").equals("-"));
+        change(
+            repairs,
+            text,
+            Repairs.find(name).orElseThrow(() -> unknown(text, name)),
+            matcher.group("sign").equals("-"));
       }
     }
     return new NamedProtocol(text, repairs);
@@ -45,26 +49,12 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
     }
   }
 
-  private static Repair repair(String text, String name) {
-    return Arrays.stream(Repair.values())
-        .filter(repair -> repair.toString().equalsIgnoreCase(name))
-        .findFirst()
-        .orElseThrow(() -> unknown(text, name));
-  }
-
   private static UserError unknown(String text, String name) {
-    var known =
-        Stream.concat(Arrays.stream(Protocol.values()), Arrays.stream(Repair.values()))
-            .map(Object::toString)
-            .toList();
-    var near = name.isEmpty() ? List.<String>of() : Nearest.to(name, known);
+    var known = Stream.concat(Stream.of("seed", "sound"), Repairs.NAMES.stream()).toList();
     return new UserError(
         "%s: %s is no protocol and no repair%s: expected %s"
             .formatted(
-                text,
-                name.isEmpty() ? "\"\"" : name,
-                near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?",
-                GRAMMAR));
+                text, name.isEmpty() ? "\"\"" : name, Nearest.suggestion(name, known), GRAMMAR));
   }
 
   /// What a trace under it says of itself.

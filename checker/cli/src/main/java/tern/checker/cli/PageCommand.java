@@ -25,7 +25,6 @@ import tern.words.story.KernelMachine;
       "The kernel runs in the browser: the file needs no server and no network.",
       "Exit code: 0 written, 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern page",
       "  tern page --output lessons.html",

@@ -17,7 +17,6 @@ import tern.kernel.journal.Entry;
       "...Inv is an invariant, ...Prop a property of steps or behaviours, Reach... a goal that some model reaches.",
       "Exit code: 0.",
     },
-    footerHeading = "%nExample:%n",
     footer = "  tern properties")
 final class PropertiesCommand extends ListCommand {
   @Override

@@ -13,7 +13,6 @@ import tern.kernel.journal.Entry;
       "Lists the repairs, and what each changes in Nautilus. --protocol sound has all of them.",
       "Exit code: 0.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  tern repairs", "  tern check cancel --repair MatchCancel"})
 final class RepairsCommand extends ListCommand {
   @Override

@@ -33,7 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
       "Reads Tern's NDJSON, ITF, and the text of TLC.",
       "Exit code: 0 every step is the kernel's, 1 one is not, 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern replay cancel.ndjson",
       "  tern replay --model cancel --protocol sound tlc.out",
@@ -58,9 +57,6 @@ final class ReplayCommand extends BindingCommand {
           "Write the traces as a JUnit test, too: it replays the events on the kernel and expects the same"
               + " end. It needs the classes of Tern only, no model file.")
   private @Nullable Path test;
-
-  @Option(names = "--json", description = "Print one JSON object for each file.")
-  private boolean json;
 
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();

@@ -39,7 +39,6 @@ import tern.tla.trace.TraceHead;
       "Then it reads the files back, and replays every step on the kernel.",
       "Exit code: 0 all is well, or a finding ends as expected; 1 not so; 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  tern run",
       "  tern run --kill 20 --pause 2 --slow-disk 5 --page",

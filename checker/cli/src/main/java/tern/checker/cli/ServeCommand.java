@@ -10,7 +10,6 @@ import picocli.CommandLine.Mixin;
       "Serves the page on 127.0.0.1 and opens it, until Ctrl-C.",
       "Exit code: 0 never, as it does not end by itself; 2 bad input, a port in use, or Ctrl-C.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  tern serve", "  tern serve --port 0"})
 final class ServeCommand extends Subcommand {
 

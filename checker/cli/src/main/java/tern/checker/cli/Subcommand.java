@@ -4,11 +4,13 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 import tern.tla.UserError;
 
 /// A command of `tern`, with its output streams and the options that the user gave.
+@Command(footerHeading = "%nExamples:%n")
 abstract class Subcommand implements Callable<Integer> {
   /// The default number of threads.
   static final int CORES = Runtime.getRuntime().availableProcessors();

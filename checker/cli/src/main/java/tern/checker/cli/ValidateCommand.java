@@ -38,7 +38,6 @@ import tools.jackson.databind.node.ObjectNode;
           + " states explain the trace.",
       "Exit code: 0 every step is allowed, 1 one is not, 2 bad input.",
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  tern validate mds.ndjson", "  tern validate long.ndjson --kernel-only"})
 final class ValidateCommand extends Subcommand {
   private static final int MOST_SHOWN = 20;

@@ -6,7 +6,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "version",
     description = {"Shows the version and the JDK.", "Exit code: 0."},
-    footerHeading = "%nExample:%n",
     footer = "  tern version")
 final class VersionCommand extends Subcommand {
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tern.checker.model.Installation;
 import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -23,7 +24,7 @@ public final class BuiltPage {
 
   /// The directory that has both; a [UserError] says why there is none.
   static Path directory() {
-    var home = Path.of(System.getProperty("tern.home", "."));
+    var home = Installation.home();
     if (Files.isRegularFile(home.resolve("page").resolve(FILE))) {
       return home.resolve("page");
     }

@@ -12,8 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tern.tla.Sha256;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
@@ -88,20 +87,18 @@ public final class PageServer implements AutoCloseable {
 
   private static String policy(String index) {
     var hashes =
-        IMPORT_MAP.matcher(index).results().map(it -> " 'sha256-" + hash(it.group(1)) + "'");
+        IMPORT_MAP
+            .matcher(index)
+            .results()
+            .map(it ->
+                " 'sha256-"
+                    + Base64.getEncoder()
+                        .encodeToString(Sha256.create().digest(it.group(1).getBytes(UTF_8)))
+                    + "'");
     return "default-src 'none'; script-src 'self'"
         + hashes.collect(joining())
         + "; style-src 'self'; img-src data:; base-uri 'none'; form-action 'none';"
         + " frame-ancestors 'none'";
-  }
-
-  private static String hash(String script) {
-    try {
-      return Base64.getEncoder()
-          .encodeToString(MessageDigest.getInstance("SHA-256").digest(script.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /// Where the page is.

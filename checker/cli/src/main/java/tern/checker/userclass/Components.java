@@ -42,7 +42,12 @@ final class Components {
       if (!names.contains(given)) {
         throw new UserError(
             "%s has no component %s%s"
-                .formatted(name, OneLine.name(given), there(components, Nearest.to(given, names))));
+                .formatted(
+                    name,
+                    OneLine.name(given),
+                    Nearest.to(given, names).isEmpty()
+                        ? there(components)
+                        : Nearest.suggestion(given, names)));
       }
     }
     if (values.isEmpty() && hasDefaults()) {
@@ -51,8 +56,7 @@ final class Components {
     for (var component : components) {
       if (!values.containsKey(component.getName())) {
         throw new UserError(
-            "%s needs --set %s=...%s"
-                .formatted(name, component.getName(), there(components, List.of())));
+            "%s needs --set %s=...%s".formatted(name, component.getName(), there(components)));
       }
     }
     if (components.isEmpty() && !type.isRecord()) {
@@ -69,10 +73,7 @@ final class Components {
         .anyMatch(constructor -> constructor.getParameterCount() == 0);
   }
 
-  private static String there(List<RecordComponent> components, List<String> near) {
-    if (!near.isEmpty()) {
-      return ", did you mean " + String.join(" or ", near) + "?";
-    }
+  private static String there(List<RecordComponent> components) {
     return components.isEmpty()
         ? ", nor any other"
         : components.stream()

@@ -31,7 +31,7 @@ final class CephBindingTest {
           "r0 exporting /a",
           "--trace",
           way);
-      assertPrints("tiny (seed+MatchCancel), 1 steps", "replay", way);
+      assertPrints("tiny (seed+MatchCancel), 1 step", "replay", way);
       assertPrints("tiny seed+MatchCancel:", "explore", "tiny");
       assertPrints(
           "\"protocol\":\"seed+MatchCancel\"", "find", "tiny", "r0 exporting /a", "--json");

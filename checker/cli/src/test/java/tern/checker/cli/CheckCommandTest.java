@@ -236,4 +236,23 @@ class CheckCommandTest {
         MainTest.tern("check", "tiny", "--shard", "3/3"),
         "--shard 3/3: more shards than cases; use at most 2");
   }
+
+  @Test
+  void aClassGetsAReportForABuildServer(@TempDir Path reports) throws Exception {
+    var file = reports.resolve("tern.xml");
+    var outcome =
+        MainTest.tern(
+            "check",
+            "org.example.HourClock",
+            "--set",
+            "hours=5",
+            "--kernel-only",
+            "--junit-xml",
+            file.toString());
+    assertEquals(1, outcome.status(), outcome.toString());
+    var xml = Files.readString(file);
+    assertTrue(xml.contains("<failure message=\"✗ Early does not hold after 1 step\""), xml);
+    assertTrue(
+        xml.contains("<skipped message=\"Not compared with a TLA+ spec: --kernel-only"), xml);
+  }
 }

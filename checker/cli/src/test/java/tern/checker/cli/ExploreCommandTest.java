@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -109,5 +112,14 @@ class ExploreCommandTest {
     assertEquals(
         "tern: no model handovr, did you mean handover?\n",
         MainTest.tern("explore", "handovr").err());
+  }
+
+  @Test
+  void theGraphOfAClassIsDrawn(@TempDir Path directory) throws Exception {
+    var file = directory.resolve("clock.dot");
+    MainTest.tern("explore", "org.example.HourClock", "--set", "hours=5", "--dot", file.toString());
+    var lines = Files.readAllLines(file);
+    assertEquals(7, lines.stream().filter(line -> line.endsWith("[label=\"Tick\"];")).count());
+    assertTrue(lines.stream().anyMatch(line -> line.endsWith("color=red];")), lines::toString);
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
+import tools.jackson.databind.json.JsonMapper;
 
 /// `fuzz` and `validate` on the files that they write and read; their texts are in the transcripts.
 final class FuzzCommandTest {
@@ -53,7 +54,10 @@ final class FuzzCommandTest {
     assertTrue(
         Files.exists(
             directory.resolve("FuzzCancelHandleExportCancelUnknownIgnoreUnknownCancelTest.java")));
-    says("\"event\":0,\"steps\":7", 1, command + "1 --json");
+    var first =
+        JsonMapper.shared().readTree(tern(1, command + "1 --json").out()).at("/violations/0");
+    assertEquals(
+        List.of(0, 7), List.of(first.get("event").intValue(), first.get("steps").intValue()));
   }
 
   @Test
@@ -104,11 +108,21 @@ final class FuzzCommandTest {
   }
 
   @Test
-  void aClassIsFuzzedToo() {
-    says(
-        "✗ Early, after",
-        1,
-        "fuzz org.example.HourClock --set hours=5 --events 100 --random-seed 1 --output TMP");
-    tern(0, "replay TMP/HourClock-Early.ndjson");
+  void aClassIsFuzzedToo() throws IOException {
+    var command = "fuzz org.example.HourClock --set hours=5 --events 100 --random-seed 1 ";
+    says("✗ Early: 1 step (shortest)", 1, command + "--output-dir TMP --log TMP/walk.ndjson");
+    assertTrue(
+        Files.readString(directory.resolve("HourClock-Early.txt")).contains("✗ Early, after"));
+    tern(0, "replay TMP/HourClock-Early.ndjson TMP/walk.ndjson");
+    says("✗ hour = 5: 2 steps (shortest)", 1, command + "'hour = 5'");
+  }
+
+  @Test
+  void theReportOfAClassSaysWhatWasNotCovered() {
+    var command =
+        "fuzz org.example.Lock --set manner=PATIENT --set giving=true --events 50 --set clients=";
+    says("novel states\nLiveness is not checked: Free\n", 0, command + 2);
+    says("Not reached: Taken\n", 0, command + 0);
+    says("\"unreached\":[\"Taken\"]", 0, command + "0 --json");
   }
 }

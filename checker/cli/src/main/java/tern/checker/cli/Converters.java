@@ -1,0 +1,86 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.Repairs;
+import tern.kernel.Repair;
+import tern.tla.UserError;
+import tern.tla.config.Nearest;
+
+/// Reads the values of options, with messages that do not mention Java's types.
+final class Converters {
+  private static final Pattern TIME = Pattern.compile("\\d{1,6}[smh]");
+  private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([mgMG])");
+
+  private Converters() {}
+
+  /// Reads a size in bytes as the JVM does, such as `512m` or `8g`.
+  static final class Size implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      var size = SIZE.matcher(text);
+      if (!size.matches()) {
+        throw new TypeConversionException("'" + text + "' is no size such as 512m or 8g");
+      }
+      return Long.parseLong(size.group(1)) << (size.group(2).equalsIgnoreCase("m") ? 20 : 30);
+    }
+  }
+
+  /// Registers a converter for each type that options have, except [Size].
+  static void register(CommandLine tern) {
+    ITypeConverter<Integer> number =
+        explained(Integer::valueOf, "whole number up to %,d".formatted(Integer.MAX_VALUE));
+    tern.registerConverter(Duration.class, Converters::duration)
+        .registerConverter(Protocol.class, Converters::protocol)
+        .registerConverter(Repair.class, Converters::repair)
+        .registerConverter(Path.class, Converters::path)
+        .registerConverter(int.class, number)
+        .registerConverter(Integer.class, number)
+        .registerConverter(Long.class, explained(Long::valueOf, "whole number of up to 18 digits"));
+  }
+
+  private static <T> ITypeConverter<T> explained(Function<String, T> parser, String expected) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (NumberFormatException _) {
+        throw new TypeConversionException("'" + text + "' is no " + expected);
+      }
+    };
+  }
+
+  private static Duration duration(String text) {
+    if (!TIME.matcher(text).matches()) {
+      throw new TypeConversionException("'" + text + "' is no time such as 90s, 10m or 2h");
+    }
+    return Duration.parse("PT" + text);
+  }
+
+  private static Protocol protocol(String word) {
+    try {
+      return Protocol.of(word);
+    } catch (UserError e) {
+      throw new TypeConversionException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Repair repair(String word) {
+    return Repairs.find(word)
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "no repair " + word + Nearest.hint(word, Repairs.NAMES, "tern repairs lists")));
+  }
+
+  private static Path path(String word) {
+    if (word.isEmpty()) {
+      throw new TypeConversionException("a file has a name");
+    }
+    return Path.of(word);
+  }
+}
