@@ -17,7 +17,7 @@ EXTENDS PropertiesOfOwnership, PropertiesOfPhases, PropertiesOfQuiescence,
         PropertiesOfClients, PropertiesOfBookkeeping
 
 (* No rank and no client fails an assertion.                               *)
-(* Without it: a metadata server goes down in the middle of a migration,   *)
-(* or a client with all its mounts.                                        *)
+(* Without it: a metadata server crashes in the middle of a migration, or  *)
+(* a client crashes and loses its mounts.                                  *)
 NoAssertionInv == Alive
 =============================================================================

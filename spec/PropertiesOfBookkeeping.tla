@@ -9,9 +9,10 @@ LOCAL INSTANCE PropertyPhases
 (* The ranks that serve. A recovering rank does not know its subtrees yet. *)
 LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 
-(* A rank that owns an inode has the inode's dirfrag in its cache, and the *)
-(* parent of everything in the cache is in it, too.                        *)
-(* Without it: a hint leads nowhere, and bystanders are not told.          *)
+(* A rank that owns a directory's inode also caches the directory's        *)
+(* dirfrag. The parent of every cached inode or dirfrag is cached.         *)
+(* Without it: a rank cannot direct others to a directory's owner, and     *)
+(* bystanders are not notified.                                            *)
 CacheTreeInv ==
     \A r \in Up_ :
         LET m == mds[r]
@@ -23,10 +24,10 @@ CacheTreeInv ==
 LOCAL Gathered(m, d) ==
     Cardinality({i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d})
 
-(* Every pin on a dirfrag is held by a request of this or another rank, a  *)
-(* lock, a migration, the freeze of the dirfrag itself, or caps that come  *)
-(* from a replica.                                                         *)
-(* Without it: a tree can never be frozen again.                           *)
+(* Every auth pin on a dirfrag is held by a local or remote request, a     *)
+(* lock, a migration, the dirfrag's own freeze, or an import of caps from  *)
+(* a replica holder.                                                       *)
+(* Without it: a leaked auth pin keeps a subtree from ever freezing.       *)
 PinsAccountedInv ==
     \A r \in Up_ :
         LET m == mds[r]
@@ -42,9 +43,9 @@ PinsAccountedInv ==
                 + one(d \in ExportsOf(m, {"LOCKING", "DISCOVERING", "CANCELLING"}))
                 + one(m.cache[d].freeze = d /\ ~m.cache[d].frozen)
 
-(* Every flag of a dirfrag and every pin on an inode belongs to a          *)
-(* migration in progress or to caps that come from a replica, except the   *)
-(* flag of an empty dirfrag, which only its owner has.                     *)
+(* Every migration flag of a dirfrag and every pin on an inode belongs to  *)
+(* a migration in progress, or to an import of caps from a replica holder. *)
+(* Only the owner of a dirfrag flags it as empty.                          *)
 (* Without it: a cache can never be trimmed, or a server cannot stop.      *)
 FlagsAccountedInv ==
     \A r \in Up_ :
@@ -66,9 +67,10 @@ FlagsAccountedInv ==
            /\ \A d \in Dirs :
                   (IF d \in DOMAIN files THEN files[d] ELSE 0) = Cardinality(taken(d)) + Gathered(m, d)
 
-(* No request has a lock on the path of a tree whose export holds its      *)
-(* locks, nor on the root of a tree that an importer has frozen. Bounds    *)
-(* are left out: some arise later, and the migration has no lock on them.  *)
+(* No request holds a lock on the path of a subtree while its export holds *)
+(* its locks, or on the root of a subtree that an importer has frozen. The *)
+(* subtree's bounds are exempt, because some arise after the export has    *)
+(* taken its locks.                                                        *)
 (* Without it: a directory is renamed or changed while it migrates.        *)
 LocksExclusiveInv ==
     \A r \in Up_ :
@@ -77,11 +79,11 @@ LocksExclusiveInv ==
             coming == DOMAIN m.imports \ ImportsOf(m, Bare \cup {"PREPPING"})
         IN DOMAIN m.locked \cap (coming \cup UNION {Path[d] : d \in leaving}) = {}
 
-(* The exports of a rank have distinct numbers, none above its counter.    *)
-(* The peer of a migration is another rank, and the bystanders of an       *)
-(* import are neither of the two.                                          *)
-(* Without it: a message counts for the wrong attempt, or a rank waits for *)
-(* its own answer.                                                         *)
+(* The exports of a rank have distinct attempt numbers, none greater than  *)
+(* the rank's counter. A rank never migrates a subtree to or from itself,  *)
+(* and neither the exporter nor the importer is a bystander of an import.  *)
+(* Without it: a message is applied to the wrong attempt, or a rank waits  *)
+(* for its own answer.                                                     *)
 AttemptsInv ==
     \A r \in Up_ :
         LET m == mds[r]
@@ -92,10 +94,10 @@ AttemptsInv ==
            /\ \A d \in DOMAIN m.imports \ ImportsOf(m, Bare) :
                   m.imports[d].bystanders \cap {r, m.imports[d].peer} = {}
 
-(* What the request of an export refers to is in the cache, also after the *)
-(* export has ended; an export pins nothing in the tree that it has        *)
-(* frozen; and the parts of a split tree lie in that tree.                 *)
-(* Without it: a request uses a trimmed object, or the wrong tree is       *)
+(* Every object that an export's request refers to is cached, even after   *)
+(* the export has ended. An export holds no auth pin inside the subtree    *)
+(* that it has frozen. The parts of a split export lie inside its subtree. *)
+(* Without it: a request uses a trimmed object, or the wrong subtree is    *)
 (* queued again.                                                           *)
 ReferencesInv ==
     \A r \in Up_ :
@@ -108,9 +110,9 @@ ReferencesInv ==
            /\ \A d \in DOMAIN q.parents :
                   q.parents[d] \in DOMAIN q.splits => q.splits[q.parents[d]].dir \in Path[d]
 
-(* A deferred expire belongs to a migration in progress, a session that is *)
-(* neither open nor stale to a journal entry that is not durable yet, and  *)
-(* the dirfrag of such an EImportStart is in the cache.                    *)
+(* Every deferred cache expire belongs to a migration in progress. Every   *)
+(* session that is neither open nor stale waits for a pending journal      *)
+(* entry. The dirfrag of every pending EImportStart is cached.             *)
 (* Without it: deferred work is never done, or uses a trimmed object.      *)
 DeferredInv ==
     \A r \in Up_ :
@@ -127,9 +129,10 @@ DeferredInv ==
            /\ \A i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" => m.journal[i].dir \in Held(m)
 
 (* A session has one importing mark for each import in ACKING that brought *)
-(* caps of its client, and one for each journal entry that opens it for    *)
-(* such caps and is not durable yet.                                       *)
-(* Without it: a session can never be closed, nor its client evicted.      *)
+(* caps of its client, and one for each pending journal entry that opens   *)
+(* the session for imported caps.                                          *)
+(* Without it: a session can never be closed, and its client never         *)
+(* evicted.                                                                *)
 SessionsAccountedInv ==
     \A r \in Up_ :
         LET m == mds[r]
@@ -142,10 +145,12 @@ SessionsAccountedInv ==
         IN /\ m.importing = Cardinality(logging) + Cardinality(acking)
            /\ \A c \in DOMAIN Sessions(m) : Sessions(m)[c].importing = marked(c)
 
-(* The counters of the exporter are exact: the exports in LOCKING, the     *)
-(* total size of the others, and the parts of each split that have not     *)
-(* ended. No export past LOCKING counts as smaller than its root.          *)
-(* Without it: too many exports begin at once, or none any more.           *)
+(* The exporter's counters are exact: the number of exports in LOCKING,    *)
+(* the total size of the other exports, and the unfinished parts of each   *)
+(* split export. An export past LOCKING counts at least the size of its    *)
+(* root dirfrag.                                                           *)
+(* Without it: too many exports run at the same time, or no export starts  *)
+(* again.                                                                  *)
 QueueAccountedInv ==
     \A r \in Up_ :
         LET m == mds[r]
@@ -162,16 +167,18 @@ QueueAccountedInv ==
            /\ {q.parents[d] : d \in DOMAIN q.parents} = DOMAIN q.splits
            /\ \A tid \in DOMAIN q.splits : q.splits[tid].pending = parts(tid)
 
-(* A rank without an export in progress has none in its queue that could   *)
-(* begin.                                                                  *)
-(* Without it: a queued export waits until something else happens.         *)
+(* If a rank has no export in progress, its queue holds no export that     *)
+(* could begin.                                                            *)
+(* Without it: a queued export waits until an unrelated event processes    *)
+(* the queue.                                                              *)
 QueueMovesInv ==
     \A r \in Up_ :
         mds[r].exports = Empty =>
             mds[r].exportQueue.entries = <<>> \/ ~Admits(mds[r].exportQueue)
 
-(* The migrator's audit of its own entries holds at every rank.            *)
-(* Without it: the check of Nautilus at the end of an export stops the     *)
-(* server.                                                                 *)
+(* At every serving rank, the export and import entries agree with the     *)
+(* subtree map, as the migrator's audit requires.                          *)
+(* Without it: the audit that Ceph Nautilus runs at the end of an export   *)
+(* crashes the server.                                                     *)
 AuditInv == \A r \in Up_ : Audit(mds[r])
 =============================================================================

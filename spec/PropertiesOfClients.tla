@@ -11,13 +11,12 @@ LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 (* replica.                                                                *)
 LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 
-(* In a quiescent state a mounted client and the owner of a directory      *)
-(* agree on the client's cap: the same number, the same count of           *)
-(* migrations, and no other issuer. This excludes clients whose session is *)
-(* closing or has queued messages, and caps issued by holders of a replica *)
-(* from the start. A client may have no cap if it learned of one too late, *)
-(* when the rank was another instance already, or if a holder of a replica *)
-(* stops.                                                                  *)
+(* In a quiescent state, a mounted client and the owner of a directory     *)
+(* agree on the client's cap: it has the same id, the same migration       *)
+(* count, and no other issuer. Exempt are clients whose session is closing *)
+(* or has queued messages, and caps that replica holders issued initially. *)
+(* A client may have no cap if its cap moved to an incarnation that had    *)
+(* already been replaced, or if a replica holder stops.                    *)
 (* Without it: a client writes with a cap that no rank knows, or cannot    *)
 (* write.                                                                  *)
 CapsInv ==
@@ -37,10 +36,10 @@ CapsInv ==
                /\ DOMAIN known = issuers
                /\ \A r \in issuers : agrees(r)
 
-(* Of two caps that a mounted client has for one file, one has migrated    *)
-(* more often, and it has the one that it takes for the auth cap. Caps     *)
-(* issued by holders of a replica do not count.                            *)
-(* Without it: a client cannot tell which of the two counts.               *)
+(* A mounted client's caps for one file have distinct migration counts,    *)
+(* and one of them is its auth cap. Caps issued by replica holders are     *)
+(* ignored.                                                                *)
+(* Without it: a client cannot tell which of its caps is authoritative.    *)
 ClientCapsInv ==
     \A c \in {c \in Clients : IsMounted(clients[c])} :
         LET k == clients[c]
@@ -53,10 +52,10 @@ ClientCapsInv ==
 LOCAL LogsImportFor(m, c) ==
     \E i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" /\ c \in DOMAIN m.journal[i].sessions
 
-(* In a quiescent state a session that is open at a rank is open at its    *)
-(* mounted client, too, and no message waits for the client to connect.    *)
-(* This excludes a session for which an import is still being logged: it   *)
-(* cannot be evicted until then.                                           *)
+(* In a quiescent state, a session that is open at a rank is also open at  *)
+(* its mounted client, and has no queued messages. A session is exempt     *)
+(* while an import is being journaled for it, since its client cannot be   *)
+(* evicted until then.                                                     *)
 (* Without it: the client does not renew the session, and is evicted after *)
 (* minutes.                                                                *)
 SessionsAgreeInv ==
@@ -67,20 +66,22 @@ SessionsAgreeInv ==
                 /\ r \in DOMAIN clients[c].sessions /\ clients[c].sessions[r] = "open"
 
 (* No live client is evicted.                                              *)
-(* Without it: a client loses what it has not written back, and its mount. *)
+(* Without it: a client loses its mount and any data that it has not       *)
+(* written back.                                                           *)
 EvictionInv == \A r \in Ranks : mds[r].sessionMap.evicted = {}
 
-(* In a quiescent state a client that unmounts has no session left with an *)
-(* active rank, unless that rank's journal is behind or the client is      *)
-(* blacklisted.                                                            *)
+(* In a quiescent state, an unmounting client has no session left with an  *)
+(* active rank, unless that rank has pending journal entries or the client *)
+(* is blacklisted.                                                         *)
 (* Without it: an unmount never returns.                                   *)
 UnmountInv ==
     \A c \in Clients :
         (IsUnmounting(clients[c]) /\ ~IsBlacklisted(clients[c]) /\ Quiet) =>
             \A r \in DOMAIN clients[c].sessions : State(mds[r]) = "active" => mds[r].journal # <<>>
 
-(* A rank keeps the session of a client that it knows to be blacklisted    *)
-(* only while an import marks it.                                          *)
-(* Without it: an evicted client keeps its caps, and others wait for them. *)
+(* A rank that knows a client to be blacklisted keeps its session only     *)
+(* while an import marks the session.                                      *)
+(* Without it: an evicted client keeps its caps, and other clients wait    *)
+(* for them.                                                               *)
 BlacklistInv == \A r \in Up_ : \A c \in Blacklist(mds[r]) : ~IsKillable(mds[r], c)
 =============================================================================

@@ -14,7 +14,8 @@ LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 SingleOwnerInv ==
     \A d \in Dirs : Cardinality({r \in Up_ : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)}) <= 1
 
-(* At most one rank has the auth bit of a dirfrag that it has not frozen.  *)
+(* At most one rank has both the auth bit of a dirfrag and the dirfrag     *)
+(* unfrozen, and so may change it.                                         *)
 (* Without it: two servers change one directory.                           *)
 SingleWriterInv ==
     \A d \in Dirs :
@@ -24,18 +25,18 @@ SingleWriterInv ==
 (* Without it: after a crash of all ranks nobody owns the directory.       *)
 DurableOwnerInv == \A d \in Dirs : \E r \in Ranks : d \in DOMAIN mds[r].durable
 
-(* The durable journal of at most one rank says that it owns a dirfrag     *)
+(* At most one rank's durable journal says that the rank owns a dirfrag    *)
 (* unambiguously.                                                          *)
 (* Without it: after a crash of all ranks two servers claim the directory. *)
 SingleDurableOwnerInv ==
     \A d \in Dirs :
         Cardinality({r \in Ranks : d \in DOMAIN mds[r].durable /\ mds[r].durable[d] = "owned"}) <= 1
 
-(* The pair of a dirfrag names a rank first exactly if that rank's         *)
-(* journal, with all submitted entries, says that it owns the dirfrag; and *)
-(* the journal calls the dirfrag ambiguous exactly while an import of it   *)
-(* is in progress.                                                         *)
-(* Without it: a rank recovers with other subtrees than it had.            *)
+(* A rank's cache agrees with its journal, including entries that are not  *)
+(* durable yet. The journal has exactly the dirfrags whose authority pair  *)
+(* names the rank first, and marks one as ambiguous exactly while its      *)
+(* import is in progress.                                                  *)
+(* Without it: a rank recovers with different subtrees than it had.        *)
 JournalAuthInv ==
     \A r \in Up_ :
         LET m == mds[r]
@@ -61,9 +62,9 @@ OwnerByJournal ==
 
 LOCAL O == INSTANCE Ownership WITH owner <- OwnerByJournal
 
-(* Migration refines Ownership: at any time the durable journals name an   *)
-(* owner of every dirfrag, and a tree changes hands in one step. That they *)
-(* name only one is SingleDurableOwnerInv.                                 *)
-(* Without it: there is a moment at which a crash loses a directory.       *)
+(* Migration refines Ownership: the durable journals always name an owner  *)
+(* of every dirfrag, and a subtree changes its owner in one step.          *)
+(* SingleDurableOwnerInv adds that they name only one owner.               *)
+(* Without it: a crash at the wrong moment loses a directory.              *)
 OwnershipProp == O!Spec
 =============================================================================

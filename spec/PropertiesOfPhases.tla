@@ -9,9 +9,10 @@ LOCAL INSTANCE PropertyPhases
 (* The ranks that serve. A recovering rank does not know its subtrees yet. *)
 LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 
-(* A rank has the auth bit of exactly those dirfrags whose pair names it   *)
-(* first, and of a tree that it exports until the export ends.             *)
-(* Without it: a rank changes what it has handed over.                     *)
+(* A rank has the auth bit of a dirfrag exactly if the authority pair      *)
+(* names the rank first, or the rank has yet to finish exporting the       *)
+(* dirfrag.                                                                *)
+(* Without it: a rank changes a directory that it has exported.            *)
 AuthBitInv ==
     \A r \in Up_ :
         LET m == mds[r]
@@ -19,8 +20,8 @@ AuthBitInv ==
         IN \A d \in Held(m) :
             m.cache[d].auth = (AuthorityOf(m, d)[1] = r \/ SubtreeRoot(m, d) \in leaving)
 
-(* The pair of a migrating tree is the one that belongs to the state of    *)
-(* the migration.                                                          *)
+(* The authority pair of a migrating subtree matches the phase of its      *)
+(* migration.                                                              *)
 (* Without it: requests are sent to the wrong server.                      *)
 DirAuthByPhaseInv ==
     \A r \in Up_ :
@@ -36,10 +37,11 @@ DirAuthByPhaseInv ==
            /\ \A d \in ImportsOf(m, {"FINISHING"}) : is(d, r, r)
            /\ \A d \in ImportsOf(m, {"ABORTING"}) : of(d, m.imports[d].peer)
 
-(* A tree that an exporter has frozen is a subtree of its own, and no      *)
-(* request works in it at any rank. But an importer that sees the exporter *)
-(* fail after the export is durable does not wait for its last message.    *)
-(* Without it: a change is made to data that have been sent already.       *)
+(* A directory that an exporter has frozen is a subtree root, and no rank  *)
+(* runs a request in that subtree. The exception is an importer that sees  *)
+(* the exporter fail after the export is durable: it does not wait for the *)
+(* exporter's last message.                                                *)
+(* Without it: a request changes data that have already been sent.         *)
 FrozenUntouchedInv ==
     \A r \in Up_ : \A d \in ExportsOf(mds[r], Late) :
         /\ IsFrozenRoot(mds[r], d)

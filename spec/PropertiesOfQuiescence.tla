@@ -39,32 +39,33 @@ LOCAL Injected ==
         mds[r].imports[d].state = "PREPPED" /\ Waits(mds[r], "Connection", d)
 
 (* When no fair action is enabled, the system is quiescent: no migration,  *)
-(* no recovery and no request of an export is in progress. If a rank has   *)
-(* failed for good, or has halted when it was done with stopping, there is *)
-(* no export, but an import may wait for that rank's resolve, and a        *)
-(* recovery for a failed rank. Data that mds_inject_migrator_session_race  *)
-(* holds back may wait for ever.                                           *)
-(* Without it: a tree stays frozen for ever, or can never freeze.          *)
+(* recovery or request of an export is in progress. There are two          *)
+(* exceptions. If a rank has failed permanently, or has halted at the end  *)
+(* of its stop, an import may wait for its resolve and a recovery may wait *)
+(* for a failed rank, but no export remains. An import that                *)
+(* mds_inject_migrator_session_race delays may wait forever.               *)
+(* Without it: a subtree stays frozen forever, or can never freeze.        *)
 RestInv == (Alive /\ ~Owes) => (Quiet \/ Stranded \/ Injected)
 
-(* When no fair action is enabled and no rank is missing, a rank that is   *)
-(* still stopping has a subtree that it can export: only the bounds of the *)
-(* model keep it from that.                                                *)
+(* When no fair action is enabled and the system is quiescent, a rank that *)
+(* is still stopping has a subtree that it could export: only the model's  *)
+(* budgets prevent that export.                                            *)
 (* Without it: a rank never stops.                                         *)
 StopEndsInv ==
     \A r \in Up_ :
         (State(mds[r]) = "stopping" /\ Quiet /\ Alive /\ ~Owes) =>
             \E d \in Held(mds[r]) : MayDrain(mds[r], d) \/ MayTrimEmptyImport(mds[r], d)
 
-(* In a quiescent state every dirfrag has an owner, and none is frozen.    *)
+(* In a quiescent state, every dirfrag has an owner, and no dirfrag is     *)
+(* frozen or freezing.                                                     *)
 (* Without it: nobody serves a directory.                                  *)
 QuietOwnerInv ==
     Quiet =>
         /\ \A d \in Dirs : \E r \in Up_ : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)
         /\ \A r \in Up_ : \A d \in Held(mds[r]) : mds[r].cache[d].freeze = NoDir
 
-(* In a quiescent state every holder of a dirfrag knows its owner.         *)
-(* Without it: requests are sent to the wrong server for good.             *)
+(* In a quiescent state, every rank that caches a dirfrag knows its owner. *)
+(* Without it: requests are sent to the wrong server forever.              *)
 QuietViewInv ==
     Quiet =>
         \A d \in Dirs : \A q \in Up_ : d \in Held(mds[q]) =>
@@ -73,8 +74,8 @@ QuietViewInv ==
                /\ auth[1] \in Up_
                /\ d \in Held(mds[auth[1]]) /\ mds[auth[1]].cache[d].auth
 
-(* In a quiescent state no subtree root has the authority of its parent,   *)
-(* but for the auxiliary ones of mds_thrash_exports.                       *)
+(* In a quiescent state, no subtree root has the same authority as its     *)
+(* parent, except the auxiliary subtrees that mds_thrash_exports creates.  *)
 (* Without it: the subtree map grows with every migration.                 *)
 QuietSubtreesInv ==
     Quiet =>
@@ -87,10 +88,11 @@ QuietSubtreesInv ==
 LOCAL Undeclared(m) ==
     m.incarnation > 1 /\ \E q \in Ranks \ {m.rank} : IsUp(m, q) /\ q \notin m.recovery.rejoinSent
 
-(* In a quiescent state the replica map of every rank with the auth bit    *)
-(* lists all holders of a replica. It lists no others but ranks that were  *)
-(* stopped and started again, which need not declare what they had held.   *)
-(* Without it: a holder is not told when the tree moves.                   *)
+(* In a quiescent state, the replica map of a dirfrag's owner lists every  *)
+(* rank that holds a replica. It lists another rank only if that rank,     *)
+(* having restarted, did not have to declare its replicas because of a     *)
+(* clean stop.                                                             *)
+(* Without it: a replica holder is not notified when the subtree migrates. *)
 ReplicaMapInv ==
     LET listed(r, d) == DOMAIN mds[r].cache[d].replicas \cap Up_
         holders(r, d) == {q \in Up_ \ {r} : d \in Held(mds[q])}
@@ -99,21 +101,21 @@ ReplicaMapInv ==
             /\ holders(r, d) \subseteq listed(r, d)
             /\ \A q \in listed(r, d) \ holders(r, d) : Undeclared(mds[q])
 
-(* In a quiescent state a replica has the nonce that its owner has         *)
-(* recorded for it.                                                        *)
-(* Without it: the owner ignores the replica's expire, and can never trim  *)
-(* the dirfrag.                                                            *)
+(* In a quiescent state, each replica has the nonce (version number) that  *)
+(* its owner has recorded for it.                                          *)
+(* Without it: the owner ignores the expire message of a dropped replica,  *)
+(* and can never trim the dirfrag.                                         *)
 NoncesInv ==
     Quiet =>
         \A r \in Up_, q \in Up_ : \A d \in Held(mds[r]) \cap Held(mds[q]) :
             LET replicas == mds[r].cache[d].replicas
             IN q \in DOMAIN replicas => replicas[q] = mds[q].cache[d].nonce
 
-(* In a quiescent state no rank waits for a resolve, a rejoin or a client  *)
-(* to reconnect, and none has kept caps that it has heard of in a          *)
-(* recovery. Whose answer to a rejoin is missing matters to a rank in      *)
-(* rejoin only.                                                            *)
-(* Without it: the next recovery waits for what never comes.               *)
+(* In a quiescent state, no rank waits for a resolve, a rejoin or a        *)
+(* client's reconnect, and no rank still records caps that were reported   *)
+(* during a recovery. Missing rejoin acks are exempt, since they matter    *)
+(* only to a rank in rejoin.                                               *)
+(* Without it: the next recovery waits for a message that never arrives.   *)
 QuietRecoveryInv ==
     Quiet =>
         \A r \in Up_ :

@@ -46,7 +46,7 @@ ReachCapMigrated ==
 
 ReachSessionStale == \E r \in Ranks : \E c \in DOMAIN Sessions(mds[r]) : Sessions(mds[r])[c].state = "stale"
 
-(* A dirfrag has changed hands, and no migration is in progress. *)
+(* A dirfrag has a new owner, and no migration is in progress. *)
 ReachHandover ==
     /\ \A r \in Ranks : mds[r].exports = Empty /\ mds[r].imports = Empty
     /\ \E r \in Ranks : \E d \in DOMAIN mds[r].durable :

@@ -4,196 +4,207 @@
 (***************************************************************************)
 EXTENDS State
 
-(* A cancel for an import that is not there is ignored. *)
+(* An importer ignores a cancel for an import that it does not have. *)
 IgnoreUnknownCancel == "IgnoreUnknownCancel" \in Repairs
 
-(* A cancel counts for the attempt that it names, from the rank that made  *)
-(* it.                                                                     *)
+(* An importer applies a cancel only if its sender and attempt number      *)
+(* match the current import.                                               *)
 MatchCancel == "MatchCancel" \in Repairs
 
-(* A discover for a dirfrag that has an import entry already is declined. *)
+(* An importer declines a discover for a dirfrag that it is already        *)
+(* importing.                                                              *)
 DeclineSecondDiscover == "DeclineSecondDiscover" \in Repairs
 
-(* Who declines a discover also forgets the entry that it had made for it. *)
+(* An importer that declines a discover also erases the import entry that  *)
+(* it had created for it.                                                  *)
 EraseDeclinedImport == "EraseDeclinedImport" \in Repairs
 
-(* An import that waits to be finished by a rank which has stopped is      *)
-(* finished: a rank does not stop before its export is durable.            *)
+(* An importer finishes an acknowledged import when the exporter has       *)
+(* stopped, since a rank stops only after its exports are durable.         *)
 FinishImportOfStopped == "FinishImportOfStopped" \in Repairs
 
-(* A bystander that is down or still starting is not warned: it would      *)
-(* never answer.                                                           *)
+(* An exporter does not warn a bystander that is down or still starting,   *)
+(* since that rank would never answer.                                     *)
 SkipDownBystander == "SkipDownBystander" \in Repairs
 
 (* A stopping rank waits for its migrations to end before it asks to be    *)
-(* let go.                                                                 *)
+(* marked stopped.                                                         *)
 AwaitMigrations == "AwaitMigrations" \in Repairs
 
-(* An answer about a dirfrag that has left the cache is an answer to an    *)
-(* attempt that is over.                                                   *)
+(* An exporter ignores an ack for a dirfrag that has left its cache, since *)
+(* that attempt has ended.                                                 *)
 IgnoreAckForMissingDir == "IgnoreAckForMissingDir" \in Repairs
 
-(* A rank whose map is degraded declines discovers: what has begun must    *)
-(* end before the ranks that recover can go on.                            *)
+(* An importer declines discovers while a rank is failed or recovering,    *)
+(* since the recovery must wait for migrations to end.                     *)
 DeclineWhileDegraded == "DeclineWhileDegraded" \in Repairs
 
-(* An import that ends before anything has come of it, too, lets the       *)
-(* resolves go out that have waited for it.                                *)
+(* A rank also sends its delayed resolves when an import ends in           *)
+(* DISCOVERING or DISCOVERED.                                              *)
 SendPendingResolves == "SendPendingResolves" \in Repairs
 
-(* A look-up that finds its entry past DISCOVERING is one of an attempt    *)
-(* that is over: an exporter that has come back counts its attempts anew.  *)
+(* An importer ignores a resumed inode look-up if the import is past       *)
+(* DISCOVERING. The look-up belongs to an earlier attempt, whose number a  *)
+(* restarted exporter has reused.                                          *)
 IgnoreResumedDiscover == "IgnoreResumedDiscover" \in Repairs
 
-(* That an import is durable counts for the import that submitted it: not  *)
-(* if a later one of the same directory has been submitted since.          *)
+(* A durable EImportStart applies only to the import that submitted it,    *)
+(* not to a later import of the same directory.                            *)
 MatchImportStart == "MatchImportStart" \in Repairs
 
-(* A recovery does not wait for stopped ranks: they will neither resolve   *)
-(* nor rejoin, unless they start again and fail.                           *)
+(* A recovery does not wait for stopped ranks, since they send no resolve  *)
+(* or rejoin unless they start again and fail.                             *)
 ForgetStopped == "ForgetStopped" \in Repairs
 
-(* A look-up of bounds counts for the instance of the exporter that has    *)
-(* asked for it: one that has come back counts its attempts anew.          *)
+(* An importer ignores a resumed look-up of bounds if the exporter has     *)
+(* restarted since its prep, because a restarted exporter reuses attempt   *)
+(* numbers.                                                                *)
 MatchResumedPrep == "MatchResumedPrep" \in Repairs
 
-(* An expire for a tree that is neither this rank's nor on its way to it   *)
-(* is ignored: whoever owns the tree gets one, too.                        *)
+(* A rank ignores a cache expire for a subtree that it neither owns nor    *)
+(* imports, since the owner also receives one.                             *)
 IgnoreExpireOfReplica == "IgnoreExpireOfReplica" \in Repairs
 
-(* A rank that has come back after a stop may be told to stop again before *)
-(* the others have heard that it is there.                                 *)
+(* A rank accepts a map in which a restarted rank is stopping again, even  *)
+(* if it never saw that rank active.                                       *)
 AcceptStopping == "AcceptStopping" \in Repairs
 
-(* An acknowledged import that is taken back lets the sessions go that it  *)
-(* has marked: it becomes ABORTING at the end.                             *)
+(* An importer that reverses an import releases its session marks, caps    *)
+(* and inode pins, and enters ABORTING only afterwards.                    *)
 ReleaseSessions == "ReleaseSessions" \in Repairs
 
-(* A rank that is alone after its replay keeps the imports that it leaves  *)
-(* in doubt: there is nobody else who could have them.                     *)
+(* A rank that recovers as the only rank keeps its ambiguous imports,      *)
+(* since no other rank could own them.                                     *)
 SettleAlone == "SettleAlone" \in Repairs
 
-(* An expire from a rank that is not counted as a holder is ignored: who   *)
-(* owned the tree before has heard of it.                                  *)
+(* A rank ignores a cache expire from a rank that is not in the replica    *)
+(* map, since the previous owner has handled it.                           *)
 IgnoreExpireOfStranger == "IgnoreExpireOfStranger" \in Repairs
 
-(* When the last bystander has heard that an export is cancelled, too, the *)
-(* next one in the queue can begin.                                        *)
+(* An exporter also processes its queue when the last bystander            *)
+(* acknowledges a cancelled export.                                        *)
 ResumeAfterCancel == "ResumeAfterCancel" \in Repairs
 
-(* When the size from which a tree is too large is set anew, the queue is  *)
-(* looked at.                                                              *)
+(* An exporter also processes its queue when the size limit of exports     *)
+(* changes.                                                                *)
 ResumeAfterResize == "ResumeAfterResize" \in Repairs
 
-(* A freeze that makes no progress while somebody waits for it is stale in *)
-(* time, whatever timeout is set.                                          *)
+(* A freeze that makes no progress while a request waits for it eventually *)
+(* times out, whatever timeout is configured.                              *)
 LimitFreezeTimeout == "LimitFreezeTimeout" \in Repairs
-(* When the connection of a client is made anew, the flush that it owes is *)
-(* asked for again.                                                        *)
+(* A rank repeats a pending flush request when a client reconnects after a *)
+(* broken connection.                                                      *)
 ResendFlush == "ResendFlush" \in Repairs
 
-(* A stopping rank closes no session while it has an import, or while one  *)
-(* still marks a session.                                                  *)
+(* A stopping rank closes no session while it has an import, or while an   *)
+(* import still marks a session.                                           *)
 AwaitImportedSessions == "AwaitImportedSessions" \in Repairs
 
-(* Who does not come back to a session that nothing but an import has      *)
-(* opened is not evicted: it may never have heard of it.                   *)
+(* A recovering rank does not evict a client that fails to reconnect to a  *)
+(* session opened only by an import, since the client may never have       *)
+(* learned of the session.                                                 *)
 SpareForcedSessions == "SpareForcedSessions" \in Repairs
 
-(* A client does not take a cap from an instance of a rank that is gone:   *)
-(* what it is told of it has come too late. A cap that it has from the     *)
-(* next instance counts instead.                                           *)
+(* A client does not accept a cap at an incarnation that has been          *)
+(* replaced, since the message is out of date. Any cap from the new        *)
+(* incarnation becomes the auth cap instead.                               *)
 MatchCapExport == "MatchCapExport" \in Repairs
 
-(* A client drops a migrated cap only if the rank instance matches, too:   *)
-(* caps of two instances may have the same number. A cap that it has only  *)
-(* reconnected is still the old one.                                       *)
+(* A client drops a migrated cap only if the issuer's incarnation also     *)
+(* matches, since two incarnations may use the same cap id. A cap that it  *)
+(* has merely reconnected still counts as the old cap.                     *)
 MatchCapImport == "MatchCapImport" \in Repairs
 
-(* That an authority has taken caps over from a replica is ignored by a    *)
-(* rank that is the authority itself by now: its own caps have gone with   *)
-(* the tree.                                                               *)
+(* A rank that has become the authority ignores a late ack of the caps     *)
+(* that it exported as a replica holder.                                   *)
 IgnoreLateCapsAck == "IgnoreLateCapsAck" \in Repairs
 
-(* A rank that serves, too, opens the sessions of clients by force whose   *)
-(* caps come with a rejoin, and answers when they are durable.             *)
+(* An active rank also opens sessions for the clients whose caps arrive    *)
+(* with a rejoin, and answers when the sessions are durable.               *)
 OpenRejoinSessions == "OpenRejoinSessions" \in Repairs
 
-(* A client that is told of a cap at an instance which has not called on   *)
-(* it yet waits until it has. So a rank that starts anew calls, too.       *)
+(* A client delays a message about a cap at a new incarnation until it has *)
+(* reconnected to that incarnation. A rank that starts after a stop        *)
+(* therefore also asks clients to reconnect.                               *)
 AwaitInstance == "AwaitInstance" \in Repairs
 
-(* A rank that answers rejoins once more opens the sessions of those, too, *)
-(* whose caps have come since it did so first.                             *)
+(* A rank that answers rejoins a second time also opens sessions for the   *)
+(* caps that have arrived since the first time.                            *)
 OpenSessionsAgain == "OpenSessionsAgain" \in Repairs
 
-(* The caps that came with the rejoin of a rank are forgotten when it      *)
-(* fails: it will say once more which there are.                           *)
+(* When a rank fails, the other ranks drop the caps that arrived with its  *)
+(* rejoin, since its next rejoin lists them again.                         *)
 ForgetRejoinedCaps == "ForgetRejoinedCaps" \in Repairs
 
-(* A rejoin that had to wait waits until all are in rejoin again. *)
+(* A rank sends a delayed rejoin only when all recovering ranks are in     *)
+(* rejoin again.                                                           *)
 HoldRejoins == "HoldRejoins" \in Repairs
 
-(* The request of an export ends at a rank that hears of the stop of who   *)
-(* has begun it: that it has ended may be lost.                            *)
+(* When an exporter stops, the other ranks release the auth pins of its    *)
+(* export requests, since the message that releases them may be lost.      *)
 EndRequestsOfStopped == "EndRequestsOfStopped" \in Repairs
 
-(* An expire of a rank that is down is dropped like any other message.     *)
+(* A rank drops a cache expire from a rank that is down, as it does with   *)
+(* any other message.                                                      *)
 IgnoreExpireOfDown == "IgnoreExpireOfDown" \in Repairs
 
-(* A rank that starts becomes active only when no rank has failed or       *)
-(* recovers.                                                               *)
+(* The monitor makes a starting rank active only when no rank is failed or *)
+(* recovering.                                                             *)
 HoldStarting == "HoldStarting" \in Repairs
 
-(* A rank that sends rejoins after another failure allows for trees that   *)
-(* are still ambiguous and whose exporter got its rejoin before.           *)
+(* A rank that sends rejoins after another failure accepts an ambiguous    *)
+(* subtree whose exporter has already received its rejoin.                 *)
 CountSentRejoins == "CountSentRejoins" \in Repairs
 
-(* A client that is told of a cap at a rank that is down opens its session *)
-(* when the rank is up again.                                              *)
+(* A client that learns of a cap at a rank that is down opens its session  *)
+(* only when the rank is up again.                                         *)
 OpenWhenUp == "OpenWhenUp" \in Repairs
 
-(* Who reverses an import closes the sessions that it has opened for it:   *)
-(* their clients never hear of them.                                       *)
+(* An importer that reverses an import closes the sessions that it opened  *)
+(* for it, since their clients never learn of them.                        *)
 CloseForcedSessions == "CloseForcedSessions" \in Repairs
 
-(* An importer that cannot find what it is to import waits for the cancel: *)
-(* the path was locked until the exporter gave up.                         *)
+(* An importer that cannot find the directory to import waits for the      *)
+(* cancel, since the path can change only after the exporter has           *)
+(* cancelled.                                                              *)
 AwaitCancel == "AwaitCancel" \in Repairs
 
-(* A client that does not answer the revocation of a cap is evicted in     *)
-(* time: mds_cap_revoke_eviction_timeout is set.                           *)
+(* A rank eventually evicts a client that does not answer the revocation   *)
+(* of a cap: mds_cap_revoke_eviction_timeout is set.                       *)
 EvictUnresponsive == "EvictUnresponsive" \in Repairs
 
-(* A rank that finds itself stopping, and has skipped the map in which it  *)
-(* was active, becomes active first.                                       *)
+(* A rank that is told to stop, and has skipped the map in which it was    *)
+(* active, becomes active first.                                           *)
 PassThroughActive == "PassThroughActive" \in Repairs
 
-(* A client whose auth cap moves to a rank from which it has a cap makes   *)
-(* that its auth cap, and replaces it if its number differs.               *)
+(* When a client's auth cap moves to a rank from which it already has a    *)
+(* cap, the client makes that cap its auth cap, and replaces it if the ids *)
+(* differ.                                                                 *)
 ReplaceStaleCap == "ReplaceStaleCap" \in Repairs
 
-(* A rank that becomes active answers the rejoins that it has put off.     *)
+(* A rank that becomes active answers the rejoins whose acks it has        *)
+(* delayed.                                                                *)
 AnswerWhenActive == "AnswerWhenActive" \in Repairs
 
 (* The flush before an export also waits for a client that has yet to      *)
-(* connect and learn of an import.                                         *)
+(* connect and learn of an earlier import.                                 *)
 FlushUnconnected == "FlushUnconnected" \in Repairs
 
-(* A request to close a session that an import marks is kept until the     *)
-(* last mark is removed.                                                   *)
+(* A rank defers a request to close a session that an import marks, until  *)
+(* the last mark is removed.                                               *)
 DeferClose == "DeferClose" \in Repairs
 
-(* The session of a blacklisted client that an import marks is killed when *)
-(* the last mark is removed.                                               *)
+(* A rank kills the session of a blacklisted client when an import removes *)
+(* the session's last mark.                                                *)
 KillBlacklisted == "KillBlacklisted" \in Repairs
 
-(* The news of a snapshot leaves an inode with the auth bit alone: the     *)
-(* snapshot has come with the tree, or the import will be cancelled.       *)
+(* A rank ignores a snapshot update for an inode whose auth bit it has:    *)
+(* either the snapshot arrived with the subtree, or the import will be     *)
+(* cancelled.                                                              *)
 IgnoreLateSnapUpdate == "IgnoreLateSnapUpdate" \in Repairs
 
-(* A resumed discover is not declined to a later instance of the exporter  *)
-(* than the one that sent it.                                              *)
+(* An importer does not decline a resumed discover if the exporter has     *)
+(* restarted since it sent the discover.                                   *)
 MatchDecline == "MatchDecline" \in Repairs
 
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",

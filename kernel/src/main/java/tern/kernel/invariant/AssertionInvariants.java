@@ -10,15 +10,16 @@ final class AssertionInvariants {
 
   /// No rank and no client fails an assertion.
   ///
-  /// Without it: a metadata server goes down in the middle of a migration, or a client with all its
-  /// mounts.
+  /// Without it: a metadata server crashes in the middle of a migration, or a client crashes and
+  /// loses its mounts.
   static boolean noAssertionInv(Model model, Mds m) {
     return m.assertion() == null;
   }
 
-  /// The migrator's audit of its own entries holds at every rank.
+  /// At every serving rank, the export and import entries agree with the subtree map, as the
+  /// migrator's audit requires.
   ///
-  /// Without it: the check of Nautilus at the end of an export stops the server.
+  /// Without it: the audit that Ceph Nautilus runs at the end of an export crashes the server.
   static boolean auditInv(Model model, Mds m) {
     return Audit.audit(model.rules().tree(), m);
   }

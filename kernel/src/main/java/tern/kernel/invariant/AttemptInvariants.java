@@ -10,10 +10,11 @@ import tern.kernel.pinning.Remote;
 final class AttemptInvariants {
   private AttemptInvariants() {}
 
-  /// The exports of a rank have distinct numbers, none above its counter. The peer of a migration
-  /// is another rank, and the bystanders of an import are neither of the two.
+  /// The exports of a rank have distinct attempt numbers, none greater than the rank's counter. A
+  /// rank never migrates a subtree to or from itself, and neither the exporter nor the importer is
+  /// a bystander of an import.
   ///
-  /// Without it: a message counts for the wrong attempt, or a rank waits for its own answer.
+  /// Without it: a message is applied to the wrong attempt, or a rank waits for its own answer.
   static boolean attemptsInv(Model model, Mds m) {
     var tids = m.exports().values().map(Export::tid);
     return tids.forAll(tid -> tid >= 1 && tid <= m.lastTid())
@@ -29,11 +30,11 @@ final class AttemptInvariants {
     return !twice && !entry.peer().equals(m.rank());
   }
 
-  /// What the request of an export refers to is in the cache, also after the export has ended; an
-  /// export pins nothing in the tree that it has frozen; and the parts of a split tree lie in that
-  /// tree.
+  /// Every object that an export's request refers to is cached, even after the export has ended. An
+  /// export holds no auth pin inside the subtree that it has frozen. The parts of a split export
+  /// lie inside its subtree.
   ///
-  /// Without it: a request uses a trimmed object, or the wrong tree is queued again.
+  /// Without it: a request uses a trimmed object, or the wrong subtree is queued again.
   static boolean referencesInv(Model model, Mds m) {
     var queue = m.exportQueue();
     var tree = model.rules().tree();

@@ -8,10 +8,11 @@ import tern.kernel.cluster.Model;
 final class CacheInvariants {
   private CacheInvariants() {}
 
-  /// A rank that owns an inode has the inode's dirfrag in its cache, and the parent of everything
-  /// in the cache is in it, too.
+  /// A rank that owns a directory's inode also caches the directory's dirfrag. The parent of every
+  /// cached inode or dirfrag is cached.
   ///
-  /// Without it: a hint leads nowhere, and bystanders are not told.
+  /// Without it: a rank cannot direct others to a directory's owner, and bystanders are not
+  /// notified.
   static boolean cacheTreeInv(Model model, Mds m) {
     var tree = model.rules().tree();
     return m.cache().keysIterator().forAll(d -> m.inodes().containsKey(d))

@@ -15,11 +15,11 @@ import tern.kernel.session.Client;
 public final class ClientInvariants {
   private ClientInvariants() {}
 
-  /// In a quiescent state a mounted client and the owner of a directory agree on the client's cap:
-  /// the same number, the same count of migrations, and no other issuer. This excludes clients
-  /// whose session is closing or has queued messages, and caps issued by holders of a replica from
-  /// the start. A client may have no cap if it learned of one too late, when the rank was another
-  /// instance already, or if a holder of a replica stops.
+  /// In a quiescent state, a mounted client and the owner of a directory agree on the client's cap:
+  /// it has the same id, the same migration count, and no other issuer. Exempt are clients whose
+  /// session is closing or has queued messages, and caps that replica holders issued initially. A
+  /// client may have no cap if its cap moved to an incarnation that had already been replaced, or
+  /// if a replica holder stops.
   ///
   /// Without it: a client writes with a cap that no rank knows, or cannot write.
   static boolean capsInv(
@@ -60,9 +60,9 @@ public final class ClientInvariants {
         && cap.mseq() == known.mseq();
   }
 
-  /// In a quiescent state a session that is open at a rank is open at its mounted client, too, and
-  /// no message waits for the client to connect. This excludes a session for which an import is
-  /// still being logged: it cannot be evicted until then.
+  /// In a quiescent state, a session that is open at a rank is also open at its mounted client, and
+  /// has no queued messages. A session is exempt while an import is being journaled for it, since
+  /// its client cannot be evicted until then.
   ///
   /// Without it: the client does not renew the session, and is evicted after minutes.
   static boolean sessionsAgreeInv(
@@ -77,7 +77,7 @@ public final class ClientInvariants {
 
   /// No live client is evicted.
   ///
-  /// Without it: a client loses what it has not written back, and its mount.
+  /// Without it: a client loses its mount and any data that it has not written back.
   static boolean evictionInv(Model model, Mds m) {
     return m.sessionMap().evicted().isEmpty();
   }
@@ -87,8 +87,8 @@ public final class ClientInvariants {
     return m.state() == MdsMap.State.ACTIVE && m.journal().isEmpty();
   }
 
-  /// In a quiescent state a client that unmounts has no session left with an active rank, unless
-  /// that rank's journal is behind or the client is blacklisted.
+  /// In a quiescent state, an unmounting client has no session left with an active rank, unless
+  /// that rank has pending journal entries or the client is blacklisted.
   ///
   /// Without it: an unmount never returns.
   static boolean unmountInv(
@@ -99,18 +99,18 @@ public final class ClientInvariants {
         .forAll(k -> !k.sessions().keysIterator().exists(r -> caughtUp.get(r).get()));
   }
 
-  /// A rank keeps the session of a client that it knows to be blacklisted only while an import
-  /// marks it.
+  /// A rank that knows a client to be blacklisted keeps its session only while an import marks the
+  /// session.
   ///
-  /// Without it: an evicted client keeps its caps, and others wait for them.
+  /// Without it: an evicted client keeps its caps, and other clients wait for them.
   static boolean blacklistInv(Model model, Mds m) {
     return !m.sessionMap().blacklist().exists(m.sessionMap()::isKillable);
   }
 
-  /// Of two caps that a mounted client has for one file, one has migrated more often, and it has
-  /// the one that it takes for the auth cap. Caps issued by holders of a replica do not count.
+  /// A mounted client's caps for one file have distinct migration counts, and one of them is its
+  /// auth cap. Caps issued by replica holders are ignored.
   ///
-  /// Without it: a client cannot tell which of the two counts.
+  /// Without it: a client cannot tell which of its caps is authoritative.
   static boolean clientCapsInv(Model model, ClientState k) {
     if (!k.isMounted()) {
       return true;

@@ -10,9 +10,9 @@ import tern.kernel.session.Session;
 final class DeferredInvariants {
   private DeferredInvariants() {}
 
-  /// A deferred expire belongs to a migration in progress, a session that is neither open nor stale
-  /// to a journal entry that is not durable yet, and the dirfrag of such an EImportStart is in the
-  /// cache.
+  /// Every deferred cache expire belongs to a migration in progress. Every session that is neither
+  /// open nor stale waits for a pending journal entry. The dirfrag of every pending EImportStart is
+  /// cached.
   ///
   /// Without it: deferred work is never done, or uses a trimmed object.
   static boolean deferredInv(Model model, Mds m) {

@@ -22,8 +22,8 @@ public final class Invariants {
           inv(
               "NoAssertionInv",
               "No rank and no client fails an assertion.",
-              "a metadata server goes down in the middle of a migration, or a client with all its "
-                  + "mounts.",
+              "a metadata server crashes in the middle of a migration, or a client crashes "
+                  + "and loses its mounts.",
               new Check.OfEach(
                   AssertionInvariants::noAssertionInv, (_, k) -> k.assertion() == null)),
           inv(
@@ -33,7 +33,8 @@ public final class Invariants {
               ranks(OwnershipInvariants::owned, OwnershipInvariants::singleOwnerInv)),
           inv(
               "SingleWriterInv",
-              "At most one rank has the auth bit of a dirfrag that it has not frozen.",
+              "At most one rank has both the auth bit of a dirfrag and the dirfrag "
+                  + "unfrozen, and so may change it.",
               "two servers change one directory.",
               ranks(OwnershipInvariants::writable, OwnershipInvariants::singleWriterInv)),
           inv(
@@ -43,206 +44,218 @@ public final class Invariants {
               ranks(Ownership::durable, JournalInvariants::durableOwnerInv)),
           inv(
               "SingleDurableOwnerInv",
-              "The durable journal of at most one rank says that it owns a dirfrag unambiguously.",
+              "At most one rank's durable journal says that the rank owns a dirfrag "
+                  + "unambiguously.",
               "after a crash of all ranks two servers claim the directory.",
               ranks(Ownership::durable, JournalInvariants::singleDurableOwnerInv)),
           inv(
               "JournalAuthInv",
-              "The pair of a dirfrag names a rank first exactly if that rank's journal, with all "
-                  + "submitted entries, says that it owns the dirfrag; and the journal calls the "
-                  + "dirfrag ambiguous exactly while an import of it is in progress.",
-              "a rank recovers with other subtrees than it had.",
+              "A rank's cache agrees with its journal, including entries that are not "
+                  + "durable yet. The journal has exactly the dirfrags whose authority pair "
+                  + "names the rank first, and marks one as ambiguous exactly while its import "
+                  + "is in progress.",
+              "a rank recovers with different subtrees than it had.",
               eachUp(JournalInvariants::journalAuthInv)),
           inv(
               "AuthBitInv",
-              "A rank has the auth bit of exactly those dirfrags whose pair names it first, and "
-                  + "of a tree that it exports until the export ends.",
-              "a rank changes what it has handed over.",
+              "A rank has the auth bit of a dirfrag exactly if the authority pair names "
+                  + "the rank first, or the rank has yet to finish exporting the dirfrag.",
+              "a rank changes a directory that it has exported.",
               eachUp(PhaseInvariants::authBitInv)),
           inv(
               "DirAuthByPhaseInv",
-              "The pair of a migrating tree is the one that belongs to the state of the migration.",
+              "The authority pair of a migrating subtree matches the phase of its " + "migration.",
               "requests are sent to the wrong server.",
               eachUp(PhaseInvariants::dirAuthByPhaseInv)),
           inv(
               "FrozenUntouchedInv",
-              "A tree that an exporter has frozen is a subtree of its own, and no request works "
-                  + "in it at any rank. But an importer that sees the exporter fail after the "
-                  + "export is durable does not wait for its last message.",
-              "a change is made to data that have been sent already.",
+              "A directory that an exporter has frozen is a subtree root, and no rank runs "
+                  + "a request in that subtree. The exception is an importer that sees the "
+                  + "exporter fail after the export is durable: it does not wait for the "
+                  + "exporter's last message.",
+              "a request changes data that have already been sent.",
               ranks(Frozen::of, PhaseInvariants::frozenUntouchedInv)),
           inv(
               "PinsAccountedInv",
-              "Every pin on a dirfrag is held by a request of this or another rank, a lock, a "
-                  + "migration, the freeze of the dirfrag itself, or caps that come from a "
-                  + "replica.",
-              "a tree can never be frozen again.",
+              "Every auth pin on a dirfrag is held by a local or remote request, a lock, a "
+                  + "migration, the dirfrag's own freeze, or an import of caps from a replica "
+                  + "holder.",
+              "a leaked auth pin keeps a subtree from ever freezing.",
               eachUp(PinInvariants::pinsAccountedInv)),
           inv(
               "FlagsAccountedInv",
-              "Every flag of a dirfrag and every pin on an inode belongs to a migration in "
-                  + "progress or to caps that come from a replica, except the flag of an empty "
-                  + "dirfrag, which only its owner has.",
+              "Every migration flag of a dirfrag and every pin on an inode belongs to a "
+                  + "migration in progress, or to an import of caps from a replica holder. Only "
+                  + "the owner of a dirfrag flags it as empty.",
               "a cache can never be trimmed, or a server cannot stop.",
               eachUp(PinInvariants::flagsAccountedInv)),
           inv(
               "LocksExclusiveInv",
-              "No request has a lock on the path of a tree whose export holds its locks, nor on "
-                  + "the root of a tree that an importer has frozen. Bounds are left out: some "
-                  + "arise later, and the migration has no lock on them.",
+              "No request holds a lock on the path of a subtree while its export holds its "
+                  + "locks, or on the root of a subtree that an importer has frozen. The "
+                  + "subtree's bounds are exempt, because some arise after the export has taken "
+                  + "its locks.",
               "a directory is renamed or changed while it migrates.",
               eachUp(PinInvariants::locksExclusiveInv)),
           inv(
               "AttemptsInv",
-              "The exports of a rank have distinct numbers, none above its counter. The "
-                  + "peer of a migration is another rank, and the bystanders of an import are "
-                  + "neither of the two.",
-              "a message counts for the wrong attempt, or a rank waits for its own answer.",
+              "The exports of a rank have distinct attempt numbers, none greater than the "
+                  + "rank's counter. A rank never migrates a subtree to or from itself, and "
+                  + "neither the exporter nor the importer is a bystander of an import.",
+              "a message is applied to the wrong attempt, or a rank waits for its own " + "answer.",
               eachUp(AttemptInvariants::attemptsInv)),
           inv(
               "ReferencesInv",
-              "What the request of an export refers to is in the cache, also after the "
-                  + "export has ended; an export pins nothing in the tree that it has frozen; and"
-                  + " the parts of a split tree lie in that tree.",
-              "a request uses a trimmed object, or the wrong tree is queued again.",
+              "Every object that an export's request refers to is cached, even after the "
+                  + "export has ended. An export holds no auth pin inside the subtree that it "
+                  + "has frozen. The parts of a split export lie inside its subtree.",
+              "a request uses a trimmed object, or the wrong subtree is queued again.",
               eachUp(AttemptInvariants::referencesInv)),
           inv(
               "SessionsAccountedInv",
-              "A session has one importing mark for each import in ACKING that brought caps of "
-                  + "its client, and one for each journal entry that opens it for such caps and "
-                  + "is not durable yet.",
-              "a session can never be closed, nor its client evicted.",
+              "A session has one importing mark for each import in ACKING that brought "
+                  + "caps of its client, and one for each pending journal entry that opens the "
+                  + "session for imported caps.",
+              "a session can never be closed, and its client never evicted.",
               eachUp(PinInvariants::sessionsAccountedInv)),
           inv(
               "QueueAccountedInv",
-              "The counters of the exporter are exact: the exports in LOCKING, the total "
-                  + "size of the others, and the parts of each split that have not ended. No "
-                  + "export past LOCKING counts as smaller than its root.",
-              "too many exports begin at once, or none any more.",
+              "The exporter's counters are exact: the number of exports in LOCKING, the "
+                  + "total size of the other exports, and the unfinished parts of each split "
+                  + "export. An export past LOCKING counts at least the size of its root "
+                  + "dirfrag.",
+              "too many exports run at the same time, or no export starts again.",
               eachUp(QueueInvariants::queueAccountedInv)),
           inv(
               "QueueMovesInv",
-              "A rank without an export in progress has none in its queue that could begin.",
-              "a queued export waits until something else happens.",
+              "If a rank has no export in progress, its queue holds no export that could "
+                  + "begin.",
+              "a queued export waits until an unrelated event processes the queue.",
               eachUp(QueueInvariants::queueMovesInv)),
           inv(
               "AuditInv",
-              "The migrator's audit of its own entries holds at every rank.",
-              "the check of Nautilus at the end of an export stops the server.",
+              "At every serving rank, the export and import entries agree with the subtree "
+                  + "map, as the migrator's audit requires.",
+              "the audit that Ceph Nautilus runs at the end of an export crashes the " + "server.",
               eachUp(AssertionInvariants::auditInv)),
           inv(
               "CacheTreeInv",
-              "A rank that owns an inode has the inode's dirfrag in its cache, and the parent of "
-                  + "everything in the cache is in it, too.",
-              "a hint leads nowhere, and bystanders are not told.",
+              "A rank that owns a directory's inode also caches the directory's dirfrag. "
+                  + "The parent of every cached inode or dirfrag is cached.",
+              "a rank cannot direct others to a directory's owner, and bystanders are not "
+                  + "notified.",
               eachUp(CacheInvariants::cacheTreeInv)),
           inv(
               "ReplicaMapInv",
-              "In a quiescent state the replica map of every rank with the auth bit lists all "
-                  + "holders of a replica. It lists no others but ranks that were stopped and "
-                  + "started again, which need not declare what they had held.",
-              "a holder is not told when the tree moves.",
+              "In a quiescent state, the replica map of a dirfrag's owner lists every rank "
+                  + "that holds a replica. It lists another rank only if that rank, having "
+                  + "restarted, did not have to declare its replicas because of a clean stop.",
+              "a replica holder is not notified when the subtree migrates.",
               quiet(Holding::of, QuietInvariants::replicaMapInv)),
           inv(
               "QuietViewInv",
-              "In a quiescent state every holder of a dirfrag knows its owner.",
-              "requests are sent to the wrong server for good.",
+              "In a quiescent state, every rank that caches a dirfrag knows its owner.",
+              "requests are sent to the wrong server forever.",
               quiet(Beliefs::of, QuietInvariants::quietViewInv)),
           inv(
               "QuietOwnerInv",
-              "In a quiescent state every dirfrag has an owner, and none is frozen.",
+              "In a quiescent state, every dirfrag has an owner, and no dirfrag is frozen "
+                  + "or freezing.",
               "nobody serves a directory.",
               quiet(Calm::of, QuietInvariants::quietOwnerInv)),
           inv(
               "CapsInv",
-              "In a quiescent state a mounted client and the owner of a directory agree on the "
-                  + "client's cap: the same number, the same count of migrations, and no other "
-                  + "issuer. This excludes clients whose session is closing or has queued "
-                  + "messages, and caps issued by holders of a replica from the start. A client "
-                  + "may have no cap if it learned of one too late, when the rank was another "
-                  + "instance already, or if a holder of a replica stops.",
+              "In a quiescent state, a mounted client and the owner of a directory agree "
+                  + "on the client's cap: it has the same id, the same migration count, and no "
+                  + "other issuer. Exempt are clients whose session is closing or has queued "
+                  + "messages, and caps that replica holders issued initially. A client may have "
+                  + "no cap if its cap moved to an incarnation that had already been replaced, "
+                  + "or if a replica holder stops.",
               "a client writes with a cap that no rank knows, or cannot write.",
               new Check.OfClients<>(Issuer::of, ClientInvariants::capsInv)),
           inv(
               "SessionsAgreeInv",
-              "In a quiescent state a session that is open at a rank is open at its mounted "
-                  + "client, too, and no message waits for the client to connect. This excludes"
-                  + " a session for which an import is still being logged: it cannot be evicted "
-                  + "until then.",
+              "In a quiescent state, a session that is open at a rank is also open at its "
+                  + "mounted client, and has no queued messages. A session is exempt while an "
+                  + "import is being journaled for it, since its client cannot be evicted until "
+                  + "then.",
               "the client does not renew the session, and is evicted after minutes.",
               new Check.OfClients<>(Opened::of, ClientInvariants::sessionsAgreeInv)),
           inv(
               "EvictionInv",
               "No live client is evicted.",
-              "a client loses what it has not written back, and its mount.",
+              "a client loses its mount and any data that it has not written back.",
               eachRank(ClientInvariants::evictionInv)),
           inv(
               "UnmountInv",
-              "In a quiescent state a client that unmounts has no session left with an active "
-                  + "rank, unless that rank's journal is behind or the client is blacklisted.",
+              "In a quiescent state, an unmounting client has no session left with an "
+                  + "active rank, unless that rank has pending journal entries or the client is "
+                  + "blacklisted.",
               "an unmount never returns.",
               new Check.OfClients<>(ClientInvariants::isCaughtUp, ClientInvariants::unmountInv)),
           inv(
               "BlacklistInv",
-              "A rank keeps the session of a client that it knows to be blacklisted only while "
-                  + "an import marks it.",
-              "an evicted client keeps its caps, and others wait for them.",
+              "A rank that knows a client to be blacklisted keeps its session only while "
+                  + "an import marks the session.",
+              "an evicted client keeps its caps, and other clients wait for them.",
               eachUp(ClientInvariants::blacklistInv)),
           inv(
               "ClientCapsInv",
-              "Of two caps that a mounted client has for one file, one has migrated more "
-                  + "often, and it has the one that it takes for the auth cap. Caps issued by "
-                  + "holders of a replica do not count.",
-              "a client cannot tell which of the two counts.",
+              "A mounted client's caps for one file have distinct migration counts, and "
+                  + "one of them is its auth cap. Caps issued by replica holders are ignored.",
+              "a client cannot tell which of its caps is authoritative.",
               new Check.OfClient(ClientInvariants::clientCapsInv)),
           inv(
               "RestInv",
-              "When no fair action is enabled, the system is quiescent: no migration, no recovery "
-                  + "and no request of an export is in progress. If a rank has failed for good, "
-                  + "or has halted when it was done with stopping, there is no export, but an "
-                  + "import may wait for that rank's resolve, and a recovery for a failed rank. "
-                  + "Data that mds_inject_migrator_session_race holds back may wait for ever.",
-              "a tree stays frozen for ever, or can never freeze.",
+              "When no fair action is enabled, the system is quiescent: no migration, "
+                  + "recovery or request of an export is in progress. There are two exceptions. "
+                  + "If a rank has failed permanently, or has halted at the end of its stop, an "
+                  + "import may wait for its resolve and a recovery may wait for a failed rank, "
+                  + "but no export remains. An import that mds_inject_migrator_session_race "
+                  + "delays may wait forever.",
+              "a subtree stays frozen forever, or can never freeze.",
               new Check.AtRest(RestInvariants::restInv)),
           inv(
               "StopEndsInv",
-              "When no fair action is enabled and no rank is missing, a rank that is still stopping "
-                  + "has a subtree that it can export: only the bounds of the model keep it from "
-                  + "that.",
+              "When no fair action is enabled and the system is quiescent, a rank that is "
+                  + "still stopping has a subtree that it could export: only the model's budgets "
+                  + "prevent that export.",
               "a rank never stops.",
               new Check.OfRankAtRest(RestInvariants::stopEndsInv)),
           inv(
               "QuietRecoveryInv",
-              "In a quiescent state no rank waits for a resolve, a rejoin or a client to reconnect, "
-                  + "and none has kept caps that it has heard of in a recovery. Whose answer to a "
-                  + "rejoin is missing matters to a rank in rejoin only.",
-              "the next recovery waits for what never comes.",
+              "In a quiescent state, no rank waits for a resolve, a rejoin or a client's "
+                  + "reconnect, and no rank still records caps that were reported during a "
+                  + "recovery. Missing rejoin acks are exempt, since they matter only to a rank "
+                  + "in rejoin.",
+              "the next recovery waits for a message that never arrives.",
               quiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),
           inv(
               "NoncesInv",
-              "In a quiescent state a replica has the nonce that its owner has recorded "
-                  + "for it.",
-              "the owner ignores the replica's expire, and can never trim the dirfrag.",
+              "In a quiescent state, each replica has the nonce (version number) that its "
+                  + "owner has recorded for it.",
+              "the owner ignores the expire message of a dropped replica, and can never "
+                  + "trim the dirfrag.",
               quiet(Nonces::of, QuietInvariants::noncesInv)),
           inv(
               "QuietSubtreesInv",
-              "In a quiescent state no subtree root has the authority of its parent, but "
-                  + "for the auxiliary ones of mds_thrash_exports.",
+              "In a quiescent state, no subtree root has the same authority as its parent, "
+                  + "except the auxiliary subtrees that mds_thrash_exports creates.",
               "the subtree map grows with every migration.",
               quiet(QuietInvariants::hasMerged, QuietInvariants::quietSubtreesInv)),
           inv(
               "DeferredInv",
-              "A deferred expire belongs to a migration in progress, a session that is "
-                  + "neither open nor stale to a journal entry that is not durable yet, and the "
-                  + "dirfrag of such an EImportStart is in the cache.",
+              "Every deferred cache expire belongs to a migration in progress. Every "
+                  + "session that is neither open nor stale waits for a pending journal entry. "
+                  + "The dirfrag of every pending EImportStart is cached.",
               "deferred work is never done, or uses a trimmed object.",
               eachUp(DeferredInvariants::deferredInv)),
           prop(
               "OwnershipProp",
-              "Migration refines Ownership: at any time the durable journals name an owner of "
-                  + "every dirfrag, and a tree changes hands in one step. That they name only one "
-                  + "is SingleDurableOwnerInv.",
-              "there is a moment at which a crash loses a directory.",
+              "Migration refines Ownership: the durable journals always name an owner of "
+                  + "every dirfrag, and a subtree changes its owner in one step. "
+                  + "SingleDurableOwnerInv adds that they name only one owner.",
+              "a crash at the wrong moment loses a directory.",
               new Check.OfSteps<>(
                   Ownership::durable,
                   Ownership::everyDirfragHasAnOwner,
@@ -296,7 +309,7 @@ public final class Invariants {
           reach("ReachSessionStale", "", someRank(ReachClaims::hasStaleSession)),
           reach(
               "ReachHandover",
-              "A dirfrag has changed hands, and no migration is in progress.",
+              "A dirfrag has a new owner, and no migration is in progress.",
               ranks(ReachClaims.Held::of, ReachClaims::reachHandover)));
 
   private Invariants() {}
@@ -324,7 +337,7 @@ public final class Invariants {
             new IllegalArgumentException(
                 "no property is named "
                     + name
-                    + "; there are "
+                    + "; the properties are "
                     + all().map(Property::name).mkString(", ")));
   }
 

@@ -23,7 +23,7 @@ final class JournalInvariants {
     return dirs(model).forAll(d -> durable.valuesIterator().exists(own -> own.containsKey(d)));
   }
 
-  /// The durable journal of at most one rank says that it owns a dirfrag unambiguously.
+  /// At most one rank's durable journal says that the rank owns a dirfrag unambiguously.
   ///
   /// Without it: after a crash of all ranks two servers claim the directory.
   static boolean singleDurableOwnerInv(Model model, TreeMap<Rank, TreeMap<Dir, Standing>> durable) {
@@ -32,11 +32,11 @@ final class JournalInvariants {
             d -> durable.valuesIterator().count(own -> own.get(d).contains(Standing.OWNED)) <= 1);
   }
 
-  /// The pair of a dirfrag names a rank first exactly if that rank's journal, with all submitted
-  /// entries, says that it owns the dirfrag; and the journal calls the dirfrag ambiguous exactly
-  /// while an import of it is in progress.
+  /// A rank's cache agrees with its journal, including entries that are not durable yet. The
+  /// journal has exactly the dirfrags whose authority pair names the rank first, and marks one as
+  /// ambiguous exactly while its import is in progress.
   ///
-  /// Without it: a rank recovers with other subtrees than it had.
+  /// Without it: a rank recovers with different subtrees than it had.
   static boolean journalAuthInv(Model model, Mds m) {
     var tree = model.rules().tree();
     var replayed = Replay.replayed(tree, m).standing();

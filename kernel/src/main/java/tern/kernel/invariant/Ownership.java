@@ -43,10 +43,11 @@ public final class Ownership {
     return durable.find(own -> own._2.get(d).contains(standing)).map(own -> own._1);
   }
 
-  /// Migration refines Ownership: at any time the durable journals name an owner of every dirfrag,
-  /// and a tree changes hands in one step. That they name only one is SingleDurableOwnerInv.
+  /// Migration refines Ownership: the durable journals always name an owner of every dirfrag, and a
+  /// subtree changes its owner in one step. SingleDurableOwnerInv adds that they name only one
+  /// owner.
   ///
-  /// Without it: there is a moment at which a crash loses a directory.
+  /// Without it: a crash at the wrong moment loses a directory.
   static boolean ownershipProp(
       Model model,
       TreeMap<Rank, TreeMap<Dir, Standing>> before,

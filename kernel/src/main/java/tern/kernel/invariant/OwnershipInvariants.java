@@ -24,7 +24,8 @@ final class OwnershipInvariants {
     return areDisjoint(owned);
   }
 
-  /// At most one rank has the auth bit of a dirfrag that it has not frozen.
+  /// At most one rank has both the auth bit of a dirfrag and the dirfrag unfrozen, and so may
+  /// change it.
   ///
   /// Without it: two servers change one directory.
   static boolean singleWriterInv(Model model, TreeMap<Rank, TreeSet<Dir>> writable) {

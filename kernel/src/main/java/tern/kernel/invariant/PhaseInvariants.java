@@ -18,10 +18,10 @@ import tern.kernel.importing.Import;
 final class PhaseInvariants {
   private PhaseInvariants() {}
 
-  /// A rank has the auth bit of exactly those dirfrags whose pair names it first, and of a tree
-  /// that it exports until the export ends.
+  /// A rank has the auth bit of a dirfrag exactly if the authority pair names the rank first, or
+  /// the rank has yet to finish exporting the dirfrag.
   ///
-  /// Without it: a rank changes what it has handed over.
+  /// Without it: a rank changes a directory that it has exported.
   static boolean authBitInv(Model model, Mds m) {
     var tree = model.rules().tree();
     return m.cache()
@@ -38,7 +38,7 @@ final class PhaseInvariants {
         .exists(e -> e instanceof Export.LoggingFinish || e instanceof Export.Notifying);
   }
 
-  /// The pair of a migrating tree is the one that belongs to the state of the migration.
+  /// The authority pair of a migrating subtree matches the phase of its migration.
   ///
   /// Without it: requests are sent to the wrong server.
   static boolean dirAuthByPhaseInv(Model model, Mds m) {
@@ -87,11 +87,11 @@ final class PhaseInvariants {
     };
   }
 
-  /// A tree that an exporter has frozen is a subtree of its own, and no request works in it at any
-  /// rank. But an importer that sees the exporter fail after the export is durable does not wait
-  /// for its last message.
+  /// A directory that an exporter has frozen is a subtree root, and no rank runs a request in that
+  /// subtree. The exception is an importer that sees the exporter fail after the export is durable:
+  /// it does not wait for the exporter's last message.
   ///
-  /// Without it: a change is made to data that have been sent already.
+  /// Without it: a request changes data that have already been sent.
   static boolean frozenUntouchedInv(Model model, TreeMap<Rank, Frozen> ranks) {
     return ranks.forAll(exporter ->
         exporter._2.rightly()

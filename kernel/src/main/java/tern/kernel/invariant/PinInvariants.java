@@ -23,10 +23,10 @@ final class PinInvariants {
 
   private PinInvariants() {}
 
-  /// Every pin on a dirfrag is held by a request of this or another rank, a lock, a migration, the
-  /// freeze of the dirfrag itself, or caps that come from a replica.
+  /// Every auth pin on a dirfrag is held by a local or remote request, a lock, a migration, the
+  /// dirfrag's own freeze, or an import of caps from a replica holder.
   ///
-  /// Without it: a tree can never be frozen again.
+  /// Without it: a leaked auth pin keeps a subtree from ever freezing.
   static boolean pinsAccountedInv(Model model, Mds m) {
     var pinned = pinned(model.rules().tree(), m);
     return m.cache()
@@ -74,8 +74,9 @@ final class PinInvariants {
         || export instanceof Export.Cancelling;
   }
 
-  /// Every flag of a dirfrag and every pin on an inode belongs to a migration in progress or to
-  /// caps that come from a replica, except the flag of an empty dirfrag, which only its owner has.
+  /// Every migration flag of a dirfrag and every pin on an inode belongs to a migration in
+  /// progress, or to an import of caps from a replica holder. Only the owner of a dirfrag flags it
+  /// as empty.
   ///
   /// Without it: a cache can never be trimmed, or a server cannot stop.
   static boolean flagsAccountedInv(Model model, Mds m) {
@@ -100,9 +101,9 @@ final class PinInvariants {
     return count(taken.concat(gathered(m)));
   }
 
-  /// No request has a lock on the path of a tree whose export holds its locks, nor on the root of a
-  /// tree that an importer has frozen. Bounds are left out: some arise later, and the migration has
-  /// no lock on them.
+  /// No request holds a lock on the path of a subtree while its export holds its locks, or on the
+  /// root of a subtree that an importer has frozen. The subtree's bounds are exempt, because some
+  /// arise after the export has taken its locks.
   ///
   /// Without it: a directory is renamed or changed while it migrates.
   static boolean locksExclusiveInv(Model model, Mds m) {
@@ -130,9 +131,9 @@ final class PinInvariants {
   }
 
   /// A session has one importing mark for each import in ACKING that brought caps of its client,
-  /// and one for each journal entry that opens it for such caps and is not durable yet.
+  /// and one for each pending journal entry that opens the session for imported caps.
   ///
-  /// Without it: a session can never be closed, nor its client evicted.
+  /// Without it: a session can never be closed, and its client never evicted.
   static boolean sessionsAccountedInv(Model model, Mds m) {
     int logging = m.journal().count(Entry.EImportStart.class::isInstance);
     int acknowledged = m.imports().valuesIterator().count(Import.Acking.class::isInstance);

@@ -9,11 +9,11 @@ import tern.kernel.exporting.Export;
 final class QueueInvariants {
   private QueueInvariants() {}
 
-  /// The counters of the exporter are exact: the exports in LOCKING, the total size of the others,
-  /// and the parts of each split that have not ended. No export past LOCKING counts as smaller than
-  /// its root.
+  /// The exporter's counters are exact: the number of exports in LOCKING, the total size of the
+  /// other exports, and the unfinished parts of each split export. An export past LOCKING counts at
+  /// least the size of its root dirfrag.
   ///
-  /// Without it: too many exports begin at once, or none any more.
+  /// Without it: too many exports run at the same time, or no export starts again.
   static boolean queueAccountedInv(Model model, Mds m) {
     var queue = m.exportQueue();
     var locking = m.exports().filterValues(Export.Locking.class::isInstance).keySet();
@@ -33,9 +33,9 @@ final class QueueInvariants {
         && queue.splits().mapValues(base -> base.pending()).equals(parts);
   }
 
-  /// A rank without an export in progress has none in its queue that could begin.
+  /// If a rank has no export in progress, its queue holds no export that could begin.
   ///
-  /// Without it: a queued export waits until something else happens.
+  /// Without it: a queued export waits until an unrelated event processes the queue.
   static boolean queueMovesInv(Model model, Mds m) {
     var queue = m.exportQueue();
     return !m.exports().isEmpty() || queue.entries().isEmpty() || !queue.admits();

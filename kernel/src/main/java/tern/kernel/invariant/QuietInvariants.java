@@ -54,11 +54,11 @@ public final class QuietInvariants {
             && m.remoteRequests().equals(RemoteRequests.NONE));
   }
 
-  /// In a quiescent state the replica map of every rank with the auth bit lists all holders of a
-  /// replica. It lists no others but ranks that were stopped and started again, which need not
-  /// declare what they had held.
+  /// In a quiescent state, the replica map of a dirfrag's owner lists every rank that holds a
+  /// replica. It lists another rank only if that rank, having restarted, did not have to declare
+  /// its replicas because of a clean stop.
   ///
-  /// Without it: a holder is not told when the tree moves.
+  /// Without it: a replica holder is not notified when the subtree migrates.
   static boolean replicaMapInv(Model model, TreeMap<Rank, Option<Holding>> ranks) {
     return ranks.forAll(owner ->
         owner._2.forAll(holding ->
@@ -75,17 +75,19 @@ public final class QuietInvariants {
         }));
   }
 
-  /// In a quiescent state a replica has the nonce that its owner has recorded for it.
+  /// In a quiescent state, each replica has the nonce (version number) that its owner has recorded
+  /// for it.
   ///
-  /// Without it: the owner ignores the replica's expire, and can never trim the dirfrag.
+  /// Without it: the owner ignores the expire message of a dropped replica, and can never trim the
+  /// dirfrag.
   static boolean noncesInv(Model model, TreeMap<Rank, Nonces> ranks) {
     return ranks
         .valuesIterator()
         .forAll(owner -> ranks.forAll(holder -> owner.agreesWith(holder._1, holder._2)));
   }
 
-  /// In a quiescent state no subtree root has the authority of its parent, but for the auxiliary
-  /// ones of mds_thrash_exports.
+  /// In a quiescent state, no subtree root has the same authority as its parent, except the
+  /// auxiliary subtrees that mds_thrash_exports creates.
   ///
   /// Without it: the subtree map grows with every migration.
   static boolean quietSubtreesInv(Model model, TreeMap<Rank, Boolean> merged) {
@@ -105,9 +107,9 @@ public final class QuietInvariants {
                     || !held._2.dirAuth().equals(Authority.inodeAuthority(tree, m, held._1)));
   }
 
-  /// In a quiescent state every holder of a dirfrag knows its owner.
+  /// In a quiescent state, every rank that caches a dirfrag knows its owner.
   ///
-  /// Without it: requests are sent to the wrong server for good.
+  /// Without it: requests are sent to the wrong server forever.
   static boolean quietViewInv(Model model, TreeMap<Rank, Option<Beliefs>> ranks) {
     return ranks
         .valuesIterator()
@@ -124,11 +126,11 @@ public final class QuietInvariants {
             .exists(owner -> owner.auth().contains(d));
   }
 
-  /// In a quiescent state no rank waits for a resolve, a rejoin or a client to reconnect, and none
-  /// has kept caps that it has heard of in a recovery. Whose answer to a rejoin is missing matters
-  /// to a rank in rejoin only.
+  /// In a quiescent state, no rank waits for a resolve, a rejoin or a client's reconnect, and no
+  /// rank still records caps that were reported during a recovery. Missing rejoin acks are exempt,
+  /// since they matter only to a rank in rejoin.
   ///
-  /// Without it: the next recovery waits for what never comes.
+  /// Without it: the next recovery waits for a message that never arrives.
   static boolean quietRecoveryInv(Model model, TreeMap<Rank, Boolean> recovered) {
     return !recovered.containsValue(false);
   }
@@ -148,7 +150,7 @@ public final class QuietInvariants {
             && sessions.rejoin().equals(Rejoin.NONE));
   }
 
-  /// In a quiescent state every dirfrag has an owner, and none is frozen.
+  /// In a quiescent state, every dirfrag has an owner, and no dirfrag is frozen or freezing.
   ///
   /// Without it: nobody serves a directory.
   static boolean quietOwnerInv(Model model, TreeMap<Rank, Calm> ranks) {

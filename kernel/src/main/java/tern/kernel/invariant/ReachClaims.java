@@ -52,7 +52,7 @@ final class ReachClaims {
     return !m.ambiguousImports().isEmpty();
   }
 
-  /// A dirfrag has changed hands, and no migration is in progress.
+  /// A dirfrag has a new owner, and no migration is in progress.
   static boolean reachHandover(Model model, TreeMap<Rank, Held> ranks) {
     return ranks.valuesIterator().forAll(Held::idle)
         && ranks.valuesIterator().exists(Held::ownsWhatWasAnothers);

@@ -17,13 +17,13 @@ import tern.kernel.stopping.Shutdown;
 public final class RestInvariants {
   private RestInvariants() {}
 
-  /// When no fair action is enabled, the system is quiescent: no migration, no recovery and no
-  /// request of an export is in progress. If a rank has failed for good, or has halted when it was
-  /// done with stopping, there is no export, but an import may wait for that rank's resolve, and a
-  /// recovery for a failed rank. Data that mds_inject_migrator_session_race holds back may wait for
-  /// ever.
+  /// When no fair action is enabled, the system is quiescent: no migration, recovery or request of
+  /// an export is in progress. There are two exceptions. If a rank has failed permanently, or has
+  /// halted at the end of its stop, an import may wait for its resolve and a recovery may wait for
+  /// a failed rank, but no export remains. An import that mds_inject_migrator_session_race delays
+  /// may wait forever.
   ///
-  /// Without it: a tree stays frozen for ever, or can never freeze.
+  /// Without it: a subtree stays frozen forever, or can never freeze.
   static boolean restInv(Model model, Cluster cluster) {
     return !cluster.isAlive()
         || QuietInvariants.isQuiet(cluster)
@@ -32,8 +32,8 @@ public final class RestInvariants {
         || owes(model, cluster);
   }
 
-  /// When no fair action is enabled and no rank is missing, a rank that is still stopping has a
-  /// subtree that it can export: only the bounds of the model keep it from that.
+  /// When no fair action is enabled and the system is quiescent, a rank that is still stopping has
+  /// a subtree that it could export: only the model's budgets prevent that export.
   ///
   /// Without it: a rank never stops.
   static boolean stopEndsInv(Model model, Mds m) {

@@ -20,17 +20,17 @@ public final class PropertySentence {
   private static String ofGoal(String name) {
     return switch (name) {
       case "ExportQueued" -> "An export waits in a queue.";
-      case "ExportSplit" -> "An export is split into several.";
-      case "Recovered" -> "A rank has recovered.";
+      case "ExportSplit" -> "An export is split into several parts.";
+      case "Recovered" -> "A rank is active again after a failure or a stop.";
       case "AmbiguousImport" -> "A rank does not know whether its import has succeeded.";
-      case "SessionStale" -> "A session is stale.";
+      case "SessionStale" -> "A client's session is stale.";
       default ->
           name.startsWith("Export") || name.startsWith("Import")
-              ? "An %s is in %s."
+              ? "An %s is in the phase %s."
                   .formatted(
                       name.substring(0, 6).toLowerCase(Locale.ROOT),
                       name.substring(6).toUpperCase(Locale.ROOT))
-              : "A rank is in " + name.toLowerCase(Locale.ROOT) + ".";
+              : "A rank is in the recovery state " + name.toLowerCase(Locale.ROOT) + ".";
     };
   }
 }
