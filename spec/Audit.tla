@@ -1,7 +1,7 @@
 ------------------------------- MODULE Audit --------------------------------
 (***************************************************************************)
-(* The migrator's consistency check of its entries against the subtree     *)
-(* map.                                                                    *)
+(* The migrator's consistency check: Audit(m) holds if the export and      *)
+(* import entries of a rank agree with its subtree map.                    *)
 (***************************************************************************)
 EXTENDS Authority
 

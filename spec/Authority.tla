@@ -1,8 +1,8 @@
 ----------------------------- MODULE Authority ------------------------------
 (***************************************************************************)
-(* The subtree map of one rank (MDCache): which rank owns what, as far as  *)
-(* this one knows. A subtree root carries a pair of ranks; every other     *)
-(* dirfrag inherits it.                                                    *)
+(* The subtree map of one rank (MDCache): which rank owns each dirfrag, as *)
+(* far as this rank knows. A subtree root carries an authority pair        *)
+(* (dir_auth); every other dirfrag inherits the pair of its parent.        *)
 (***************************************************************************)
 EXTENDS Step
 
@@ -12,24 +12,27 @@ SubtreeRoot(m, d) == IF IsSubtreeRoot(m, d) THEN d ELSE SubtreeRoot(m, Parent[d]
 AuthorityOf(m, d) == m.cache[SubtreeRoot(m, d)].dirAuth
 InodeAuthority(m, d) == IF d = Root THEN Sole(RootRank) ELSE AuthorityOf(m, Parent[d])
 
-(* The auth bit of d's inode is that of the dirfrag which holds the inode. *)
+(* Whether m owns the inode of d. An inode has the auth bit of the dirfrag *)
+(* that contains it.                                                       *)
 IsInodeAuth(m, d) ==
     IF d = Root THEN m.rank = RootRank
     ELSE Parent[d] \in Held(m) /\ m.cache[Parent[d]].auth
 
-(* There is no subtree root strictly between d and x. *)
+(* Whether no subtree root lies strictly between d and x. *)
 LOCAL Clear(m, d, x) ==
     \A y \in (Path[x] \cap Below[d]) \ {x} : ~IsSubtreeRoot(m, y)
 
-(* The nearest subtree roots below d, which itself need not be one. *)
+(* The bounds of d: the nearest subtree roots below it. d itself need not  *)
+(* be a subtree root.                                                      *)
 Bounds(m, d) == {b \in Below[d] \cap Held(m) : IsSubtreeRoot(m, b) /\ Clear(m, d, b)}
 
-(* The dirfrags that belong to d's subtree from d down: d and all that     *)
-(* inherit from it.                                                        *)
+(* The dirfrags from d down to its bounds: d, and all that inherit their   *)
+(* authority through d.                                                    *)
 Region(m, d) ==
     {d} \cup {x \in Below[d] \cap Held(m) : ~IsSubtreeRoot(m, x) /\ Clear(m, d, x)}
 
-(* CDir::set_dir_auth *)
+(* Sets the authority pair of d. If the pair becomes unambiguous, wakes    *)
+(* the contexts that wait for that (CDir::set_dir_auth).                   *)
 SetDirAuth(t, d, auth) ==
     LET m == t.mds
         old == m.cache[d].dirAuth
@@ -43,11 +46,12 @@ SetDirAuth(t, d, auth) ==
     IN Then(checked, LAMBDA x :
             IF IsAmbiguous(old) /\ ~IsAmbiguous(auth) THEN Wake(set(x), "SingleAuth", d) ELSE set(x))
 
-(* MDCache::adjust_subtree_auth: d becomes a subtree root with this pair.  *)
-(* The bounds below it stay as they are, and nothing merges.               *)
+(* Makes d a subtree root with the pair `auth`. The bounds below d do not  *)
+(* change, and nothing merges (MDCache::adjust_subtree_auth).              *)
 AdjustSubtreeAuth(t, d, auth) == SetDirAuth(t, d, auth)
 
-(* MDCache::try_subtree_merge_at *)
+(* Merges d into its parent's subtree if both have the same unambiguous    *)
+(* authority and no flag forbids it (MDCache::try_subtree_merge_at).       *)
 TryMergeAt(t, d) ==
     LET m == t.mds
         own == m.cache[d].dirAuth
@@ -55,17 +59,17 @@ TryMergeAt(t, d) ==
        THEN t
        ELSE IF own = AuthorityOf(m, Parent[d]) THEN SetDirAuth(t, d, Inherit) ELSE t
 
-(* MDCache::try_subtree_merge: merges d with its parent's subtree, then    *)
-(* the bounds that d had.                                                  *)
+(* Tries to merge d into its parent's subtree, and then each of the bounds *)
+(* that d had (MDCache::try_subtree_merge).                                *)
 TrySubtreeMerge(t, d) ==
     LET checked == Check(t, IsSubtreeRoot(t.mds, d), "TrySubtreeMergeRoot")
     IN Then(checked, LAMBDA x : FoldSet(TryMergeAt, TryMergeAt(x, d), Bounds(x.mds, d)))
 
 (***************************************************************************)
-(* MDCache::adjust_bounded_subtree_auth: d becomes a subtree root with     *)
-(* this pair and exactly these bounds. A bound that was no root keeps its  *)
-(* old authority. Any other root between d and the bounds merges into d's  *)
-(* subtree, which requires an unambiguous pair.                            *)
+(* Makes d a subtree root with the pair `auth` and exactly these bounds    *)
+(* (MDCache::adjust_bounded_subtree_auth). A bound that was not a subtree  *)
+(* root keeps its old authority. Any other root between d and the bounds   *)
+(* merges into d's subtree, which requires an unambiguous pair.            *)
 (***************************************************************************)
 AdjustBoundedSubtreeAuth(t, d, bounds, auth) ==
     LET m == t.mds
@@ -79,7 +83,8 @@ AdjustBoundedSubtreeAuth(t, d, bounds, auth) ==
         based == Check(AdjustSubtreeAuth(t, d, auth), stuck = {}, "AdjustBoundedSubtreeAuthExtra")
     IN FoldDown(swallow, FoldDown(bind, based, bounds), extra)
 
-(* MDCache::verify_subtree_bounds *)
+(* Asserts that d has exactly these bounds                                 *)
+(* (MDCache::verify_subtree_bounds).                                       *)
 VerifySubtreeBounds(t, d, bounds) ==
     Check(t, Bounds(t.mds, d) = bounds, "VerifySubtreeBounds")
 =============================================================================

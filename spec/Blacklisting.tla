@@ -1,15 +1,16 @@
 ---------------------------- MODULE Blacklisting ----------------------------
 (***************************************************************************)
-(* A client is barred from the cluster: by the administrator, or by a rank *)
-(* for which it has not reconnected in time. The entry reaches each rank   *)
-(* with a map of the object stores, so at its own time. The client itself  *)
-(* need not notice, and goes on renewing the sessions that are left.       *)
+(* Blacklisting bars a client from the cluster. The administrator does it, *)
+(* or a rank to which the client has not reconnected in time. The          *)
+(* blacklist is part of the object stores' map, so each rank learns of an  *)
+(* entry at a different time. The client itself need not notice, and keeps *)
+(* renewing its remaining sessions.                                        *)
 (***************************************************************************)
 EXTENDS Clients, Reconnecting
 
 (***************************************************************************)
 (* BlacklistClient(c)      WHO: a client      CEPH: MDSRank::evict_client  *)
-(* The map of the object stores lists the client from now on.              *)
+(* The client is added to the blacklist in the object stores' map.         *)
 (***************************************************************************)
 BlacklistClient(c) ==
     /\ SpendOptional("blacklists")
@@ -22,9 +23,10 @@ BlacklistClient(c) ==
 (***************************************************************************)
 (* ApplyBlacklist(r, c)      WHO: any rank                                 *)
 (* CEPH: Server::apply_blacklist                                           *)
-(* The rank learns of the entry and kills the client's session, unless an  *)
-(* import marks it. A rank that waits for the client's reconnect waits no  *)
-(* longer. Any other recovering rank learns of it when it serves again.    *)
+(* The rank learns that c is blacklisted and kills its session, unless an  *)
+(* import has marked the session. A rank that waits for c to reconnect     *)
+(* stops waiting. Any other recovering rank learns of the entry when it is *)
+(* active again.                                                           *)
 (***************************************************************************)
 MayApplyBlacklist(m, c) == c \notin Blacklist(m) /\ (State(m) \in Serving \/ MayTick(m, c))
 

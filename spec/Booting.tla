@@ -1,12 +1,12 @@
 ------------------------------ MODULE Booting -------------------------------
 (***************************************************************************)
-(* A new instance of a rank boots: from the journal of its predecessor, or *)
-(* empty.                                                                  *)
+(* A new incarnation of a rank boots. After a failure it replays the       *)
+(* journal of its predecessor; after a clean stop it starts empty.         *)
 (***************************************************************************)
 EXTENDS Failure, Resolving, Reconnecting
 
-(* The dirfrags of an import that the journal leaves ambiguous, with its   *)
-(* bounds.                                                                 *)
+(* The dirfrags of the import of d that the journal leaves ambiguous.      *)
+(* BoundsInDoubt gives the bounds of that import.                          *)
 LOCAL InDoubt(m, d) ==
     LET unsure(x) == x \in DOMAIN m.durable /\ m.durable[x] = "ambiguous"
         inner(x) == unsure(x) /\ x \notin m.durableImports
@@ -15,9 +15,9 @@ LOCAL InDoubt(m, d) ==
 LOCAL BoundsInDoubt(m, d) ==
     LET region == InDoubt(m, d) IN {b \in Below[d] \ region : Parent[b] \in region}
 
-(* MDCache: the subtree map after replay. Other ranks own the ancestors of *)
-(* this rank's subtrees and whatever is nested in them, but this rank does *)
-(* not know which.                                                         *)
+(* The authority pair of d after replay (MDCache). Other ranks own the     *)
+(* ancestors of this rank's subtrees and the subtrees nested in them, but  *)
+(* this rank does not know which ranks.                                    *)
 LOCAL DirAuthAfterReplay(m, d) ==
     LET own(x) == x \in DOMAIN m.durable
         inner == d # Root /\ own(Parent[d])
@@ -36,14 +36,15 @@ LOCAL CacheAfterReplay(m) ==
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
-(* BootStart(r, k)      WHO: a new instance                                *)
+(* BootStart(r, k)      WHO: a new incarnation                             *)
 (* CEPH: MDSRank::boot_start, replay_start, replay_done                    *)
-(* A daemon takes the rank, with the k-th of the maps queued for it. If    *)
-(* its predecessor failed, it replays the durable journal and asks for     *)
-(* resolve; if it is alone, there is no rank to ask, and ambiguous imports *)
-(* stay ambiguous. In Nautilus it is not alone while another rank starts,  *)
-(* though it has nothing to resolve with that one. If its predecessor      *)
-(* stopped, it starts empty and asks to become active.                     *)
+(* A daemon takes over the rank, with the k-th of its queued maps. If its  *)
+(* predecessor failed, it replays the durable journal and requests the     *)
+(* state resolve. If it is the only rank, it skips resolve, and ambiguous  *)
+(* imports stay ambiguous. In Nautilus a starting rank counts as another   *)
+(* rank here, although there is nothing to resolve with it. If its         *)
+(* predecessor stopped, the daemon starts empty and requests the state     *)
+(* active.                                                                 *)
 (***************************************************************************)
 LOCAL AfterReplay(m, map) ==
     LET cache == CacheAfterReplay(m)

@@ -1,16 +1,16 @@
 ----------------------------- MODULE Bystander ------------------------------
 (***************************************************************************)
-(* A bystander: a rank that holds a replica of a tree which two others     *)
-(* hand over.                                                              *)
+(* A bystander is a rank that holds a replica of a subtree that migrates   *)
+(* between two other ranks.                                                *)
 (***************************************************************************)
 EXTENDS Freezing, Network
 
 (***************************************************************************)
 (* HandleExportNotify(r, p)      WHO: bystander                            *)
 (* CEPH: handle_export_notify                                              *)
-(* The bystander updates the authority of d if its view was the old one    *)
-(* that the message names. It acknowledges in any case, if the sender      *)
-(* wants that.                                                             *)
+(* The bystander sets the authority of the subtree to the new pair in the  *)
+(* message, provided that it has the old pair in the message. If the       *)
+(* sender wants an ack, it sends one in either case.                       *)
 (***************************************************************************)
 LOCAL Believe(t, message) ==
     LET m == t.mds

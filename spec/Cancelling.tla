@@ -1,10 +1,11 @@
 ----------------------------- MODULE Cancelling -----------------------------
 (***************************************************************************)
-(* export_try_cancel: an exporter cancels. From LOCKING to PREPPING it may *)
-(* do so at any time. In WARNING and EXPORTING it does so because the      *)
-(* importer has failed; it then revokes the warning, and the entry is      *)
-(* CANCELLING until every bystander has acknowledged. From LOGGINGFINISH   *)
-(* on the export has succeeded and goes on.                                *)
+(* The exporter cancels an export (export_try_cancel). From LOCKING to     *)
+(* PREPPING it may do so at any time. In WARNING and EXPORTING it cancels  *)
+(* because the importer has failed; it then revokes its warning to the     *)
+(* bystanders, and the export is CANCELLING until all of them have         *)
+(* acknowledged. From LOGGINGFINISH on, the export has succeeded and       *)
+(* cannot be cancelled.                                                    *)
 (***************************************************************************)
 EXTENDS Discovery, Trimming, Resolves, ExportQueue, RemotePinning
 
@@ -22,16 +23,17 @@ UnpinBounds(t, d) ==
     LET unpin(x, b) == Unflag(x, b, "EXPORTBOUND") IN FoldDown(unpin, t, Bounds(t.mds, d))
 
 ---------------------------------------------------------------------------
-(* Erases the entry. One that was CANCELLING held a pin. The caller        *)
-(* decides whether a queued export may begin.                              *)
+(* Erases the entry of a cancelled export, and releases the auth pin that  *)
+(* a CANCELLING export holds. The caller decides whether a queued export   *)
+(* may begin.                                                              *)
 ExportCancelFinish(t, d) ==
     LET checked == Check(t, "EXPORTING" \in t.mds.cache[d].state, "ExportCancelFinishExporting")
         ended == Then(checked, LAMBDA x : Unflag([x EXCEPT !.mds.exports = Drop(@, {d})], d, "EXPORTING"))
         unpinned == IF t.mds.exports[d].state = "CANCELLING" THEN AuthUnpinOn(ended, d) ELSE ended
     IN CountEnd(MaybeSendPendingResolves(unpinned), d, FALSE)
 
-(* Revokes the warning. Without bystanders the entry goes through          *)
-(* CANCELLED to its end in the same step.                                  *)
+(* Revokes the warning to the bystanders. Without bystanders the export    *)
+(* becomes CANCELLED, and ends in the same step.                           *)
 LOCAL ExportNotifyAbort(t, d) ==
     LET r == t.mds.rank
         e == t.mds.exports[d]
@@ -48,8 +50,8 @@ LOCAL Cancelling(t, d) ==
 
 LOCAL Thaw(t, d) == TrySubtreeMerge(UnfreezeTree(t, d), d)
 
-(* From EXPORTING this is export_reverse: the data are this rank's again.  *)
-(* In WARNING the pair is (me, me) already.                                *)
+(* Takes the subtree back and unfreezes it. From EXPORTING this is Ceph's  *)
+(* export_reverse. In WARNING the authority pair is already <<r, r>>.      *)
 LOCAL ExportReverse(t, d) ==
     LET r == t.mds.rank
         notified == ExportNotifyAbort(UnpinBounds(Cancelling(t, d), d), d)
@@ -64,12 +66,12 @@ LOCAL Revert(t, d, state) ==
          [] state = "PREPPING" -> Thaw(UnpinBounds(t, d), d)
          [] state \in {"WARNING", "EXPORTING"} -> ExportReverse(t, d)
 
-(* Kills the request that holds the locks, or drops the locks. *)
+(* Releases the export's locks, by killing its request if that holds them. *)
 LOCAL Unlock(t, d, e) ==
     IF e.state \in {"LOCKING", "DISCOVERING"} THEN RequestKill(t, d, e.tid, e.pins, e.remote)
     ELSE AuthUnpinAll(t, e.pins)
 
-(* Cancels the export, but does not start a queued one. *)
+(* Cancels the export of d, without starting a queued export. *)
 CancelExport(t, d, notifyPeer) ==
     LET export == t.mds.exports[d]
         untold == {"LOCKING", "EXPORTING"}

@@ -1,23 +1,23 @@
 ----------------------------- MODULE CapExports -----------------------------
 (***************************************************************************)
-(* Caps that a rank has issued on a file in a dirfrag of which it holds    *)
-(* only a replica. It hands them over to the authority. The authority      *)
-(* opens sessions for their clients, logs that, and tells the clients to   *)
-(* return the caps that the replica issued.                                *)
+(* Caps that a rank has issued on a file of which it holds only a replica. *)
+(* That rank exports them to the authority. The authority opens sessions   *)
+(* for their clients, journals the sessions, and tells the clients to      *)
+(* release the caps that the replica holder issued.                        *)
 (*                                                                         *)
-(* A file is in the cache if its dirfrag is, and has the auth bit if that  *)
-(* has it. Only caps of a tree that is being exported are marked           *)
-(* EXPORTINGCAPS, and this rank still has that tree's auth bit. So the     *)
-(* auth bit stands for the mark.                                           *)
+(* In the model a file is cached if its dirfrag is, and has the auth bit   *)
+(* if its dirfrag has it. Ceph marks only the caps of a subtree in export  *)
+(* as EXPORTINGCAPS, and the exporter still has the auth bit of that       *)
+(* subtree. So the auth bit stands in for the mark.                        *)
 (***************************************************************************)
 EXTENDS Freezing, Sessions
 
 (***************************************************************************)
 (* GatherCaps(r, d)      WHO: authority                                    *)
 (* CEPH: MDCache::broadcast_quota_to_client                                *)
-(* A quota has changed, and the authority asks the holders of replicas to  *)
-(* hand over their caps. It does not ask while the tree is frozen; a       *)
-(* freezing tree is no obstacle.                                           *)
+(* A quota has changed, and the authority asks the replica holders to      *)
+(* export their caps. It does not ask while the subtree is frozen, but     *)
+(* does while it is freezing.                                              *)
 (***************************************************************************)
 GatherCaps(r, d) ==
     LET m == mds[r]
@@ -30,7 +30,8 @@ GatherCaps(r, d) ==
        /\ Act(r, SendAll(Begin(m), DOMAIN m.cache[d].replicas, gather))
 
 ---------------------------------------------------------------------------
-(* export_caps: the sender does not record this, so a second gather sends  *)
+(* Sends the caps on the file in d to the authority (export_caps). The     *)
+(* sender keeps no record of this, so a second MGatherCaps makes it send   *)
 (* the same caps again.                                                    *)
 ExportCaps(t, d) ==
     LET m == t.mds
@@ -43,11 +44,11 @@ ExportCaps(t, d) ==
     IN IF dest \in Ranks THEN Send(single, dest, export) ELSE single
 
 (***************************************************************************)
-(* HandleGatherCaps(r, p)      WHO: who holds a replica                    *)
+(* HandleGatherCaps(r, p)      WHO: a replica holder                       *)
 (* CEPH: handle_gather_caps                                                *)
-(* The holder hands its caps over to the authority in its subtree map. It  *)
-(* ignores the request if it has no caps, is the authority itself by now,  *)
-(* or knows no unambiguous authority.                                      *)
+(* The replica holder exports its caps to the authority in its subtree     *)
+(* map. It ignores the request if it has no caps, has become the authority *)
+(* itself, or knows no unambiguous authority.                              *)
 (***************************************************************************)
 LOCAL HandleGather(t, from, message) ==
     LET m == t.mds
@@ -61,9 +62,9 @@ HandleGatherCaps(r, p) == /\ Receive(r, p, "MGatherCaps", HandleGather)
 (***************************************************************************)
 (* HandleExportCaps(r, p)      WHO: authority                              *)
 (* CEPH: handle_export_caps                                                *)
-(* The authority pins the file and logs that it opens sessions for the     *)
-(* clients. If it cannot pin the file, as the tree is freezing, it drops   *)
-(* the message without an answer.                                          *)
+(* The authority auth-pins the file and journals that it opens sessions    *)
+(* for the clients. If the subtree is freezing, so that it cannot pin the  *)
+(* file, it drops the message without an answer.                           *)
 (***************************************************************************)
 LOCAL HandleCaps(t, from, message) ==
     LET m == t.mds
@@ -83,9 +84,10 @@ HandleExportCaps(r, p) == /\ Receive(r, p, "MExportCaps", HandleCaps)
 (***************************************************************************)
 (* LoggedImportCaps(r)      WHO: authority                                 *)
 (* CEPH: logged_import_caps                                                *)
-(* The sessions are durable. The authority tells the connected clients of  *)
-(* their caps, and they return those that the replica issued. It names the *)
-(* clients without a connection to the replica, which tells them.          *)
+(* The sessions are durable. The authority sends the connected clients     *)
+(* their new caps, and they release the caps that the replica holder       *)
+(* issued. It reports the unconnected clients to the replica holder, which *)
+(* notifies them instead.                                                  *)
 (***************************************************************************)
 LOCAL Taken(t, d, c, from, e) ==
     LET caps == CapsOn(t.mds, d)
@@ -117,10 +119,10 @@ LOCAL LoggedCaps(t, entry) ==
 LoggedImportCaps(r) == /\ Complete(r, {"ESessions"}, LoggedCaps)
 
 (***************************************************************************)
-(* HandleExportCapsAck(r, p)      WHO: who holds a replica                 *)
+(* HandleExportCapsAck(r, p)      WHO: a replica holder                    *)
 (* CEPH: handle_export_caps_ack                                            *)
-(* The former issuer tells these clients which rank has their caps now. It *)
-(* skips a cap that is not the one it handed over.                         *)
+(* The former issuer tells the clients in the ack which rank has their     *)
+(* caps. It skips a cap whose id differs from the id that it exported.     *)
 (***************************************************************************)
 LOCAL HandleCapsAck(t, from, message) ==
     LET d == message.dir
@@ -142,9 +144,10 @@ HandleExportCapsAck(r, p) == /\ Receive(r, p, "MExportCapsAck", HandleCapsAck)
 (***************************************************************************)
 (* HandleCapRelease(r, c), RetryCapRelease(r)      WHO: any rank           *)
 (* CEPH: Locker::_do_cap_release                                           *)
-(* The client returns a cap by its number, which is ignored if the cap was *)
-(* sent again since. In a frozen tree the release waits for the thaw; in a *)
-(* freezing tree it waits, too, unless the file is pinned.                 *)
+(* The client releases a cap by its id. The rank ignores the release if it *)
+(* has sent the cap again since. In a frozen subtree the release waits     *)
+(* until the subtree unfreezes; in a freezing subtree it also waits,       *)
+(* unless the file is auth-pinned.                                         *)
 (***************************************************************************)
 LOCAL IsPinned(m, d) ==
     \E i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d

@@ -1,28 +1,28 @@
 ------------------------------ MODULE Clients -------------------------------
 (***************************************************************************)
-(* A client: its sessions, and which rank has issued which cap to it.      *)
-(*   sessions   rank -> "opening", "open", or the assertion that the       *)
-(*              client has failed about that rank                          *)
-(*   caps       dirfrag -> rank -> the cap that this rank has issued       *)
-(*   authCap    dirfrag -> the rank that issued the cap that counts        *)
-(*   instances  rank -> the last instance that has asked its clients to    *)
-(*              reconnect                                                  *)
-(*   unheard    dirfrags on which it gave its cap up, as it was told of    *)
-(*              another one too late: at an instance that is gone. It has  *)
-(*              got no new one since. Only CapsInv reads this              *)
-(*   gone       whether the client has disappeared for good                *)
-(* and, as optional fields:                                                *)
-(*   pushes     rank -> the number of messages about caps in this session; *)
-(*              counted only in models with unmounts                       *)
-(*   unmounting  whether it waits for the end of its sessions              *)
-(*   blacklisted  whether it is barred from the cluster                    *)
+(* The clients. The state of one client, called k here, has these fields:  *)
+(*   sessions     rank -> "opening", "open", or the name of an assertion   *)
+(*                that the client has failed concerning that rank          *)
+(*   caps         dirfrag -> rank -> the cap that the rank has issued      *)
+(*   authCap      dirfrag -> the rank that issued the authoritative cap    *)
+(*   instances    rank -> its latest incarnation that has asked the client *)
+(*                to reconnect                                             *)
+(*   unheard      the dirfrags on which the client has no cap because its  *)
+(*                cap moved to an incarnation that had been replaced when  *)
+(*                the message arrived. Only CapsInv reads this field       *)
+(*   gone         whether the client has disappeared permanently           *)
+(* Optional fields:                                                        *)
+(*   pushes       rank -> the number of cap messages received in this      *)
+(*                session; counted only in models with unmounts            *)
+(*   unmounting   whether the client waits for its sessions to close       *)
+(*   blacklisted  whether the client is barred from the cluster            *)
 (***************************************************************************)
 EXTENDS CapExports
 
 IsUnmounting(k) == OptionalField(k, "unmounting", FALSE)
 IsBlacklisted(k) == OptionalField(k, "blacklisted", FALSE)
 
-(* The client is alive and wants to stay, and may. *)
+(* Whether the client is alive, is not unmounting, and is not blacklisted. *)
 IsMounted(k) == ~k.gone /\ ~IsUnmounting(k) /\ ~IsBlacklisted(k)
 
 LOCAL Pushes(k, r) == IF "pushes" \in DOMAIN k THEN k.pushes[r] ELSE 0
@@ -39,14 +39,16 @@ LOCAL RemoveCap(k, d, r) ==
     IN [k EXCEPT !.caps = IF rest = Empty THEN Drop(@, {d}) ELSE [@ EXCEPT ![d] = rest],
                  !.authCap = IF d \in DOMAIN @ /\ @[d] = r THEN Drop(@, {d}) ELSE @]
 
-(* A client that has not heard of the calling instance speaks to its       *)
-(* predecessor, so the message is lost.                                    *)
+(* Sends a message from client c to rank r. If the client has yet to       *)
+(* handle the rank's request to reconnect, it sends to the previous        *)
+(* incarnation, so the message is lost.                                    *)
 LOCAL Speak(k, c, r, message) ==
     LET down == k[c][r].down
     IN IF \E i \in DOMAIN down : down[i].type = "Reconnect" THEN k
        ELSE [k EXCEPT ![c][r].up = Append(@, message)]
 
-(* A live client takes the next message from a rank. *)
+(* Whether client c is alive and its next message from rank r has one of   *)
+(* these types.                                                            *)
 LOCAL Takes(c, r, types) ==
     /\ Alive
     /\ ~clients[c].gone
@@ -57,7 +59,7 @@ LOCAL Take(c, r) == [calls EXCEPT ![c][r].down = Tail(@)]
 
 Silent == [r \in Ranks |-> [up |-> <<>>, down |-> <<>>]]
 
-(* The client ends. Messages in flight in either direction are lost. *)
+(* Removes the client. Messages in flight in either direction are lost. *)
 LOCAL Disappear(c) ==
     LET gone == [sessions |-> Empty, caps |-> Empty, authCap |-> Empty, instances |-> Empty,
                  unheard |-> {}, gone |-> TRUE]
@@ -68,10 +70,10 @@ LOCAL Disappear(c) ==
 (***************************************************************************)
 (* ClientHandleSession(c, r)      WHO: client                              *)
 (* CEPH: Client::handle_client_session                                     *)
-(* The session is open; or it is closed, and all its caps with it; or the  *)
-(* rank asks the client to acknowledge a flush. A client that unmounts     *)
-(* asks again to close a session that opens, and ends with its last        *)
-(* session.                                                                *)
+(* The client learns that its session is open, or that it is closed with   *)
+(* all its caps, or it acknowledges a flush. An unmounting client repeats  *)
+(* its close request when a session opens, and disappears when its last    *)
+(* session closes.                                                         *)
 (***************************************************************************)
 LOCAL Closed(k, r) ==
     LET dirs == {d \in DOMAIN k.caps : r \in DOMAIN k.caps[d]}
@@ -95,12 +97,14 @@ ClientHandleSession(c, r) ==
 
 (***************************************************************************)
 (* ClientHandleCaps(c, r)      WHO: client      CEPH: Client::handle_caps  *)
-(* A cap has moved to another rank, or has arrived from one. The client    *)
-(* may hear of these two in either order, with the same result. It returns *)
-(* a cap that moved here from a rank which holds only a replica.           *)
+(* The client learns that a cap has moved to another rank (CapExport) or   *)
+(* has arrived from another rank (CapImport). The two messages may arrive  *)
+(* in either order, with the same result. If the cap came from a replica   *)
+(* holder, the client releases it there.                                   *)
+(*                                                                         *)
+(* Replaced_: whether the incarnation that the message names as the cap's  *)
+(* peer has been replaced. Its successor restarts the cap ids.             *)
 (***************************************************************************)
-(* The instance that the message names as the cap's other end has been     *)
-(* replaced; its successor numbers caps anew.                              *)
 LOCAL Replaced_(k, p) == p.rank \in DOMAIN k.instances /\ p.instance < k.instances[p.rank]
 
 LOCAL CapExport(k, r, message) ==
@@ -123,17 +127,17 @@ LOCAL CapExport(k, r, message) ==
        ELSE IF k.caps[d][r].capId # message.capId THEN k
        ELSE IF MatchCapExport /\ Replaced_(k, p)
        THEN [RemoveCap(left, d, r) EXCEPT !.unheard = @ \cup {d}]
-       ELSE IF p.capId = 0 THEN RemoveCap(k, d, r)     \* the other rank has issued none
+       ELSE IF p.capId = 0 THEN RemoveCap(k, d, r)     \* the other rank has issued no cap
        ELSE RemoveCap(opened, d, r)
 
-(* The client's cap from the exporting rank is of a later instance than    *)
-(* the one that has left. One that the client has only reconnected is      *)
-(* still the old one.                                                      *)
+(* Whether the client's cap from the exporting rank was issued by a later  *)
+(* incarnation than the exported cap. A cap that the client has merely     *)
+(* reconnected is still the old cap.                                       *)
 LOCAL OfAnother(k, message) ==
     LET cap == k.caps[message.dir][message.peer.rank]
     IN MatchCapImport /\ Replaced_(k, message.peer) /\ (cap.seq > 0 \/ cap.mseq > 0)
 
-(* The client still has the cap that has moved. *)
+(* Whether the client still has the cap that the peer has exported. *)
 LOCAL HasExported(k, message) ==
     /\ HasCap(k, message.dir, message.peer.rank)
     /\ k.caps[message.dir][message.peer.rank].capId = message.peer.capId
@@ -141,7 +145,8 @@ LOCAL HasExported(k, message) ==
 
 LOCAL IsLate(k, r, message) == HasCap(k, message.dir, r) /\ message.seq <= k.caps[message.dir][r].seq
 
-(* Client::add_update_cap asserts that a late message is about its cap. *)
+(* Whether a late CapImport names another cap id than the client has.      *)
+(* Client::add_update_cap asserts that this does not happen.               *)
 LOCAL AboutOtherCap(k, r, message) ==
     /\ message.type = "CapImport" /\ r \in DOMAIN k.sessions
     /\ IsLate(k, r, message) /\ k.caps[message.dir][r].capId # message.capId
@@ -159,29 +164,33 @@ LOCAL Capped(k, r, message) ==
     IF r \notin DOMAIN k.sessions THEN k
     ELSE IF message.type = "CapExport" THEN CapExport(k, r, message) ELSE CapImport(k, r, message)
 
-(* Of a returned cap the rank compares only how often it was sent. *)
+(* Whether the client releases the cap that a replica holder had issued.   *)
+(* The rank compares the cap's seq, but not its mseq.                      *)
 LOCAL GivesBack(k, r, message) ==
     message.type = "CapImport" /\ r \in DOMAIN k.sessions /\ message.release /\ HasExported(k, message)
 
 LOCAL CapRelease(k, d, p) ==
     [type |-> "CapRelease", dir |-> d, capId |-> k.caps[d][p].capId, seq |-> k.caps[d][p].seq]
 
-(* The message names another rank's instance which, by the map, has yet to *)
-(* ask this client to reconnect. In Nautilus the client answers the        *)
-(* predecessor, and is denied when it tells the new instance.              *)
+(* Whether the client must delay a CapExport (repair AwaitInstance): the   *)
+(* message names an incarnation that has yet to ask this client to         *)
+(* reconnect. In Nautilus the client answers the predecessor, and is       *)
+(* denied when it reconnects to the new incarnation.                       *)
 LOCAL Awaits(k, message) ==
     LET p == message.peer
         known == IF p.rank \in DOMAIN k.instances THEN k.instances[p.rank] ELSE 1
     IN AwaitInstance /\ message.type = "CapExport" /\ p.capId # 0 /\ p.instance > known
 
-(* To open a session, the client looks up the rank's address in its map    *)
-(* without asking whether the rank is up (_open_mds_session). Its map is   *)
-(* the monitor's: with an older one it would have handled the message      *)
-(* before, which is another behaviour.                                     *)
+(* Whether rank p is down, and so has no address. To open a session, the   *)
+(* client looks up the address without checking that (_open_mds_session).  *)
+(* The client's map is the monitor's current map: handling the message     *)
+(* with an older map equals handling it earlier, which is another          *)
+(* behaviour.                                                              *)
 LOCAL HasNoAddress(p) == ~UpIn(monitor.map, p)
 
-(* Client::got_mds_push: a client that unmounts repeats its request with   *)
-(* the new count. It has no inode left, so it returns a cap that arrives.  *)
+(* An unmounting client repeats its close request with the new count of    *)
+(* cap messages (Client::got_mds_push). It has no inodes left, so it       *)
+(* releases any cap that arrives.                                          *)
 LOCAL AnswerUnmounting(c, k, r, message) ==
     LET again == Speak(Take(c, r), c, r, RequestClose(k, r))
         release == [type |-> "CapRelease", dir |-> message.dir, capId |-> message.capId, seq |-> message.seq]
@@ -212,10 +221,10 @@ ClientHandleCaps(c, r) ==
 (***************************************************************************)
 (* ClientReconnect(c, r)      WHO: client                                  *)
 (* CEPH: Client::send_reconnect                                            *)
-(* The map tells the client that a new instance of r waits for it. The     *)
-(* client lists its caps from r on a new connection and restarts their     *)
-(* counters. A client without a session with r stays silent until the      *)
-(* timeout; if it is blacklisted, the rank does not wait that long.        *)
+(* The client learns from the map that a new incarnation of r waits for    *)
+(* it. It lists its caps from r on a new connection and resets their       *)
+(* sequence numbers. A client without a session with r stays silent until  *)
+(* the timeout; if it is blacklisted, the rank does not wait that long.    *)
 (***************************************************************************)
 ClientReconnect(c, r) ==
     LET k == clients[c]
@@ -237,8 +246,8 @@ ClientReconnect(c, r) ==
 (***************************************************************************)
 (* ClientConnect(c, r)      WHO: a client                                  *)
 (* CEPH: Client::_open_mds_session                                         *)
-(* The client needs something at r and opens a session. This serves the    *)
-(* models in which an import waits for it.                                 *)
+(* The client opens a session with r. This action is enabled only in       *)
+(* models in which an import waits for a client to connect.                *)
 (***************************************************************************)
 ClientConnect(c, r) ==
     /\ Tree.settings.injectSessionRace
@@ -293,9 +302,9 @@ DropCall(c, r) ==
 
 (***************************************************************************)
 (* ResetSession(c, r)      WHO: the messenger      CEPH: ms_handle_reset   *)
-(* The connection breaks, loses the flush in flight on it, and is made     *)
-(* anew. (The loss of a message about a cap, which both sides would have   *)
-(* to repair, is not modelled.)                                            *)
+(* The connection breaks, loses the flush request in flight on it, and is  *)
+(* re-established. The loss of a cap message, which both sides would have  *)
+(* to repair, is not modelled.                                             *)
 (***************************************************************************)
 ResetSession(c, r) ==
     /\ Takes(c, r, {"FlushMsg"})

@@ -1,7 +1,8 @@
 ----------------------------- MODULE Discovery ------------------------------
 (***************************************************************************)
-(* How a rank learns of inodes and dirfrags that others own: it asks the   *)
-(* authority, which adds the asker to a replica map and answers (MDCache). *)
+(* Discovery (MDCache): a rank obtains replicas of inodes and dirfrags     *)
+(* that other ranks own. It asks the authority, which adds the requester   *)
+(* to its replica map and replies.                                         *)
 (***************************************************************************)
 EXTENDS Freezing, Network
 
@@ -9,13 +10,15 @@ LOCAL Ask(t, to, base, wantsBaseDir, want) ==
     Send(t, to, [type |-> "MDiscover", epoch |-> 0, sender |-> 0, receiver |-> 0, base |-> base,
                  wantsBaseDir |-> wantsBaseDir, want |-> want])
 
-(* MDCache::replicate_dir: `to` gets a replica with a fresh nonce. *)
+(* Records that rank `to` gets a replica of d, with a fresh nonce          *)
+(* (MDCache::replicate_dir).                                               *)
 ReplicateDir(t, d, to) ==
     LET have == t.mds.cache[d].replicas
     IN [t EXCEPT !.mds.cache[d].replicas = Put(have, to, IF to \in DOMAIN have THEN have[to] + 1 ELSE 1)]
 
-(* MDCache::add_replica_dir: a dirfrag whose owner differs from that of    *)
-(* its inode becomes a subtree root at once.                               *)
+(* Adds a replica of d to the cache (MDCache::add_replica_dir). If its     *)
+(* owner differs from the owner of its inode, d immediately becomes a      *)
+(* subtree root.                                                           *)
 AddReplicaDir(t, d, nonce, from) ==
     LET m == t.mds
         inode == InodeAuthority(m, d)
@@ -29,7 +32,8 @@ AddReplicaInode(t, d) ==
     Wake(IF d \in DOMAIN t.mds.inodes THEN t ELSE [t EXCEPT !.mds.inodes = Put(@, d, {})], "Dentry", d)
 
 ---------------------------------------------------------------------------
-(* MDCache::discover_path, from a dirfrag in the cache. *)
+(* Discovers the path to `want`, starting at the cached dirfrag d          *)
+(* (MDCache::discover_path).                                               *)
 DiscoverPathFromDir(t, d, want, context) ==
     LET m == t.mds
         auth == AuthorityOf(m, d)
@@ -39,8 +43,8 @@ DiscoverPathFromDir(t, d, want, context) ==
        THEN WaitFor(t, "SingleAuth", {SubtreeRoot(m, d)}, context)
        ELSE WaitFor(asked, "Dentry", {next}, context)
 
-(* MDCache::discover_path, from an inode whose dirfrag is not in the       *)
-(* cache.                                                                  *)
+(* Discovers the path to `want`, starting at the inode of d, whose dirfrag *)
+(* is not cached (MDCache::discover_path).                                 *)
 LOCAL DiscoverPathFromInode(t, d, want, context) ==
     LET m == t.mds
         auth == InodeAuthority(m, d)
@@ -49,14 +53,14 @@ LOCAL DiscoverPathFromInode(t, d, want, context) ==
        THEN WaitFor(t, "SingleAuth", {SubtreeRoot(m, Parent[d])}, context)
        ELSE WaitFor(asked, "Dir", {d}, context)
 
-(* The dirfrag on the path to d below which the first inode is missing,    *)
-(* and who can say more.                                                   *)
+(* The parent of the first inode on the path to d that is not cached.      *)
+(* GapAuthority gives the authority to ask for that inode.                 *)
 LOCAL Gap(m, d) == Parent[First({x \in Path[d] : x \notin DOMAIN m.inodes})]
 GapAuthority(m, d) ==
     LET gap == Gap(m, d) IN IF gap \in Held(m) THEN AuthorityOf(m, gap) ELSE InodeAuthority(m, gap)
 
-(* MDCache::path_traverse for d's inode, which is not in the cache: asks   *)
-(* for the first missing part and lets the context wait for it.            *)
+(* Discovers the first missing part of the path to the inode of d, and     *)
+(* makes the context wait for it (MDCache::path_traverse).                 *)
 PathTraverse(t, d, context) ==
     LET m == t.mds
         gap == Gap(m, d)
@@ -64,8 +68,8 @@ PathTraverse(t, d, context) ==
        THEN DiscoverPathFromDir(Check(t, ~m.cache[gap].auth, "PathTraverseNoEntry"), gap, d, context)
        ELSE DiscoverPathFromInode(t, gap, d, context)
 
-(* MDCache::open_remote_dirfrag for each of the dirfrags; the context runs *)
-(* when all are in the cache.                                              *)
+(* Discovers each of `dirs` (MDCache::open_remote_dirfrag). The context    *)
+(* runs when all of them are cached.                                       *)
 OpenRemoteDirfrags(t, dirs, context) ==
     LET m == t.mds
         ask(x, d) ==
@@ -76,9 +80,9 @@ OpenRemoteDirfrags(t, dirs, context) ==
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
-(* What the authority can answer on the path from `d` to `want`: the       *)
-(* dirfrags and inodes that it owns and that are not frozen. `end` is the  *)
-(* reason why it stops.                                                    *)
+(* The dirfrags and inodes on the path from d to `want` that the authority *)
+(* can replicate: it must own them, and they must not be frozen. If there  *)
+(* are none, `end` gives the reason: "hint" or "wait".                     *)
 (***************************************************************************)
 RECURSIVE Answer(_, _, _, _, _, _)
 LOCAL Answer(m, d, want, addDir, dirs, inodes) ==
@@ -122,18 +126,19 @@ LOCAL HandleDiscoverMessage(t, from, message) ==
 (***************************************************************************)
 (* HandleDiscover(r, p)      WHO: authority                                *)
 (* CEPH: MDCache::handle_discover                                          *)
-(* The authority replicates to the asker what it owns on the path, up to   *)
-(* the first frozen dirfrag. If that is nothing yet, the request waits for *)
-(* the thaw. If this rank owns nothing of it, it answers with the owner in *)
-(* its subtree map. In rejoin the request waits until the rank is active.  *)
-(* Before rejoin the rank drops it, and the asker repeats it later.        *)
+(* The authority sends replicas of the part of the path that it owns, up   *)
+(* to the first frozen dirfrag. If the first dirfrag is frozen, the        *)
+(* request waits until it unfreezes. If this rank does not own the first   *)
+(* dirfrag, it replies with the owner in its subtree map. In rejoin the    *)
+(* request waits until the rank is active. Before rejoin the rank drops    *)
+(* the request, and the requester repeats it later.                        *)
 (***************************************************************************)
 HandleDiscover(r, p) == /\ Receive(r, p, "MDiscover", HandleDiscoverMessage)
 
 (***************************************************************************)
 (* RetryDiscover(r)      WHO: authority      CEPH: C_MDS_RetryMessage      *)
-(* The tree has thawed, or this rank is active again. It handles the       *)
-(* waiting request if the asking instance is still up.                     *)
+(* The subtree has unfrozen, or this rank is active again. It handles the  *)
+(* waiting request if the requesting incarnation is still up.              *)
 (***************************************************************************)
 LOCAL Retry(t, c) ==
     IF IsUp(t.mds, c.from) /\ t.mds.map.incarnation[c.from] = c.message.sender
@@ -142,7 +147,8 @@ LOCAL Retry(t, c) ==
 RetryDiscover(r) == /\ RunContext(r, "RetryDiscover", Retry)
 
 ---------------------------------------------------------------------------
-(* The answer names another rank, or none: MDCache::discover_dir_frag. *)
+(* Repeats the request for d after a reply that has only a hint, or an     *)
+(* error (MDCache::discover_dir_frag).                                     *)
 LOCAL AskForDirAgain(t, d, hint) ==
     LET m == t.mds
         to == IF hint >= 0 /\ hint # m.rank THEN hint ELSE InodeAuthority(m, d)[1]
@@ -152,7 +158,8 @@ LOCAL AskForDirAgain(t, d, hint) ==
 
 LOCAL RetryPath(d, want) == [kind |-> "RetryDiscoverPath", dir |-> d, want |-> want]
 
-(* MDCache::discover_path without a new waiter. *)
+(* Sends a discover without adding a waiter for the reply                  *)
+(* (MDCache::discover_path).                                               *)
 LOCAL AskForPath(t, d, want) ==
     LET auth == AuthorityOf(t.mds, d)
     IN IF IsAmbiguous(auth)
@@ -167,11 +174,11 @@ LOCAL AskForDentryAgain(t, d, want) ==
        ELSE AskForPath(t, d, next)
 
 (***************************************************************************)
-(* HandleDiscoverReply(r, p)      WHO: asker                               *)
+(* HandleDiscoverReply(r, p)      WHO: requester                           *)
 (* CEPH: MDCache::handle_discover_reply                                    *)
-(* The asker adds the replicas from the top down and wakes their waiters.  *)
-(* If the reply has only a hint, it asks again: the rank named by the      *)
-(* hint, or the authority in its subtree map.                              *)
+(* The requester adds the replicas from the top down and wakes their       *)
+(* waiters. If the reply has only a hint, it asks again: either the rank   *)
+(* in the hint, or the authority in its subtree map.                       *)
 (***************************************************************************)
 LOCAL HandleDiscoverReplyMessage(t, from, message) ==
     LET base == message.base
@@ -189,11 +196,12 @@ LOCAL HandleDiscoverReplyMessage(t, from, message) ==
 HandleDiscoverReply(r, p) == /\ Receive(r, p, "MDiscoverReply", HandleDiscoverReplyMessage)
 
 (***************************************************************************)
-(* MDCache::kick_discovers: the ranks in `back` have recovered, and        *)
-(* requests to their predecessors may be lost. Ceph repeats those that it  *)
-(* had sent to them. A request about the root went to its rank, since the  *)
-(* root never migrates. Of any other the model does not record the         *)
-(* receiver, so the rank repeats it to the current authority.              *)
+(* Repeats pending discovers after the ranks in `back` have recovered,     *)
+(* since requests to their predecessors may be lost                        *)
+(* (MDCache::kick_discovers). Ceph repeats only the requests that it had   *)
+(* sent to those ranks. The model knows the receiver only for the root,    *)
+(* which never migrates; it repeats every other request to the current     *)
+(* authority.                                                              *)
 (***************************************************************************)
 KickDiscovers(t, back) ==
     LET m == t.mds
@@ -207,9 +215,10 @@ KickDiscovers(t, back) ==
     IN FoldDown(dentry, FoldDown(dir, t, dirs), dentries)
 
 (***************************************************************************)
-(* RetryDiscoverPath(r)      WHO: asker                                    *)
+(* RetryDiscoverPath(r)      WHO: requester                                *)
 (* CEPH: C_MDC_RetryDiscoverPath2                                          *)
-(* The dirfrag has an unambiguous authority again, and the asker asks it.  *)
+(* The dirfrag has an unambiguous authority again, and the requester sends *)
+(* its discover there.                                                     *)
 (***************************************************************************)
 LOCAL RetryPathNow(t, c) == IF c.dir \in Held(t.mds) THEN AskForPath(t, c.dir, c.want) ELSE t
 

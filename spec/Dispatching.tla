@@ -1,14 +1,19 @@
 ---------------------------- MODULE Dispatching -----------------------------
 (***************************************************************************)
-(* The exporter from LOCKING to DISCOVERING: which export begins when, as  *)
-(* a whole or in parts, and what it waits for. Also every cancellation,    *)
-(* since a queued export may begin in the same step.                       *)
+(* The exporter from LOCKING to DISCOVERING: starting an export, as a      *)
+(* whole or in parts, and waiting for its locks and auth pins. The entry   *)
+(* point for cancelling is also here, since a queued export may begin in   *)
+(* the same step.                                                          *)
 (*                                                                         *)
-(* An entry carries what its state knows: peer and tid always; `pins`, the *)
-(* dirfrags that its request or its locks pin; `remote`, what its request  *)
-(* has pinned at other ranks, in LOCKING and DISCOVERING; `remoteWaiters`, *)
-(* in DISCOVERING and FREEZING; the two sets of ranks with a missing       *)
-(* acknowledgement, from PREPPING on.                                      *)
+(* The fields of an export's entry depend on its phase:                    *)
+(*   peer, tid      the importer, and the number of this attempt; always   *)
+(*   pins           the dirfrags that its request or its locks auth-pin    *)
+(*   remote         the auth pins of its request at other ranks; in        *)
+(*                  LOCKING and DISCOVERING                                *)
+(*   remoteWaiters  whether a request of another rank waits for the        *)
+(*                  freeze; in DISCOVERING and FREEZING                    *)
+(*   warningAckWaiting, notifyAckWaiting                                   *)
+(*                  the ranks whose ack is missing; from PREPPING on       *)
 (***************************************************************************)
 EXTENDS Cancelling, Repairing, KillPoints
 
@@ -18,20 +23,21 @@ RECURSIVE DoQueuedExports(_)
 
 Export(t, d, entry) == [t EXCEPT !.mds.exports = Put(@, d, entry)]
 
-(* The inodes whose locks the export of d takes: those on the path, and    *)
-(* the bounds'.                                                            *)
+(* The inodes that the export of d locks: the inodes on its path, and      *)
+(* those of its bounds.                                                    *)
 LOCAL LockSet(m, d) == (Path[d] \ {Root}) \cup Bounds(m, d)
 Blocked(m, d) == LockSet(m, d) \cap DOMAIN m.locked
 
-(* The dirfrags that the request must pin: those it owns among the locks'  *)
-(* parents.                                                                *)
+(* The dirfrags that the export's request must auth-pin locally: the       *)
+(* parents of the locked inodes, if this rank owns them.                   *)
 LOCAL PinSet(m, d) == {p \in {Parent[x] : x \in LockSet(m, d)} : m.cache[p].auth}
 
 LOCAL Dispatch(d, tid, count) ==
     [kind |-> "DispatchExportDir", dir |-> d, tid |-> tid, count |-> count]
 
 ---------------------------------------------------------------------------
-(* The whole tree is exported: asks the importer, and starts to freeze. *)
+(* Starts to export the whole subtree: sends MExportDirDiscover and begins *)
+(* the freeze.                                                             *)
 LOCAL StartDiscover(t, d, size) ==
     LET e == t.mds.exports[d]
         discovering == Export(CountLocked(t), d,
@@ -44,8 +50,8 @@ LOCAL StartDiscover(t, d, size) ==
     IN WaitFor(Check(freezing, IsFreezing(freezing.mds, d), "DispatchExportDirFrozen"),
                "Frozen", {d}, [kind |-> "ExportFrozen", dir |-> d, tid |-> e.tid])
 
-(* Makes the entry of an export and dispatches it for the first time.      *)
-(* `split` is the split that it belongs to, or 0.                          *)
+(* Creates the entry of an export and dispatches it for the first time.    *)
+(* `split` is the tid of the split export of which it is a part, or 0.     *)
 LOCAL EnterExport(t, d, dest, split) ==
     LET tid == t.mds.lastTid + 1
         counted == CountLocking([t EXCEPT !.mds.lastTid = tid], d, split)
@@ -54,8 +60,8 @@ LOCAL EnterExport(t, d, dest, split) ==
                                        remote |-> NoRemote])
     IN Then(t, LAMBDA x : DispatchExport(entered, Dispatch(d, tid, 0)))
 
-(* Exports the parts, each on its own, then cancels the export of d        *)
-(* itself. Nothing checks whether the parts may be exported.               *)
+(* Exports each part separately, then cancels the export of d itself.      *)
+(* Nothing checks whether the parts may be exported.                       *)
 LOCAL SplitExport(t, d, parts) ==
     LET e == t.mds.exports[d]
         split == IF IsPart(t.mds, d) THEN t.mds.exportQueue.parents[d] ELSE e.tid
@@ -66,23 +72,24 @@ LOCAL SplitExport(t, d, parts) ==
         begun == FoldSeq(begin, CountParts(t, d, e.peer, split, Len(parts)), parts)
     IN ExportTryCancel(begun, d, TRUE)
 
-(* The request holds all locks. *)
+(* Continues an export whose request holds all its locks: exports the      *)
+(* whole subtree, or splits it.                                            *)
 LOCAL Locked(t, d) ==
     LET split == MaybeSplitExport(t.mds, d, IsPart(t.mds, d))
         whole == split.parts = <<d>>
     IN Then(KillAt(t, "ExportLocked"), LAMBDA x :
             IF whole THEN StartDiscover(x, d, split.size) ELSE SplitExport(x, d, split.parts))
 
-(* Waits, and releases the request's pins first. *)
+(* Releases the request's auth pins, and makes the context wait. *)
 LOCAL WaitUnpinned(t, d, on, where, context) ==
     LET pins == t.mds.exports[d].pins
         unpinned == AuthUnpinAll([t EXCEPT !.mds.exports[d].pins = {}], pins)
     IN WaitFor(unpinned, on, {where}, context)
 
-(* Locker::acquire_locks: pins first, without waiting for any; then the    *)
-(* locks. A lock of another rank's inode needs a pin at that rank unless   *)
-(* this one can grant it. While that inode's authority is ambiguous, the   *)
-(* request waits.                                                          *)
+(* Takes the auth pins, without waiting for any, and then the locks        *)
+(* (Locker::acquire_locks). A lock on another rank's inode needs an auth   *)
+(* pin at that rank, unless this rank can grant the lock itself. The       *)
+(* request waits while the authority of that inode is ambiguous.           *)
 LOCAL AcquireLocks(t, d) ==
     LET m == t.mds
         e == m.exports[d]
@@ -98,8 +105,8 @@ LOCAL AcquireLocks(t, d) ==
        ELSE IF busy # {} THEN WaitFor(held, "Lock", {First(busy)}, Dispatch(d, e.tid, 0))
        ELSE Locked(held, d)
 
-(* The importer is not an export target yet: waits for the next map, and   *)
-(* cancels at the fifth attempt.                                           *)
+(* Waits for the next map, because the importer is not yet an export       *)
+(* target. Cancels the export at the fifth attempt.                        *)
 LOCAL AwaitTarget(t, d, count) ==
     LET e == t.mds.exports[d]
     IN IF count > 3 THEN ExportTryCancel(t, d, TRUE)
@@ -119,14 +126,15 @@ DispatchExport(t, c) ==
 (***************************************************************************)
 (* DispatchExportDir(r)      WHO: exporter      LOCKING -> DISCOVERING     *)
 (* CEPH: dispatch_export_dir, again after each wait                        *)
-(* The exporter takes its pins and locks, or waits for them. With all of   *)
-(* them it sends MExportDirDiscover and starts to freeze the tree, or      *)
-(* splits it into smaller exports.                                         *)
+(* The exporter takes its auth pins and locks, or waits for them. Once it  *)
+(* has all of them, it sends MExportDirDiscover and starts to freeze the   *)
+(* subtree, or splits the export into smaller ones.                        *)
 (***************************************************************************)
 DispatchExportDir(r) == /\ RunContext(r, "DispatchExportDir", DispatchExport)
 
-(* SimpleLock::finish_waiters: the exports that wait for the lock of d's   *)
-(* inode are dispatched at once, not through the queue.                    *)
+(* Dispatches the exports that wait for the lock on the inode of d,        *)
+(* directly and not through the context queue                              *)
+(* (SimpleLock::finish_waiters).                                           *)
 FinishWaiters(t, d) ==
     LET waits(w) == w.on = "Lock" /\ d \in w.dirs
         woken == SelectSeq(t.mds.waiting, waits)
@@ -137,9 +145,9 @@ FinishWaiters(t, d) ==
 (***************************************************************************)
 (* HandleExportAuthPinAck(r, p)      WHO: exporter in LOCKING or later     *)
 (* CEPH: Server::handle_slave_auth_pin_ack                                 *)
-(* An owner has granted the pins that the request needs, or refuses them,  *)
-(* or is no longer the owner. The exporter dispatches the export again     *)
-(* when all owners have answered.                                          *)
+(* Another rank has granted or refused the auth pins that the export's     *)
+(* request needs, or no longer owns the inodes. The exporter dispatches    *)
+(* the export again when all such ranks have answered.                     *)
 (***************************************************************************)
 LOCAL HandleAuthPinAck(t, from, message) ==
     LET m == t.mds
@@ -161,8 +169,8 @@ LOCAL HandleAuthPinAck(t, from, message) ==
 HandleExportAuthPinAck(r, p) == /\ Receive(r, p, "MMDSExportAuthPinAck", HandleAuthPinAck)
 
 ---------------------------------------------------------------------------
-(* The exports that export_dir refuses without an error, and why. A        *)
-(* stopping rank ignores export pins.                                      *)
+(* The reasons for which export_dir silently refuses an export. A stopping *)
+(* rank ignores export pins.                                               *)
 LOCAL PinnedElsewhere(m, d, dest) == State(m) # "stopping" /\ ExportPin(d) \notin {NoRank, dest}
 LOCAL ServesNobody(m) == State(m) \notin Serving
 LOCAL TakesNothing(m, dest) == m.map.state[dest] # "active"
@@ -180,25 +188,25 @@ MayExport(m, d, dest) ==
     /\ ~IsInFreeze(m, d)
     /\ ~IsExporting(m, d)
 
-(* mds_thrash_exports is meant to make a random dirfrag in the tree a      *)
-(* bound, which stays behind. But export_dir marks the exported dirfrag    *)
-(* instead, so the bound never arises: the tree becomes a subtree of its   *)
-(* own, and stays one if the export is cancelled.                          *)
+(* mds_thrash_exports is meant to turn a random dirfrag in the subtree     *)
+(* into a bound, which stays with the exporter. But export_dir marks the   *)
+(* exported dirfrag instead, so no bound arises: d becomes a subtree root, *)
+(* and remains one if the export is cancelled.                             *)
 LOCAL Thrash(t, d) ==
     LET m == t.mds
         free == \E x \in Nested(m, d) : m.cache[x].freeze = NoDir
     IN IF Tree.settings.thrashExports /\ free
        THEN AdjustSubtreeAuth(Flag(t, d, "AUXSUBTREE"), d, Sole(m.rank)) ELSE t
 
-(* export_dir after its guards. *)
+(* Starts the export of d to `dest`: export_dir after its guards. *)
 StartExport(t, d, dest) ==
     LET other == Check(t, dest # t.mds.rank, "ExportDirSelf")
         fresh == Check(Thrash(other, d), d \notin DOMAIN t.mds.exports, "ExportDirTwice")
     IN EnterExport(fresh, d, dest, 0)
 
-(* Starts queued exports as long as there is room. It drops one whose      *)
-(* dirfrag is not in the cache, not this rank's, or not to be exported     *)
-(* now.                                                                    *)
+(* Starts queued exports while the size limit allows. Drops a queued       *)
+(* export if its dirfrag is not cached, is not owned by this rank, or may  *)
+(* not be exported at this time.                                           *)
 DoQueuedExports(t) ==
     LET m == t.mds
         next == Head(m.exportQueue.entries)
@@ -210,29 +218,30 @@ DoQueuedExports(t) ==
        ELSE Then(IF may THEN StartExport(taken, next.dir, next.dest) ELSE taken,
                  LAMBDA x : DoQueuedExports(x))
 
-(* maybe_do_queued_export: a rank that is already processing its queue     *)
-(* does not start over.                                                    *)
+(* Processes the export queue, unless this step is already doing so        *)
+(* (maybe_do_queued_export).                                               *)
 MaybeDoQueuedExport(t) ==
     IF t.running THEN t
     ELSE Then(t, LAMBDA x : [DoQueuedExports([x EXCEPT !.running = TRUE]) EXCEPT !.running = FALSE])
 
-(* export_dir_nicely *)
+(* Queues an export and processes the queue (export_dir_nicely). *)
 Enqueue(t, d, dest) ==
     MaybeDoQueuedExport([t EXCEPT !.mds.exportQueue.entries = Append(@, [dir |-> d, dest |-> dest])])
 
-(* clear_export_queue: a split that has begun goes on, but is not          *)
-(* repeated.                                                               *)
+(* Empties the export queue (clear_export_queue). The parts of a split     *)
+(* export continue, but the rest of its subtree is not queued again.       *)
 EmptyQueue(t) ==
     [t EXCEPT !.mds.exportQueue.entries = <<>>, !.mds.exportQueue.gen = @ + 1]
 
-(* export_try_cancel. From LOGGINGFINISH on the export has succeeded; an   *)
-(* entry in CANCELLING is never cancelled again.                           *)
+(* Cancels an export and processes the queue (export_try_cancel). Does     *)
+(* nothing from LOGGINGFINISH on, when the export has succeeded, or if the *)
+(* export is already CANCELLING.                                           *)
 ExportTryCancel(t, d, notifyPeer) ==
     IF t.mds.exports[d].state \in {"LOGGINGFINISH", "NOTIFYING", "CANCELLING"} THEN t
     ELSE MaybeDoQueuedExport(CancelExport(t, d, notifyPeer))
 
-(* The last bystander has acknowledged a cancelled export. Nautilus does   *)
-(* not look at the queue then.                                             *)
+(* Ends a cancelled export after the last bystander's ack. Nautilus does   *)
+(* not process the export queue here.                                      *)
 CancelHeard(t, d) ==
     LET ended == ExportCancelFinish(t, d)
     IN IF ResumeAfterCancel THEN MaybeDoQueuedExport(ended) ELSE ended
@@ -241,9 +250,9 @@ CancelHeard(t, d) ==
 (***************************************************************************)
 (* FindStaleExportFreeze(r, d)      WHO: exporter                          *)
 (* CEPH: find_stale_export_freeze, on a tick of an active rank             *)
-(* The exporter cancels a freeze that has made no progress for long while  *)
-(* a waiter may hold the pin that the freeze needs. Nautilus does not do   *)
-(* so if the timeout is set out of reach.                                  *)
+(* The exporter cancels an export whose freeze has made no progress for a  *)
+(* long time, if a waiter may hold the auth pin that the freeze needs.     *)
+(* Nautilus does not cancel if the timeout is set too high to expire.      *)
 (***************************************************************************)
 FreezesGoStale == Tree.settings.staleFreezes \/ LimitFreezeTimeout
 

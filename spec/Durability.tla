@@ -1,21 +1,22 @@
 ----------------------------- MODULE Durability -----------------------------
 (***************************************************************************)
-(* Why an acknowledged update survives handovers and crashes. Handover     *)
-(* says which journal counts; this module adds what is in the journals.    *)
+(* An abstract protocol that shows why an acknowledged update survives     *)
+(* migrations and crashes. Module Handover says which rank's journal is    *)
+(* authoritative; this module adds the contents of the journals.           *)
 (*                                                                         *)
-(* Dirs migrates as one tree. The module follows one update of it, which a *)
-(* client may request at any time: a behaviour that loses any update loses *)
-(* this one in the same way.                                               *)
+(* Dirs migrates as one subtree. The module follows a single update, which *)
+(* a client may request at any time: a behaviour that loses any update can *)
+(* lose this update in the same way.                                       *)
 (***************************************************************************)
 EXTENDS Handover, Naturals
 
 CONSTANTS MaxAttempts,  \* how many exports may begin
-          Without       \* the rules that are out of force, for negative controls
+          Without       \* the rules that are disabled, for negative controls
 
 Rules == {"ReplyWhenSafe",  \* a rank acknowledges an update when it is durable
-          "DrainPins",      \* it sends a tree when no update is in progress
-          "StayFrozen",     \* and begins none until the export has ended
-          "LogData",        \* EImportStart holds the data of the tree
+          "DrainPins",      \* a rank sends a subtree only when no update is in progress
+          "StayFrozen",     \* a rank begins no update until its export has ended
+          "LogData",        \* EImportStart holds the data of the subtree
           "MatchAttempt"}   \* EExport follows the EImportStart of its own attempt
 
 ASSUME Without \subseteq Rules
@@ -23,10 +24,10 @@ ASSUME Without \subseteq Rules
 Rule(name, condition) == name \in Without \/ condition
 
 VARIABLES pending,       \* the ranks that have submitted the update to their journal
-          stored,        \* the ranks whose durable journal has it
-          acknowledged,  \* whether the client has been told that it is safe
+          stored,        \* the ranks whose durable journal has the update
+          acknowledged,  \* whether the client has been told that the update is safe
           sent,          \* the MExportDir of every attempt, which may arrive at any time
-          exporting,     \* rank -> the attempt for which it has frozen the tree, or 0
+          exporting,     \* rank -> the attempt for which it has frozen the subtree, or 0
           imported       \* rank -> the attempt of its ambiguous import, or 0
 
 update == <<pending, stored, acknowledged>>
@@ -40,22 +41,22 @@ DurableInit ==
     /\ sent = {} /\ exporting = [r \in Ranks |-> 0] /\ imported = [r \in Ranks |-> 0]
 
 ---------------------------------------------------------------------------
-(* The owner pins the tree and submits the update. An importer may do so   *)
-(* before its EImportFinish is durable, but the update follows that entry  *)
-(* in the journal.                                                         *)
+(* The owner auth-pins the subtree and submits the update to its journal.  *)
+(* An importer may do so before its EImportFinish is durable, but the      *)
+(* update follows that entry in the journal.                               *)
 Submit(r) ==
     /\ Owns(r) /\ ~acknowledged
     /\ Rule("StayFrozen", exporting[r] = 0)
     /\ pending' = pending \cup {r}
     /\ UNCHANGED <<journal, stored, acknowledged, attempts>>
 
-(* The update is durable, and its pin is released.                         *)
+(* The update becomes durable, and its auth pin is released. *)
 Commit(r) ==
     /\ r \in pending
     /\ pending' = pending \ {r} /\ stored' = stored \cup {r}
     /\ UNCHANGED <<journal, acknowledged, attempts>>
 
-(* The safe reply reaches the client.                                      *)
+(* The client receives the reply that its update is safe. *)
 Acknowledge(r) ==
     /\ r \in pending \cup stored
     /\ Rule("ReplyWhenSafe", r \in stored)
@@ -63,7 +64,7 @@ Acknowledge(r) ==
     /\ UNCHANGED <<journal, pending, stored, attempts>>
 
 ---------------------------------------------------------------------------
-(* The exporter has frozen the tree, and sends what is committed in it.    *)
+(* The exporter has frozen the subtree, and sends its committed data. *)
 Send(p, q) ==
     \E n \in 1..MaxAttempts :
         /\ {m.attempt : m \in sent} = 1..(n - 1)
@@ -73,7 +74,8 @@ Send(p, q) ==
         /\ exporting' = [exporting EXCEPT ![p] = n]
         /\ UNCHANGED <<journal, update, imported>>
 
-(* The data replace what the importer's journal had of the tree.           *)
+(* The importer journals the data, which replace any earlier version of    *)
+(* the subtree in its journal.                                             *)
 ImportStart(m) ==
     /\ LogImportStart(m.from, m.to, Dirs)
     /\ stored' = IF "LogData" \in Without THEN stored
@@ -93,8 +95,8 @@ SettleImport(q) ==
     /\ imported' = [imported EXCEPT ![q] = 0]
     /\ UNCHANGED <<update, sent, exporting>>
 
-(* The rank loses what is not durable, and its export ends. A cancellation *)
-(* has the same effect, since a frozen tree has no pending update.         *)
+(* The rank loses its pending update, and its export ends. A cancellation  *)
+(* has the same effect, since a frozen subtree has no pending update.      *)
 Crash(r) ==
     /\ pending' = pending \ {r}
     /\ exporting' = [exporting EXCEPT ![r] = 0]

@@ -1,14 +1,15 @@
 ------------------------------ MODULE Emptying ------------------------------
 (***************************************************************************)
 (* Empty subtrees. A rank that owns an empty dirfrag but not its inode     *)
-(* exports it to the inode's owner, past the export queue: at the end of   *)
-(* the import that brought it, or when it trims its cache.                 *)
+(* exports the dirfrag to the inode's owner, bypassing the export queue.   *)
+(* It does so at the end of the dirfrag's import, or when it trims its     *)
+(* cache.                                                                  *)
 (***************************************************************************)
 EXTENDS Dispatching
 
 LOCAL Home(m, d) == InodeAuthority(m, d)[1]
 
-(* export_empty_import leaves these subtrees where they are. *)
+(* The reasons for which export_empty_import does not export a subtree. *)
 LOCAL InodeIsMine(m, d) == IsInodeAuth(m, d)
 LOCAL IsTheirs(m, d) == ~m.cache[d].auth
 LOCAL IsInFreeze(m, d) == m.cache[d].freeze # NoDir
@@ -18,8 +19,7 @@ LOCAL IsRoot(d) == d = Root
 LOCAL Stays(m, d) ==
     InodeIsMine(m, d) \/ IsTheirs(m, d) \/ IsInFreeze(m, d) \/ HasItems(m, d) \/ IsRoot(d)
 
-(* A subtree also stays if its inode's owner is unknown, or must not       *)
-(* import it.                                                              *)
+(* Whether the owner of d's inode is known, and d may be exported to it. *)
 LOCAL MayGoHome(m, d) == Home(m, d) \in Ranks /\ MayExport(m, d, Home(m, d))
 
 ExportEmptyImport(t, d) ==
@@ -29,7 +29,7 @@ ExportEmptyImport(t, d) ==
     IN IF Stays(m, d) THEN rooted
        ELSE IF MayGoHome(m, d) THEN StartExport(abroad, d, Home(m, d)) ELSE abroad
 
-(* MDCache::trim: the subtrees that a trim exports. *)
+(* Whether MDCache::trim exports d as an empty subtree. *)
 MayTrimEmptyImport(m, d) ==
     /\ d \in Held(m)
     /\ IsSubtreeRoot(m, d)

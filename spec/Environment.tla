@@ -1,9 +1,9 @@
 ---------------------------- MODULE Environment -----------------------------
 (***************************************************************************)
-(* Environment actions: exports that the balancer requests, requests of    *)
-(* clients, trimming of caches. They are not fair, so they may never       *)
-(* happen, and a budget bounds each. The actions that end a request are    *)
-(* fair.                                                                   *)
+(* Environment actions: the balancer requests exports, clients make        *)
+(* requests, and ranks trim their caches. These actions are not fair, so   *)
+(* they may never happen, and a budget bounds each of them. The actions    *)
+(* that end a request are weakly fair.                                     *)
 (***************************************************************************)
 EXTENDS Stopping
 
@@ -25,8 +25,8 @@ ExportDir(r, d, p) ==
 (***************************************************************************)
 (* ExportDirNicely(r, d, p)      WHO: balancer                             *)
 (* CEPH: export_dir_nicely                                                 *)
-(* The balancer of r queues the export of d to p. It begins when r has     *)
-(* room.                                                                   *)
+(* The balancer of r queues the export of d to p. The export begins when   *)
+(* the size limit of r allows it.                                          *)
 (***************************************************************************)
 ExportDirNicely(r, d, p) ==
     LET m == mds[r]
@@ -40,7 +40,7 @@ ExportDirNicely(r, d, p) ==
 (***************************************************************************)
 (* ClearExportQueue(r)      WHO: balancer                                  *)
 (* CEPH: clear_export_queue                                                *)
-(* The balancer empties the queue before it decides anew.                  *)
+(* The balancer empties the export queue before it rebalances.             *)
 (***************************************************************************)
 ClearExportQueue(r) ==
     /\ Spend("clears")
@@ -50,7 +50,8 @@ ClearExportQueue(r) ==
 (***************************************************************************)
 (* HandleConfChange(r, n)      WHO: the administrator                      *)
 (* CEPH: handle_conf_change                                                *)
-(* The administrator sets the size from which a tree is split to n.        *)
+(* The administrator sets mds_max_export_size, the size at which an export *)
+(* is split, to n.                                                         *)
 (***************************************************************************)
 HandleConfChange(r, n) ==
     LET resized == [mds[r] EXCEPT !.exportQueue.maxSize = n]
@@ -62,8 +63,7 @@ HandleConfChange(r, n) ==
 (***************************************************************************)
 (* AuthPin(r, d), AuthUnpin(r, d)      WHO: a client's request             *)
 (* CEPH: CDir::auth_pin, auth_unpin                                        *)
-(* A request pins d while it works on something in d, and unpins it at its *)
-(* end.                                                                    *)
+(* A request auth-pins d while it works in d, and unpins d when it ends.   *)
 (***************************************************************************)
 AuthPin(r, d) ==
     LET m == mds[r]
@@ -80,8 +80,8 @@ AuthUnpin(r, d) ==
 (***************************************************************************)
 (* EmptyDir(r, d)      WHO: a client's requests                            *)
 (* CEPH: CDir::unlink_inode                                                *)
-(* Clients remove the last entry of d. If the rank fails, some of these    *)
-(* removals turn out not to have been durable.                             *)
+(* Clients remove the last entry of d. If the rank fails later, the model  *)
+(* assumes that some of these removals were not durable.                   *)
 (***************************************************************************)
 EmptyDir(r, d) ==
     LET m == mds[r]
@@ -95,10 +95,10 @@ EmptyDir(r, d) ==
 (***************************************************************************)
 (* TakeLock(r, d), ReleaseLock(r, d)      WHO: a client's request          *)
 (* CEPH: Locker::acquire_locks, drop_locks                                 *)
-(* A request holds a lock of d's inode which a migration would need, and a *)
-(* pin if this rank owns the inode. It cannot get a lock that a migration  *)
-(* holds. When it ends, the exports that wait for the lock are dispatched  *)
-(* in the same step.                                                       *)
+(* A request takes a lock on the inode of d that a migration would need,   *)
+(* and an auth pin if this rank owns the inode. It cannot take a lock that *)
+(* a migration holds. When the request ends, the exports that wait for the *)
+(* lock are dispatched in the same step.                                   *)
 (***************************************************************************)
 LOCAL HeldByMigration(m, d) ==
     \/ \E x \in DOMAIN m.exports :
@@ -117,8 +117,9 @@ TakeLock(r, d) ==
        /\ auth => CanAuthPin(m, Parent[d])
        /\ Act(r, IF auth THEN AuthPinOn(locked, Parent[d]) ELSE locked)
 
-(* A lock waits, with its pin, for the caps that it revokes. By default    *)
-(* Nautilus never evicts a client that keeps one and renews its session.   *)
+(* Whether the lock on d is eventually released. A lock keeps its auth pin *)
+(* while it waits for clients to return revoked caps. By default Nautilus  *)
+(* never evicts a client that keeps such a cap and renews its session.     *)
 RevocationEnds(d) == d \in Tree.settings.unanswered => EvictUnresponsive
 
 ReleaseLock(r, d) ==
@@ -132,9 +133,9 @@ ReleaseLock(r, d) ==
 (***************************************************************************)
 (* ForceReadonly(r)      WHO: the object store                             *)
 (* CEPH: MDCache::force_readonly                                           *)
-(* The object store refuses a write of r. From now on r changes nothing,   *)
-(* so it neither begins an export nor accepts an import. Migrations that   *)
-(* have begun go on.                                                       *)
+(* The object store refuses a write of r, which becomes read-only: it      *)
+(* neither begins an export nor accepts an import. Migrations in progress  *)
+(* continue.                                                               *)
 (***************************************************************************)
 ForceReadonly(r) ==
     /\ Spend("errors")
@@ -145,8 +146,8 @@ ForceReadonly(r) ==
 (***************************************************************************)
 (* RemoteWaiter(r, d)      WHO: another rank's request                     *)
 (* CEPH: export_freeze_inc_num_waiters                                     *)
-(* A request of another rank needs a pin in d and waits for the freeze to  *)
-(* end.                                                                    *)
+(* A request of another rank needs an auth pin in d, and waits for the     *)
+(* freeze to end.                                                          *)
 (***************************************************************************)
 RemoteWaiter(r, d) ==
     LET m == mds[r]
@@ -195,11 +196,11 @@ TrimEmptyImport(r, d) ==
     /\ Act(r, ExportEmptyImport(Begin(mds[r]), d))
 
 (***************************************************************************)
-(* StartSegment(r)      WHO: any rank that serves                          *)
+(* StartSegment(r)      WHO: any serving rank                              *)
 (* CEPH: MDLog::start_new_segment, MDCache::create_subtree_map             *)
 (* The rank starts a journal segment with an entry that holds its subtree  *)
-(* map. A replay that reaches the entry compares it with its own result.   *)
-(* A rank that has closed its journal starts none.                         *)
+(* map. A replay that reaches the entry compares it with the map that it   *)
+(* has rebuilt. A rank that has closed its journal starts no segment.      *)
 (***************************************************************************)
 StartSegment(r) ==
     LET m == mds[r]

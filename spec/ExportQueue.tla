@@ -1,30 +1,32 @@
 ---------------------------- MODULE ExportQueue -----------------------------
 (***************************************************************************)
-(* What the exporter counts in order to limit the exports in progress.     *)
+(* The counters by which an exporter limits the total size of its exports  *)
+(* in progress.                                                            *)
 (***************************************************************************)
 EXTENDS Splitting
 
-(* maybe_do_queued_export: whether another export may begin. Exports in    *)
-(* LOCKING have no size yet; each counts as the largest that is not split. *)
+(* Whether another export may begin (maybe_do_queued_export). An export in *)
+(* LOCKING has no size yet, so it counts as maxSize.                       *)
 Admits(q) ==
     LET room == 2 * q.maxSize - q.exporting
     IN room > 0 /\ room >= q.maxSize * (q.locking + 1)
 
-(* An export enters LOCKING, as a part of this split if it is one. *)
+(* Counts an export that enters LOCKING. `split` is the tid of the split   *)
+(* export of which it is a part, or 0.                                     *)
 CountLocking(t, d, split) ==
     [t EXCEPT !.mds.exportQueue.locking = @ + 1,
               !.mds.exportQueue.parents = IF split = 0 THEN @ ELSE Put(@, d, split)]
 
-(* An export leaves LOCKING: it is cancelled, or ... *)
+(* Counts an export that leaves LOCKING. *)
 CountLocked(t) == [t EXCEPT !.mds.exportQueue.locking = @ - 1]
 
-(* ... enters DISCOVERING, with this size. *)
+(* Adds the size of an export that enters DISCOVERING. *)
 CountSize(t, d, size) ==
     IF size = 0 THEN t
     ELSE [t EXCEPT !.mds.exportQueue.exporting = @ + size,
                    !.mds.exportQueue.sizes = Put(@, d, size)]
 
-(* An export's entry is erased. *)
+(* Removes an export that has ended from the counters. *)
 LOCAL Uncount(t, d) ==
     LET q == t.mds.exportQueue
         size == IF d \in DOMAIN q.sizes THEN q.sizes[d] ELSE 0
@@ -34,9 +36,10 @@ LOCAL Uncount(t, d) ==
 
 IsPart(m, d) == d \in DOMAIN m.exportQueue.parents
 
-(* An export is split into n others; a part that is split in turn adds its *)
-(* parts to the same split. If n is 0, as everything left in the tree is   *)
-(* busy, the tree is exported anew at the end of the split.                *)
+(* Records that the export of d is split into n parts. A part that is      *)
+(* split again adds its own parts to the same split. If n is 0, because    *)
+(* everything left in the subtree is being exported already, the subtree   *)
+(* is queued again when the split ends.                                    *)
 CountParts(t, d, dest, split, n) ==
     LET q == t.mds.exportQueue
         first == [dir |-> d, dest |-> dest, pending |-> n, gen |-> q.gen, restart |-> FALSE]
@@ -45,10 +48,11 @@ CountParts(t, d, dest, split, n) ==
            Put(@, split, IF IsPart(t.mds, d) THEN more(@[split]) ELSE first)]
 
 (***************************************************************************)
-(* child_export_finish: a part of a split has ended. After the last part   *)
-(* the rest of the tree goes to the front of the queue, if any part        *)
-(* succeeded and the queue has not been emptied since. The caller decides  *)
-(* whether a queued export may begin.                                      *)
+(* Records that one part of a split export has ended                       *)
+(* (child_export_finish). After the last part, the rest of the subtree     *)
+(* goes to the front of the queue, if any part succeeded and the queue has *)
+(* not been emptied since. The caller decides whether a queued export may  *)
+(* begin.                                                                  *)
 (***************************************************************************)
 LOCAL ChildExportFinish(t, tid, success) ==
     LET q == t.mds.exportQueue

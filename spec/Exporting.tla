@@ -1,12 +1,12 @@
 ----------------------------- MODULE Exporting ------------------------------
 (***************************************************************************)
 (* The exporter in FREEZING, PREPPING, WARNING, EXPORTING and              *)
-(* LOGGINGFINISH.                                                          *)
+(* LOGGINGFINISH. Module Migration shows the sequence of these phases.     *)
 (***************************************************************************)
 EXTENDS Dispatching, Sessions
 
-(* The answer belongs to the current attempt; otherwise the handler        *)
-(* ignores it.                                                             *)
+(* Whether an ack belongs to the current attempt to export d. The handlers *)
+(* ignore other acks.                                                      *)
 LOCAL Current(m, d, from, message) ==
     /\ d \in DOMAIN m.exports
     /\ m.exports[d].tid = message.tid
@@ -16,9 +16,9 @@ LOCAL Current(m, d, from, message) ==
 (***************************************************************************)
 (* HandleExportDiscoverAck(r, p)   WHO: exporter   DISCOVERING -> FREEZING *)
 (* CEPH: handle_export_discover_ack                                        *)
-(* The importer has the inode. The exporter releases its locks and its own *)
-(* last pin, so that the tree can freeze. If the importer declined, it     *)
-(* cancels.                                                                *)
+(* The importer has the inode in its cache. The exporter releases its      *)
+(* locks and its own last auth pin, so that the subtree can freeze. If the *)
+(* importer declined, the exporter cancels.                                *)
 (***************************************************************************)
 LOCAL DiscoverAcked(t, d) ==
     LET e == t.mds.exports[d]
@@ -43,9 +43,9 @@ HandleExportDiscoverAck(r, p) == /\ Receive(r, p, "MExportDirDiscoverAck", Handl
 (***************************************************************************)
 (* ExportFrozen(r)      WHO: exporter      FREEZING -> PREPPING            *)
 (* CEPH: export_frozen                                                     *)
-(* The last pin is gone, and the tree is frozen. The exporter takes the    *)
-(* locks without waiting, or cancels. It sends the importer replicas of    *)
-(* the tree down to its bounds, and asks clients to flush.                 *)
+(* The last auth pin is gone, and the subtree is frozen. The exporter      *)
+(* takes the locks without waiting, or else cancels. It sends the importer *)
+(* replicas of the dirfrags down to the bounds, and asks clients to flush. *)
 (***************************************************************************)
 LOCAL Between(d, bounds) == UNION {(Path[b] \cap Below[d]) \ {b} : b \in bounds}
 
@@ -54,8 +54,8 @@ LOCAL ExportDirPrep(m, d, e, bounds, bystanders) ==
      bounds |-> bounds, bystanders |-> bystanders, nonce |-> m.cache[d].replicas[e.peer],
      trace |-> [x \in Between(d, bounds) |-> m.cache[x].replicas[e.peer]]]
 
-(* The flush of clients that the model does not name ends at any later     *)
-(* time.                                                                   *)
+(* Asks the clients with caps in the subtree to flush. The flush of        *)
+(* anonymous clients (Tree.caps) may end at any later time.                *)
 LOCAL FlushClientSessions(t, d) ==
     LET e == t.mds.exports[d]
         tree == Region(t.mds, d)
@@ -97,8 +97,8 @@ LOCAL Frozen(t, c) ==
 ExportFrozen(r) == /\ RunContext(r, "ExportFrozen", Frozen)
 
 ---------------------------------------------------------------------------
-(* export_go: the journal must be synced before the exporter sends the     *)
-(* data.                                                                   *)
+(* Starts a sync of the journal, which must finish before the exporter     *)
+(* sends the data (export_go).                                             *)
 ExportGo(t, d) == Submit(t, [kind |-> "ExportGo", dir |-> d, tid |-> t.mds.exports[d].tid])
 
 LOCAL GoWhenWarned(t, d) ==
@@ -131,9 +131,9 @@ ExportSessionsFlushed(r, d) ==
 (***************************************************************************)
 (* HandleExportPrepAck(r, p)      WHO: exporter      PREPPING -> WARNING   *)
 (* CEPH: handle_export_prep_ack                                            *)
-(* The importer is prepared. The exporter warns every bystander that two   *)
-(* ranks may answer for d from now on. If the importer declined, it        *)
-(* cancels.                                                                *)
+(* The importer is prepared. The exporter warns every bystander that the   *)
+(* authority of the subtree is about to become ambiguous. If the importer  *)
+(* declined, the exporter cancels.                                         *)
 (***************************************************************************)
 LOCAL Warn(t, d) ==
     LET m == t.mds
@@ -165,8 +165,8 @@ HandleExportPrepAck(r, p) == /\ Receive(r, p, "MExportDirPrepAck", HandlePrepAck
 (***************************************************************************)
 (* ExportGoSynced(r)      WHO: exporter      WARNING -> EXPORTING          *)
 (* CEPH: export_go_synced                                                  *)
-(* Every bystander has acknowledged the warning and the journal is synced. *)
-(* The exporter sends the tree.                                            *)
+(* Every bystander has acknowledged the warning, and the journal is        *)
+(* synced. The exporter sends the subtree.                                 *)
 (***************************************************************************)
 LOCAL ExportDirMessage(m, d, e) ==
     [type |-> "MExportDir", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d, tid |-> e.tid,
@@ -194,9 +194,9 @@ ExportGoSynced(r) == /\ Complete(r, {"ExportGo"}, GoSynced)
 (***************************************************************************)
 (* HandleExportAck(r, p)    WHO: exporter    EXPORTING -> LOGGINGFINISH    *)
 (* CEPH: handle_export_ack                                                 *)
-(* The importer has logged the tree. The exporter logs that it no longer   *)
-(* owns it. From here on the pair names the importer first, as the journal *)
-(* does.                                                                   *)
+(* The importer has journaled the subtree. The exporter journals that it   *)
+(* no longer owns the subtree. From here on the authority pair names the   *)
+(* importer first, in agreement with the journal.                          *)
 (***************************************************************************)
 LOCAL HandleAck(t, from, message) ==
     LET m == t.mds

@@ -1,20 +1,20 @@
 ------------------------------ MODULE Failure -------------------------------
 (***************************************************************************)
-(* A rank fails, and a standby takes its place. A failure is two steps in  *)
-(* either order: the instance halts, and the monitor marks the rank as     *)
-(* failed. Between them other ranks send messages to a dead instance, or a *)
-(* rank that is marked as failed runs on. The first of the two is an       *)
-(* environment action; the second is fair.                                 *)
+(* A rank fails, and a standby takes its place. A failure is two steps, in *)
+(* either order: the incarnation halts, and the monitor marks the rank as  *)
+(* failed. Between the two, other ranks send messages to a dead            *)
+(* incarnation, or a rank that is marked as failed keeps running. The      *)
+(* first step is an environment action; the second is weakly fair.         *)
 (***************************************************************************)
 EXTENDS Monitor, Journal
 
 (***************************************************************************)
 (* PublishFailed(r)      WHO: monitor      CEPH: MDSMonitor                *)
 (* The monitor has missed the rank's beacons for too long and marks it as  *)
-(* failed. While the rank runs, this is a false suspicion, which a budget  *)
-(* bounds; after a halt it is fair. The rank itself does not see this map: *)
-(* it will halt. An instance that has not booted is never marked, since    *)
-(* that would equal a failure in replay.                                   *)
+(* failed. If the rank still runs, this is a false suspicion, which a      *)
+(* budget bounds; after a halt the action is weakly fair. The rank itself  *)
+(* never sees this map, because it halts. An incarnation that has not      *)
+(* booted is never marked, since that would equal a failure in replay.     *)
 (***************************************************************************)
 PublishFailed(r) ==
     /\ Member(r) /\ ~Unbooted(r)
@@ -25,11 +25,11 @@ PublishFailed(r) ==
 
 (***************************************************************************)
 (* PublishReplay(r)      WHO: monitor      CEPH: MDSMonitor                *)
-(* A standby takes the place of a failed rank, once the failed instance    *)
-(* has halted. This models fencing: were the old instance to run on, its   *)
-(* steps would commute with those of the new one, since whoever still      *)
-(* talks to it has not seen this map; and its journal is cut off before    *)
-(* the new one replays it.                                                 *)
+(* A standby replaces a failed rank, but only after the failed incarnation *)
+(* has halted. This models fencing and loses no behaviour: if the old      *)
+(* incarnation kept running, its steps would commute with those of its     *)
+(* successor, since any rank that still talks to it has not seen this map, *)
+(* and its journal is cut off before the successor replays it.             *)
 (***************************************************************************)
 PublishReplay(r) ==
     /\ Spend("standbys")
@@ -42,8 +42,8 @@ PublishReplay(r) ==
 
 (***************************************************************************)
 (* Halt(r)      WHO: any rank                                              *)
-(* The instance dies between two steps. Messages in flight to it are lost, *)
-(* but not those that it has sent.                                         *)
+(* The incarnation dies between two steps. Messages in flight to it are    *)
+(* lost; messages that it has sent are not.                                *)
 (***************************************************************************)
 Halt(r) ==
     LET m == mds[r]
@@ -59,7 +59,8 @@ Halt(r) ==
 
 (***************************************************************************)
 (* SurviveJournal(r)      WHO: the journal of a rank that has halted       *)
-(* The first unacknowledged entry turns out to be durable.                 *)
+(* The oldest entry that was submitted but not confirmed before the halt   *)
+(* turns out to be durable.                                                *)
 (***************************************************************************)
 SurviveJournal(r) ==
     LET m == mds[r]

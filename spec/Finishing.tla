@@ -1,7 +1,8 @@
 ----------------------------- MODULE Finishing ------------------------------
 (***************************************************************************)
-(* The exporter after its EExport is durable: NOTIFYING, and the end. Also *)
-(* the acknowledgements of bystanders, whatever they acknowledge.          *)
+(* The exporter after its EExport is durable: NOTIFYING, and the end of    *)
+(* the export. This module also handles every ack of a bystander, in any   *)
+(* phase.                                                                  *)
 (***************************************************************************)
 EXTENDS Exporting, Reversing, Audit
 
@@ -9,8 +10,8 @@ LOCAL ExportDirFinish(d, tid, last) ==
     [type |-> "MExportDirFinish", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d, tid |-> tid,
      last |-> last]
 
-(* finish_export_dir: the exporter's dirfrags become replicas, and their   *)
-(* caps the importer's.                                                    *)
+(* Turns the exported dirfrags into replicas, and tells the clients that   *)
+(* the importer has their caps (finish_export_dir).                        *)
 LOCAL FinishExportDir(t, d, e) ==
     LET hand(x, y) ==
             LET mine == Check(x, x.mds.cache[y].auth, "FinishExportDirAuth")
@@ -21,7 +22,8 @@ LOCAL FinishExportDir(t, d, e) ==
                                            !.mds.cache[y].nonce = 1], y)
     IN FoldDown(hand, t, Region(t.mds, d))
 
-(* export_finish, in Nautilus' order. *)
+(* Ends a successful export, in the same order as export_finish in         *)
+(* Nautilus.                                                               *)
 ExportFinish(t, d) ==
     LET e == t.mds.exports[d]
         acked == KillAt(t, "ExportNotifyAcked")
@@ -36,9 +38,9 @@ ExportFinish(t, d) ==
 (***************************************************************************)
 (* ExportLoggedFinish(r)    WHO: exporter    LOGGINGFINISH -> NOTIFYING    *)
 (* CEPH: export_logged_finish                                              *)
-(* The export is durable. The exporter tells the bystanders who owns d     *)
-(* now, and lets the importer serve it. Without bystanders the export ends *)
-(* at once.                                                                *)
+(* The export is durable. The exporter notifies the bystanders of the new  *)
+(* owner, and lets the importer serve the subtree. Without bystanders the  *)
+(* export ends in the same step.                                           *)
 (***************************************************************************)
 LOCAL LoggedFinish(t, entry) ==
     LET m == t.mds
@@ -59,8 +61,9 @@ ExportLoggedFinish(r) == /\ Complete(r, {"EExport"}, LoggedFinish)
 (* HandleExportNotifyAck(r, p)      WHO: exporter, or importer in ABORTING *)
 (* CEPH: handle_export_notify_ack                                          *)
 (* A bystander acknowledges the warning, the new owner, or the             *)
-(* cancellation. The handler does not compare the attempt; it only tells a *)
-(* late answer to the warning from one to the cancellation.                *)
+(* cancellation. The handler does not compare the attempt; it only         *)
+(* distinguishes a late ack of the warning from an ack of the              *)
+(* cancellation.                                                           *)
 (***************************************************************************)
 LOCAL ImportAbortHeard(t, d, from) ==
     LET known == Check(t, from \in t.mds.imports[d].bystanders, "HandleExportNotifyAckBystander")

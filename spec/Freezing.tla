@@ -1,6 +1,9 @@
 ------------------------------ MODULE Freezing ------------------------------
 (***************************************************************************)
-(* Auth pins, and how a tree freezes and thaws (CDir).                     *)
+(* Auth pins and freezing (CDir). An operation holds an auth pin on a      *)
+(* dirfrag to keep it from migrating. A freezing subtree grants no new     *)
+(* auth pins to requests, and is frozen once the existing pins are         *)
+(* released.                                                               *)
 (***************************************************************************)
 EXTENDS Authority
 
@@ -9,8 +12,8 @@ IsFreezing(m, d) == m.cache[d].freeze # NoDir /\ ~m.cache[d].frozen
 IsFrozenRoot(m, d) == m.cache[d].freeze = d /\ m.cache[d].frozen
 IsInodeFrozen(m, d) == d # Root /\ IsFrozen(m, Parent[d])
 
-(* CDir::can_auth_pin: whether a request may pin d. The migrator does not  *)
-(* check it.                                                               *)
+(* Whether a request may auth-pin d (CDir::can_auth_pin). The migrator     *)
+(* does not check this for its own pins.                                   *)
 CanAuthPin(m, d) == m.cache[d].auth /\ m.cache[d].freeze = NoDir
 
 LOCAL Members(m, d) == {x \in Held(m) : m.cache[x].freeze = d}
@@ -21,10 +24,10 @@ LOCAL FreezePins(m, d) ==
 AuthPinOn(t, d) == Then(t, LAMBDA x : [x EXCEPT !.mds.cache[d].authPins = @ + 1])
 
 (***************************************************************************)
-(* CDir::_freeze_tree at the authority. Dirfrags below d that do not take  *)
-(* part in the freeze become subtrees of their own. d becomes a subtree    *)
-(* root at once, with the pair (me, me), so that it cannot merge into its  *)
-(* parent's subtree.                                                       *)
+(* Completes the freeze of d at the authority (CDir::_freeze_tree).        *)
+(* Dirfrags below d that are not part of this freeze become subtree roots. *)
+(* d also becomes a subtree root, with the pair <<r, r>> for its owner r,  *)
+(* so that it cannot merge into its parent's subtree.                      *)
 (***************************************************************************)
 LOCAL FreezeNow(t, d) ==
     LET m == t.mds
@@ -37,9 +40,9 @@ LOCAL FreezeNow(t, d) ==
     IN Then(rooted, LAMBDA x : [x EXCEPT !.mds.cache =
             [y \in DOMAIN @ |-> IF @[y].freeze = d THEN [@[y] EXCEPT !.frozen = TRUE] ELSE @[y]]])
 
-(* CDir::maybe_finish_freeze: the freeze is complete when only its own pin *)
-(* is left. A d that is no subtree root never has a frozen inode here,     *)
-(* since a freeze around d makes it a root first.                          *)
+(* Completes the freeze of d if only the freeze's own auth pin is left     *)
+(* (CDir::maybe_finish_freeze). If d is not a subtree root, its inode is   *)
+(* never frozen here, since an enclosing freeze makes d a root first.      *)
 LOCAL MaybeFinishFreeze(t, d) ==
     IF d = NoDir \/ d \notin Held(t.mds) THEN t
     ELSE IF ~(t.mds.cache[d].freeze = d) \/ t.mds.cache[d].frozen \/ FreezePins(t.mds, d) # 1 THEN t
@@ -54,8 +57,8 @@ AuthUnpinOn(t, d) ==
 AuthPinAll(t, S) == FoldDown(AuthPinOn, t, S)
 AuthUnpinAll(t, S) == FoldDown(AuthUnpinOn, t, S)
 
-(* The dirfrags reachable from d through those that inherit, as long as    *)
-(* Free holds.                                                             *)
+(* d, and the dirfrags in its region that can be reached from d through    *)
+(* dirfrags that satisfy Free.                                             *)
 LOCAL Walk(m, d, Free(_)) ==
     {x \in Region(m, d) : x = d \/ \A y \in Path[x] \cap Below[d] : Free(y)}
 
@@ -63,21 +66,24 @@ LOCAL Mark(cache, S, root, frozen) ==
     [y \in DOMAIN cache |->
         IF y \in S THEN [cache[y] EXCEPT !.freeze = root, !.frozen = frozen] ELSE cache[y]]
 
-(* CDir::freeze_tree: pins d itself, then waits for all other pins to go. *)
+(* Starts to freeze d: takes an auth pin on d, then waits until all other  *)
+(* auth pins are released (CDir::freeze_tree).                             *)
 FreezeTree(t, d) ==
     LET checked == Check(t, t.mds.cache[d].freeze = NoDir, "FreezeTreeTwice")
     IN Then(AuthPinOn(checked, d), LAMBDA x :
         LET tree == Walk(x.mds, d, LAMBDA y : x.mds.cache[y].freeze = NoDir)
         IN MaybeFinishFreeze([x EXCEPT !.mds.cache = Mark(@, tree, d, FALSE)], d))
 
-(* CDir::_freeze_tree at the importer, where the tree has no pins. *)
+(* Freezes d at the importer, where the subtree has no auth pins           *)
+(* (CDir::_freeze_tree).                                                   *)
 FreezeReplicaTree(t, d) ==
     LET tree == Region(t.mds, d)
         idle == \A x \in tree : t.mds.cache[x].freeze = NoDir
     IN Then(Check(t, idle, "FreezeReplicaTreeBusy"), LAMBDA x :
             [x EXCEPT !.mds.cache = Mark(@, tree, d, TRUE)])
 
-(* CDir::unfreeze_tree, of a frozen or a freezing tree. *)
+(* Unfreezes a frozen or freezing subtree, and wakes its waiters           *)
+(* (CDir::unfreeze_tree).                                                  *)
 UnfreezeTree(t, d) ==
     LET m == t.mds
         before == m.cache[d]
@@ -94,6 +100,7 @@ UnfreezeTree(t, d) ==
         wake(x, y) == Wake(x, "Unfreeze", y)
     IN Then(Check(t, before.freeze = d, "UnfreezeTreeRoot"), LAMBDA x : FoldDown(wake, settled, tree))
 
-(* The dirfrag at which the waiters for the thaw of d are queued. *)
+(* The root of the freeze that covers d. Contexts wait there for d to      *)
+(* unfreeze.                                                               *)
 FreezeRoot(m, d) == m.cache[d].freeze
 =============================================================================

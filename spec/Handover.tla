@@ -1,12 +1,12 @@
 ------------------------------ MODULE Handover ------------------------------
 (***************************************************************************)
-(* Why a crash neither loses a tree nor gives it to two ranks: the order   *)
-(* in which the two ranks log a handover. The importer logs that it may    *)
-(* own the tree; the exporter logs that it no longer does; the importer    *)
-(* logs that it owns the tree.                                             *)
+(* An abstract protocol that shows why a crash neither loses a subtree nor *)
+(* gives it to two ranks. The reason is the order of three journal         *)
+(* entries: the importer logs that it may own the subtree; the exporter    *)
+(* logs that it no longer owns it; the importer logs that it owns it.      *)
 (*                                                                         *)
-(* Only the durable journals are left here. Handover refines Ownership,    *)
-(* which Handover.cfg checks, and Migration refines Handover.              *)
+(* The state consists only of the durable journals. Handover refines       *)
+(* Ownership, which Handover.cfg checks, and Migration refines Handover.   *)
 (***************************************************************************)
 CONSTANTS Dirs, Ranks
 
@@ -25,27 +25,28 @@ Init ==
         journal = [r \in Ranks |-> [d \in Dirs |-> IF owner[d] = r THEN "owned" ELSE "none"]]
 
 ---------------------------------------------------------------------------
-(* EImportStart: the importer q has the data of the tree S, which p owns.  *)
+(* EImportStart: the importer q has the data of the subtree S, which p     *)
+(* owns.                                                                   *)
 LogImportStart(p, q, S) ==
     /\ Says(p, S, "owned")
     /\ Says(q, S, "none")
     /\ Write(q, S, "ambiguous")
 
-(* EExport: the exporter p gives the tree up. No rank but the importer q   *)
-(* may have an ambiguous import of it left, as from an earlier attempt:    *)
-(* else two ranks could claim the tree.                                    *)
+(* EExport: the exporter p gives up the subtree. Only the importer q may   *)
+(* have an ambiguous import of it. If another rank still had one from an   *)
+(* earlier attempt, two ranks could claim the subtree.                     *)
 LogExport(p, q, S) ==
     /\ Says(p, S, "owned")
     /\ \A d \in S : Candidates(d) = {q}
     /\ Write(p, S, "none")
 
-(* EImportFinish with success: nobody else owns the tree, so q does.       *)
+(* A successful EImportFinish: no other rank owns the subtree, so q does. *)
 LogImportFinish(q, S) ==
     /\ Says(q, S, "ambiguous")
     /\ \A d \in S : Owners(d) = {}
     /\ Write(q, S, "owned")
 
-(* EImportFinish without success: the exporter still owns the tree.        *)
+(* A failed EImportFinish: the exporter still owns the subtree. *)
 LogImportAbort(q, S) ==
     /\ Says(q, S, "ambiguous")
     /\ \A d \in S : Owners(d) # {}
@@ -65,8 +66,9 @@ Spec == Init /\ [][Next]_journal
 (* Without it: after a crash two servers claim the directory.              *)
 SingleOwnerInv == \A d \in Dirs : \A p, q \in Owners(d) : p = q
 
-(* A dirfrag without an owner has exactly one candidate.                   *)
-(* Without it: after a crash nobody knows who owns the directory.          *)
+(* If no journal owns a dirfrag, exactly one has an ambiguous import of    *)
+(* it.                                                                     *)
+(* Without it: after a crash the owner of a directory is unknown.          *)
 SingleCandidateInv == \A d \in Dirs : Owners(d) = {} => \E q \in Ranks : Candidates(d) = {q}
 
 Owner ==
@@ -74,7 +76,7 @@ Owner ==
 
 LOCAL O == INSTANCE Ownership WITH owner <- Owner
 
-(* Handover refines Ownership: a tree changes hands when the exporter logs *)
-(* that it no longer owns it.                                              *)
+(* Handover refines Ownership: a subtree changes its owner when the        *)
+(* exporter logs that it no longer owns it.                                *)
 OwnershipProp == O!Spec
 =============================================================================

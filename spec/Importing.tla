@@ -2,8 +2,9 @@
 (***************************************************************************)
 (* The importer in DISCOVERING, DISCOVERED, PREPPING and PREPPED.          *)
 (*                                                                         *)
-(* An entry carries its peer and tid, and from PREPPING on the bounds and  *)
-(* the bystanders that the exporter named.                                 *)
+(* An import's entry has the exporter (`peer`) and the number of the       *)
+(* attempt (`tid`). From PREPPING on it also has the bounds and the        *)
+(* bystanders that the exporter named.                                     *)
 (***************************************************************************)
 EXTENDS Reversing
 
@@ -19,7 +20,8 @@ LOCAL Decline(t, from, message) ==
                   THEN ImportReverseDiscovering(t, message.dir) ELSE t
     IN Send(erased, from, DiscoverAck(message, FALSE))
 
-(* Looks the inode up, and pins it when it is in the cache. *)
+(* Looks up the inode of the offered dirfrag. Once the inode is cached,    *)
+(* pins it and acknowledges the discover.                                  *)
 LOCAL FindInode(t, from, message) ==
     LET d == message.dir
         looking == KillAt(t, "ImportDiscovering")
@@ -32,8 +34,8 @@ LOCAL FindInode(t, from, message) ==
 (***************************************************************************)
 (* HandleExportDiscover(r, p)      WHO: importer      -> DISCOVERING       *)
 (* CEPH: handle_export_discover                                            *)
-(* An exporter offers d. The importer makes an entry and looks up the      *)
-(* inode of d. A rank that is not active declines.                         *)
+(* An exporter offers a subtree. The importer creates an entry and looks   *)
+(* up the inode of the subtree's root. A rank that is not active declines. *)
 (***************************************************************************)
 LOCAL HandleDiscoverFirst(t, from, message) ==
     LET d == message.dir
@@ -49,8 +51,9 @@ HandleExportDiscover(r, p) == /\ Receive(r, p, "MExportDirDiscover", HandleDisco
 (***************************************************************************)
 (* ResumeExportDiscover(r)    WHO: importer    DISCOVERING -> DISCOVERED   *)
 (* CEPH: handle_export_discover, started                                   *)
-(* The look-up of the inode goes on. A rank that is not active declines    *)
-(* first, so it answers even an attempt that is over.                      *)
+(* The look-up of the inode continues. A rank that is not active declines  *)
+(* before it checks the attempt, so it answers even an attempt that has    *)
+(* ended.                                                                  *)
 (***************************************************************************)
 LOCAL ResumeDiscover(t, c) ==
     LET d == c.message.dir
@@ -78,8 +81,8 @@ LOCAL PrepFail(t, from, message) ==
 LOCAL PinBounds(t, bounds) ==
     LET pin(x, b) == Flag(x, b, "IMPORTBOUND") IN FoldDown(pin, t, bounds)
 
-(* All bounds are in the cache: sets the pair to exporter and importer,    *)
-(* and freezes d.                                                          *)
+(* Enters PREPPED once all bounds are cached: sets the authority pair to   *)
+(* <<exporter, importer>>, freezes the subtree, and acknowledges the prep. *)
 LOCAL Prepped(t, from, message) ==
     LET d == message.dir
         shared == AdjustBoundedSubtreeAuth(t, d, message.bounds, <<from, t.mds.rank>>)
@@ -113,9 +116,10 @@ LOCAL Assimilate(t, from, message) ==
 (***************************************************************************)
 (* HandleExportPrep(r, p)      WHO: importer      DISCOVERED -> PREPPING   *)
 (* CEPH: handle_export_prep, first pass                                    *)
-(* The importer adds the replicas of d and of the dirfrags down to its     *)
-(* bounds, and opens the bounds. It is PREPPED at once if none is missing. *)
-(* The handler does not compare the attempt.                               *)
+(* The importer adds replicas of the subtree's root and of the dirfrags    *)
+(* down to its bounds, and opens the bounds. If no bound is missing, it    *)
+(* enters PREPPED in the same step. The handler does not compare the       *)
+(* attempt.                                                                *)
 (***************************************************************************)
 LOCAL HandlePrep(t, from, message) ==
     LET m == t.mds
@@ -136,7 +140,8 @@ HandleExportPrep(r, p) == /\ Receive(r, p, "MExportDirPrep", HandlePrep)
 (***************************************************************************)
 (* ResumeExportPrep(r)      WHO: importer      PREPPING -> PREPPED         *)
 (* CEPH: handle_export_prep, did_assim                                     *)
-(* The missing bounds are in the cache.                                    *)
+(* The missing bounds have been discovered, and the importer continues     *)
+(* with the prep.                                                          *)
 (***************************************************************************)
 LOCAL ResumePrep(t, c) ==
     LET m == t.mds

@@ -1,14 +1,15 @@
 ------------------------------ MODULE Journal -------------------------------
 (***************************************************************************)
-(* What the replay of a rank's journal yields:                             *)
+(* The journal of a rank. The state does not keep durable entries, only    *)
+(* the result of replaying them:                                           *)
 (*   durable         dirfrag -> "owned" or "ambiguous"; a dirfrag that     *)
 (*                   this rank does not own is absent                      *)
 (*   durableImports  the roots of the imports that the journal leaves      *)
 (*                   ambiguous                                             *)
 (*   durableError    the assertion that the replay fails, or ""            *)
-(* A replay may start at a later segment, with the subtree map logged      *)
-(* there. That map equals what the replay so far yields, or the replay     *)
-(* fails.                                                                  *)
+(* A real replay may start at a later segment, from the subtree map logged *)
+(* there. That map must equal the result of the replay up to that point,   *)
+(* or else the replay fails.                                               *)
 (***************************************************************************)
 EXTENDS Step
 
@@ -40,7 +41,7 @@ LOCAL ReplayEntry(m, entry) ==
       [] entry.kind = "ESubtreeMap" -> ReplaySubtreeMap(m, entry)
       [] entry.kind \in {"ESession", "ESessions", "ERejoinSessions"} -> m
 
-(* The sessions that the entry opens or closes. *)
+(* Applies the sessions that a journal entry opens or closes. *)
 LOCAL ReplaySessions(m, entry) ==
     LET durable == m.sessionMap.durable
         known(c) == IF c \in DOMAIN durable THEN durable[c] ELSE entry.sessions[c] > 0
@@ -56,10 +57,10 @@ Replay(m, entry) ==
     IN IF m.durableError # "" THEN m
        ELSE IF replayed.durableError # "" THEN replayed ELSE ReplaySessions(replayed, entry)
 
-(* The entry has become durable. *)
+(* Records that a journal entry has become durable. *)
 Write(t, entry) == Then(t, LAMBDA x : [x EXCEPT !.mds = Replay(@, entry)])
 
-(* The state of the journal with all submitted entries. *)
+(* The state of m after all its submitted entries have become durable. *)
 Replayed(m) ==
     LET next(n, entry) == IF entry.kind = "ExportGo" THEN n ELSE Replay(n, entry)
     IN FoldSeq(next, m, m.journal)

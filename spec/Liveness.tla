@@ -1,26 +1,26 @@
 ------------------------------ MODULE Liveness ------------------------------
 (***************************************************************************)
-(* Every migration, recovery and stop terminates under weak fairness of    *)
-(* each source of steps: each channel, journal and context queue, flushes, *)
-(* requests, maps and the boots that they cause, the monitor, the halt of  *)
-(* a failed rank, and the passes of a stopping one.                        *)
+(* Liveness: every migration, recovery and stop terminates, under weak     *)
+(* fairness of each source of steps. The sources are each channel, journal *)
+(* and context queue, the clients and their flushes, requests, maps and    *)
+(* the boots that they cause, the monitor, the halt of a failed rank, and  *)
+(* the shutdown passes of a stopping rank.                                 *)
 (*                                                                         *)
-(* Each temporal property has negative controls: it must fail with one     *)
-(* source of fairness left out, or with an importer that does not wait for *)
-(* its journal.                                                            *)
+(* Each temporal property has negative controls: it must fail if one       *)
+(* source is not fair, or if the importer does not wait for its journal.   *)
 (*                                                                         *)
-(* Where budgets and counters only go one way, the state graph has no      *)
-(* cycle. There these properties say of the final states what RestInv      *)
-(* says.                                                                   *)
+(* If budgets only shrink and counters only grow, the state graph has no   *)
+(* cycle. These properties then make the same claim about terminal states  *)
+(* as RestInv.                                                             *)
 (*                                                                         *)
 (* "P ends" is written []<>~P, which is equivalent to P ~> ~P. For each ~> *)
-(* TLC builds a graph of its own and evaluates all fairness conditions     *)
-(* again; formulas of the form []<> share one graph.                       *)
+(* TLC builds a separate graph and evaluates all fairness conditions       *)
+(* again, whereas formulas of the form []<> share one graph.               *)
 (***************************************************************************)
 EXTENDS Reachability
 
-(* The common guard of a source comes first, since TLC evaluates these     *)
-(* actions for every step.                                                 *)
+(* The steps of each source. Their common guard comes first, since TLC     *)
+(* evaluates these actions for every transition.                           *)
 LOCAL Message(r, p) ==
     /\ net[p][r] # <<>>
     /\ \/ HandleExportDiscover(r, p) \/ HandleExportDiscoverAck(r, p)
@@ -63,16 +63,17 @@ LOCAL ClientStep(r) ==
 
 LOCAL Request(r) == \E d \in Dirs : AuthUnpin(r, d) \/ ReleaseLock(r, d) \/ DirCommitted(r, d)
 
-(* Weak fairness: a source that has a step enabled from some point on      *)
-(* keeps taking steps. This is WF_vars of its steps, with ENABLED written  *)
-(* out as in module Owing.                                                 *)
+(* Weak fairness: a source that stays enabled keeps taking steps. Each     *)
+(* formula is WF_vars of the source's steps, with ENABLED written out as   *)
+(* in module Owing.                                                        *)
 LOCAL FairChannel(r, p) == []<>~OwesMessage(r, p) \/ []<><<Message(r, p)>>_vars
 LOCAL FairQueue(r) == []<>~OwesContext(r) \/ []<><<Context(r)>>_vars
 LOCAL FairJournal(r) == []<>~OwesJournal(r) \/ []<><<JournalStep(r)>>_vars
 LOCAL FairFlush(r) == []<>~OwesClientStep(r) \/ []<><<ClientStep(r)>>_vars
 LOCAL FairRequest(r) == []<>~OwesRequest(r) \/ []<><<Request(r)>>_vars
 
-(* The conditions have names of their own for whoever extends this module. *)
+(* The fairness conditions have names so that a module that extends this   *)
+(* one can combine them.                                                   *)
 Channels == \A r \in Ranks, p \in Ranks : FairChannel(r, p)
 Queues == \A r \in Ranks : FairQueue(r)
 Journals == \A r \in Ranks : FairJournal(r)
@@ -122,7 +123,8 @@ ImportEndsProp == \A r \in Ranks, d \in Dirs : []<>(d \notin DOMAIN mds[r].impor
 (* migrate.                                                                *)
 RecoveryEndsProp == \A r \in Ranks : []<>(monitor.map.state[r] \notin Recovering)
 
-(* A rank is stopping, and no bound of the model keeps it from going on. *)
+(* Whether rank r is stopping, and no exhausted budget keeps it from       *)
+(* making progress.                                                        *)
 LOCAL MustStop(r) ==
     LET m == mds[r]
     IN /\ monitor.map.state[r] = "stopping"
@@ -135,8 +137,8 @@ LOCAL MustStop(r) ==
 StopEndsProp == \A r \in Ranks : []<>~MustStop(r)
 
 ---------------------------------------------------------------------------
-(* Negative control: the importer acknowledges a tree without caps before  *)
-(* its EImportStart is durable.                                            *)
+(* Negative control: the importer acknowledges a subtree without caps      *)
+(* before its EImportStart is durable.                                     *)
 LOCAL Impatient(r) ==
     /\ Idle(r)
     /\ mds[r].journal # <<>> /\ Head(mds[r].journal).kind = "EImportStart"

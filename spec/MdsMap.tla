@@ -1,11 +1,12 @@
 ------------------------------- MODULE MdsMap -------------------------------
 (***************************************************************************)
-(* What a rank does when a new map says that others have failed, stopped   *)
-(* or recovered.                                                           *)
+(* A rank handles a new map from the monitor, in which other ranks may     *)
+(* have failed, stopped or recovered, or its own state may have changed.   *)
 (***************************************************************************)
 EXTENDS Finishing, Resolving, Monitor, Requesting
 
-(* handle_mds_failure_or_stop: the exports of this rank ... *)
+(* Makes the export of d stop waiting for the bystander `who`, which has   *)
+(* failed or stopped (handle_mds_failure_or_stop).                         *)
 LOCAL ForgetBystander(t, d, who) ==
     LET e == t.mds.exports[d]
         warned == e.state \in {"WARNING", "CANCELLING"} /\ who \in e.warningAckWaiting
@@ -23,7 +24,7 @@ LOCAL ExportWithout(t, d, who) ==
     LET e == t.mds.exports[d]
     IN IF d \notin DOMAIN t.mds.exports THEN t
        ELSE IF e.peer = who \/ e.state \in {"LOCKING", "DISCOVERING", "FREEZING", "PREPPING"}
-       THEN ExportTryCancel(t, d, TRUE)     \* leaves an entry in CANCELLING as it is
+       THEN ExportTryCancel(t, d, TRUE)     \* does nothing if the export is CANCELLING
        ELSE ForgetBystander(t, d, who)
 
 LOCAL ImportWithoutBystander(t, d, who) ==
@@ -35,9 +36,10 @@ LOCAL ImportWithoutBystander(t, d, who) ==
        ELSE IF e.state # "ABORTING" THEN forgotten
        ELSE IF e.bystanders = {} THEN ImportReverseUnfreeze(held, d) ELSE held
 
-(* ... and its imports. An import that waits for MExportDirFinish keeps    *)
-(* waiting, for a resolve of the exporter. A rank that has stopped never   *)
-(* sends one, nor does one that is active again after a stop.              *)
+(* Handles an import whose exporter `who` has failed or stopped            *)
+(* (handle_mds_failure_or_stop). An import that waits for MExportDirFinish *)
+(* becomes ambiguous, and waits for the exporter's resolve. A rank that    *)
+(* has stopped never sends a resolve, even if it is started again.         *)
 LOCAL ImportWithoutPeer(t, d, who) ==
     LET e == t.mds.imports[d]
         known == Check(t, e.state = "DISCOVERED" => d \in DOMAIN t.mds.inodes, "HandleMdsFailureOrStopInode")
@@ -57,12 +59,14 @@ LOCAL ImportWithoutPeer(t, d, who) ==
 LOCAL ImportWithout(t, d, who) ==
     IF t.mds.imports[d].peer = who THEN ImportWithoutPeer(t, d, who) ELSE ImportWithoutBystander(t, d, who)
 
-(* handle_mds_failure_or_stop: migrations first, then requests. The        *)
-(* requests of a rank that has stopped end, too, though Ceph has answered  *)
-(* all of them by then.                                                    *)
-(* No freeze may complete while exports are cancelled one by one, so each  *)
-(* tree that is FREEZING gets an extra pin for that time. Queued exports   *)
-(* that begin meanwhile go on; Ceph's loop may or may not visit them.      *)
+(* Handles the failure or stop of rank `who`: first migrations, then       *)
+(* requests (handle_mds_failure_or_stop). The requests of a stopped rank   *)
+(* also end, although Ceph has answered all of them by then.               *)
+(*                                                                         *)
+(* No freeze may complete while the exports are cancelled one by one, so   *)
+(* each FREEZING subtree gets an extra auth pin for that time. Queued      *)
+(* exports that begin meanwhile continue; Ceph's loop may or may not visit *)
+(* them.                                                                   *)
 HandleMdsFailureOrStop(t, who) ==
     LET freezing == {d \in DOMAIN t.mds.exports : t.mds.exports[d].state = "FREEZING"}
         export(x, d) == Then(x, LAMBDA y : ExportWithout(y, d, who))
@@ -73,9 +77,9 @@ HandleMdsFailureOrStop(t, who) ==
     IN IF EndRequestsOfStopped THEN EndSlaveRequestsOf(ended, who) ELSE ended
 
 ---------------------------------------------------------------------------
-(* MDCache::handle_mds_failure: this rank expects a new resolve and a new  *)
-(* rejoin of the failed one. It ends the failed rank's requests, and its   *)
-(* own requests stop waiting for that rank.                                *)
+(* Handles the failure of rank `who` (MDCache::handle_mds_failure). This   *)
+(* rank expects a new resolve and a new rejoin from it. It ends the failed *)
+(* rank's requests, and its own requests stop waiting for that rank.       *)
 LOCAL HandleMdsFailure(t, who) ==
     LET again == [t EXCEPT !.mds.recovery.resolveGather = @ \cup {who},
                            !.mds.recovery.rejoinGather = @ \cup {who},
@@ -88,8 +92,8 @@ LOCAL HandleMdsFailure(t, who) ==
         ended == ForgetSlave(EndSlaveRequestsOf(HandleMdsFailureOrStop(forgotten, who), who), who)
     IN KickOpenInoPeers(ended, who)
 
-(* The ranks that are up in the new map with another instance than in the  *)
-(* old one.                                                                *)
+(* Whether rank q was up in the old map, and has another incarnation in    *)
+(* the new map.                                                            *)
 LOCAL Replaced(old, new, q) == UpIn(old, q) /\ new.incarnation[q] # old.incarnation[q]
 LOCAL Joined(old, q) == ~UpIn(old, q)
 
@@ -117,15 +121,15 @@ LOCAL SeeFailures(t, old) ==
         see(x, q) == SeeUp(x, old, q)
     IN FoldRanks(see, FoldRanks(HandleMdsFailure, t, failed), up)
 
-(* The ranks that restarted while others resolve; they need the resolves   *)
-(* again.                                                                  *)
+(* The ranks other than r that have restarted between the two maps. They   *)
+(* need the resolves again.                                                *)
 LOCAL Restarted(old, new, r) ==
     {q \in Ranks \ {r} :
         \/ UpIn(new, q) /\ Replaced(old, new, q)
         \/ Joined(old, q) /\ new.state[q] \in {"replay", "resolve"}}
 
-(* The ranks that have stopped. In Nautilus a recovery keeps waiting for   *)
-(* them.                                                                   *)
+(* The stopped ranks that a recovery no longer waits for (repair           *)
+(* ForgetStopped). In Nautilus a recovery keeps waiting for them.          *)
 LOCAL Gone(t) == IF ForgetStopped THEN {q \in Ranks : t.mds.map.state[q] = "stopped"} ELSE {}
 
 LOCAL Forget(t, gone) ==
@@ -134,23 +138,26 @@ LOCAL Forget(t, gone) ==
               !.mds.recovery.rejoinGather = @ \ gone,
               !.mds.recovery.rejoinAckGather = @ \ gone]
 
-(* A rank that was stopped or starting is in no recovery set. Once it has  *)
-(* failed, a rank that recovers has to wait for it again.                  *)
+(* Adds failed and recovering ranks back to the recovery set (repair       *)
+(* ForgetStopped). A rank that was stopped or starting is in no recovery   *)
+(* set, but once it has failed, a recovering rank must wait for it again.  *)
 LOCAL Recall(t) ==
     LET back == {q \in Ranks \ {t.mds.rank} : t.mds.map.state[q] \in {"failed"} \cup Recovering}
     IN IF ForgetStopped /\ State(t.mds) \in Recovering
        THEN [t EXCEPT !.mds.recovery.recoverySet = @ \cup back] ELSE t
 
-(* A rank without sessions skips the wait for clients but has still asked  *)
-(* them to reconnect, since its map passes through reconnect.              *)
+(* Enters rejoin. A rank without sessions has skipped the wait for clients *)
+(* (`unmet`), but still asks them to reconnect, since its map passes       *)
+(* through reconnect.                                                      *)
 LOCAL EnterRejoin(t, unmet) ==
     LET called == IF unmet THEN ReconnectClients(t) ELSE t
     IN [called EXCEPT !.mds.recovery.rejoinGather = t.mds.recovery.recoverySet,
                       !.mds.recovery.rejoinAckGather = {}]
 
-(* MDCache::export_remaining_imported_caps: caps that have not been        *)
-(* imported by now never will be. The message about them names a cap       *)
-(* without a number, which no client has, so it is left out here.          *)
+(* Drops the caps from rejoins that have not been imported, since they     *)
+(* never will be (MDCache::export_remaining_imported_caps). Ceph's message *)
+(* about them names a cap without an id, which no client has, so the model *)
+(* omits it.                                                               *)
 LOCAL ForgetRejoin(t) ==
     LET rejoin == t.mds.sessionMap.rejoin
         left == IF OpenRejoinSessions /\ OpensRejoined(t.mds) THEN rejoin.capImports ELSE Empty
@@ -169,8 +176,9 @@ LOCAL EnterState(t, old) ==
          [] state = "stopping" /\ old.state[t.mds.rank] # "active" -> ActiveStart(t)
          [] OTHER -> t
 
-(* forgotten: whether a rank that this one waited for has just been        *)
-(* forgotten.                                                              *)
+(* Sends the resolves once all recovering ranks have reached resolve.      *)
+(* `forgotten` is whether this rank has just stopped waiting for a stopped *)
+(* rank.                                                                   *)
 LOCAL JoinResolve(t, old, forgotten) ==
     LET new == t.mds.map
         r == t.mds.rank
@@ -187,7 +195,8 @@ LOCAL JoinRejoin(t, old, forgotten) ==
     IN IF begins THEN RejoinSendRejoins(t)
        ELSE IF forgotten /\ all THEN RejoinGatherFinish(t) ELSE t
 
-(* Ranks that have reached rejoin can answer again. *)
+(* Repeats pending discovers if another rank has reached rejoin, and so    *)
+(* can answer again.                                                       *)
 LOCAL SeeRecovered(t, old) ==
     LET new == t.mds.map
         back(q) ==
@@ -197,8 +206,8 @@ LOCAL SeeRecovered(t, old) ==
         recovered == {q \in Ranks \ {t.mds.rank} : back(q)}
     IN IF State(t.mds) \in AtLeastRejoin /\ recovered # {} THEN KickDiscovers(t, recovered) ELSE t
 
-(* Look-ups by inode number go on when a rank can answer that could not,   *)
-(* or is forgotten.                                                        *)
+(* Continues the look-ups by inode number when a rank becomes able to      *)
+(* answer, or is no longer awaited because it has stopped.                 *)
 LOCAL SeePeers(t, old) ==
     LET new == t.mds.map
         back(q) ==
@@ -207,7 +216,8 @@ LOCAL SeePeers(t, old) ==
     IN IF old.state[t.mds.rank] # "rejoin" THEN t
        ELSE FoldRanks(KickOpenInoPeers, t, {q \in Ranks : back(q)} \cup Gone(t))
 
-(* Ranks that are active can answer again. *)
+(* Retries the aborted requests that waited for a rank to become active    *)
+(* again.                                                                  *)
 LOCAL SeeActive(t, old) ==
     LET new == t.mds.map
         isBack(q) ==
@@ -219,19 +229,21 @@ LOCAL SeeStopped(t, old) ==
     LET stopped == {q \in Ranks : t.mds.map.state[q] = "stopped" /\ old.state[q] # "stopped"}
     IN IF State(t.mds) \in Serving THEN FoldRanks(HandleMdsFailureOrStop, t, stopped) ELSE t
 
-(* The rank finds itself stopping, and has skipped the map in which it was *)
-(* active. If it was starting, it fails an assertion; if it was in rejoin, *)
-(* it respawns, which counts as the same.                                  *)
+(* Whether the map shows this rank as stopping, although the rank has      *)
+(* skipped the map in which it was active. In Ceph a starting rank then    *)
+(* fails an assertion, and a rank in rejoin respawns; the model treats     *)
+(* both as an assertion failure.                                           *)
 LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin Serving
 
 (***************************************************************************)
 (* HandleMdsMap(r, k)      WHO: any rank                                   *)
 (* CEPH: MDSRank::handle_mds_map                                           *)
-(* The rank takes the k-th map of its queue and skips those before it. It  *)
-(* handles in this order: ranks that failed or were replaced; its own next *)
+(* The rank takes the k-th map of its queue and skips the earlier maps. It *)
+(* handles, in this order: ranks that failed or were replaced; its own new *)
 (* state; resolves and rejoins, if all ranks are ready for them; requests  *)
-(* to recovered ranks; ranks that stopped; waiters for a map. While it     *)
-(* starts or replays, it only stores the map: it does not notice failures. *)
+(* to recovered ranks; ranks that stopped; contexts that wait for a map. A *)
+(* rank that is starting or replaying only stores the map, so it does not  *)
+(* notice failures.                                                        *)
 (***************************************************************************)
 LOCAL SeeMap(t, map) ==
     LET old == t.mds.map

@@ -1,23 +1,25 @@
 ------------------------------ MODULE Monitor -------------------------------
 (***************************************************************************)
-(* The monitor and its maps: which ranks are active, stopping or           *)
-(* recovering, and which may export to which. Failures and standbys are in *)
-(* module Failure.                                                         *)
+(* The monitor publishes maps, which say which ranks are active, stopping  *)
+(* or recovering, and to which ranks each may export. Failures and         *)
+(* standbys are in module Failure.                                         *)
 (***************************************************************************)
 EXTENDS Network, Repairing
 
-(* The rank is up in the monitor's map. *)
+(* Whether rank r is up in the monitor's map. *)
 Member(r) == monitor.map.state[r] \notin {"stopped", "failed"}
 
-(* A state change discards what the rank has asked for. So does a failure, *)
-(* for requests that the failed instance still makes.                      *)
+(* Publishes the map to `ranks` under the next epoch. Discards the state   *)
+(* request of each rank whose state changes, and of each failed rank,      *)
+(* whose old incarnation may still make requests.                          *)
 PublishTo(ranks, map) ==
     LET next == [map EXCEPT !.epoch = @ + 1]
         over == {r \in Ranks : map.state[r] # monitor.map.state[r] \/ map.state[r] = "failed"}
     IN /\ monitor' = [map |-> next, asked |-> Drop(monitor.asked, over)]
        /\ maps' = [r \in Ranks |-> IF r \in ranks THEN Append(maps[r], next) ELSE maps[r]]
 
-(* The monitor grants the state that a rank asks for. *)
+(* Whether rank r has requested this state. MayStop and MayGoOn say when   *)
+(* the monitor grants a request.                                           *)
 LOCAL Wants(r, state) == r \in DOMAIN monitor.asked /\ monitor.asked[r] = state
 
 MayStop(r) == Wants(r, "stopped") /\ monitor.map.state[r] \in {"stopping", "rejoin"}
@@ -35,9 +37,9 @@ LOCAL Publish(map) == PublishTo({r \in Ranks : Member(r)}, map)
 
 (***************************************************************************)
 (* PublishStopping(r)      WHO: monitor      CEPH: MDSMonitor              *)
-(* The cluster has more ranks than it should, and the monitor stops the    *)
-(* highest. It stops one at a time, and none while a rank has failed or    *)
-(* recovers.                                                               *)
+(* max_mds has been lowered, and the monitor stops the highest rank. It    *)
+(* stops one rank at a time, and none while a rank is failed or            *)
+(* recovering.                                                             *)
 (***************************************************************************)
 PublishStopping(r) ==
     LET map == monitor.map
@@ -51,9 +53,9 @@ PublishStopping(r) ==
 
 (***************************************************************************)
 (* PublishStopped(r)      WHO: monitor      CEPH: MDSMonitor               *)
-(* The monitor lets go a rank that has asked for it: one that is stopping, *)
-(* or was stopping before it failed and recovered. From this map on it is  *)
-(* not up.                                                                 *)
+(* The monitor marks a rank as stopped at the rank's request. The rank is  *)
+(* stopping, or was stopping before it failed and recovered. From this map *)
+(* on it is not up.                                                        *)
 (***************************************************************************)
 PublishStopped(r) ==
     /\ MayStop(r)
@@ -63,9 +65,8 @@ PublishStopped(r) ==
 
 (***************************************************************************)
 (* PublishStarting(r)      WHO: monitor      CEPH: MDSMonitor              *)
-(* The cluster should have more ranks again, and a new instance takes the  *)
-(* number of a stopped one. No rank may be starting, stopping, failed or   *)
-(* recovering.                                                             *)
+(* max_mds has been raised again, and a new incarnation takes over a       *)
+(* stopped rank. No rank may be starting, stopping, failed or recovering.  *)
 (***************************************************************************)
 PublishStarting(r) ==
     LET map == monitor.map
@@ -80,8 +81,8 @@ PublishStarting(r) ==
 
 (***************************************************************************)
 (* PublishWanted(r)      WHO: monitor      CEPH: MDSMonitor                *)
-(* The monitor grants a rank that starts or recovers the next state that   *)
-(* it asks for.                                                            *)
+(* The monitor grants a starting or recovering rank the state that it has  *)
+(* requested.                                                              *)
 (***************************************************************************)
 PublishWanted(r) ==
     /\ MayGoOn(r)
@@ -91,8 +92,8 @@ PublishWanted(r) ==
 
 (***************************************************************************)
 (* PublishTarget(r, p)      WHO: monitor      CEPH: MDSMonitor             *)
-(* Rank r reports on its ticks that it sends load to p, and the monitor    *)
-(* makes p an export target.                                               *)
+(* Rank r reports periodically that it sends load to p, and the monitor    *)
+(* makes p an export target of r.                                          *)
 (***************************************************************************)
 PublishTarget(r, p) ==
     /\ r # p /\ p \notin monitor.map.targets[r]
@@ -102,7 +103,8 @@ PublishTarget(r, p) ==
     /\ UNCHANGED <<mds, net, clients, calls, budget>>
 
 (* PublishEpoch      WHO: monitor                                          *)
-(* The monitor publishes a map in which nothing relevant here has changed. *)
+(* The monitor publishes a map in which nothing that the model covers has  *)
+(* changed.                                                                *)
 PublishEpoch ==
     /\ Spend("epochs")
     /\ Alive

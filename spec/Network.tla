@@ -1,53 +1,54 @@
 ------------------------------ MODULE Network -------------------------------
 (***************************************************************************)
-(* How a step of one rank becomes a step of the cluster: channels, the     *)
-(* queue of contexts, and which rank may act when.                         *)
+(* Turns a step of one rank into a step of the whole system. This module   *)
+(* defines the channels, the context queue, and when a rank may act.       *)
 (*                                                                         *)
 (* A rank handles a message and all queued contexts under one lock, so     *)
 (* after a message it runs the whole queue before it does anything else.   *)
 (* Contexts that another kind of step has queued may wait for one more     *)
-(* message; once begun, the queue is run to its end.                       *)
+(* message; once begun, the queue runs to its end.                         *)
 (*                                                                         *)
-(* TLC tries every action in every state. So the first guard of each       *)
-(* action is the cheap one that rules out most states, such as an empty    *)
-(* channel or budget.                                                      *)
+(* TLC tries every action in every state. So each action begins with a     *)
+(* cheap guard that rules out most states, such as an empty channel or an  *)
+(* exhausted budget.                                                       *)
 (***************************************************************************)
 EXTENDS Step
 
-(* No rank and no client has failed an assertion; if one has, the model    *)
-(* ends.                                                                   *)
+(* Whether no rank and no client has failed an assertion. After an         *)
+(* assertion failure no action is enabled.                                 *)
 Alive == /\ \A r \in Ranks : mds[r].assertion = ""
          /\ \A c \in Clients : \A r \in DOMAIN clients[c].sessions :
                 clients[c].sessions[r] \in {"opening", "open"}
 Runs(r) == Alive /\ ~mds[r].halted /\ State(mds[r]) # "stopped"
 Idle(r) == Runs(r) /\ ~mds[r].draining
 
-(* The rank is idle, and active or stopping. *)
+(* Whether rank r is active or stopping, and not running its context       *)
+(* queue.                                                                  *)
 ServesClients(r) == Idle(r) /\ State(mds[r]) \in Serving
 
 LOCAL Deliver(n, from, out) ==
     LET send(x, o) == [x EXCEPT ![from][o.to] = Append(@, o.message)] IN FoldSeq(send, n, out)
 
-(* Messages in flight to r are lost. *)
+(* The channels n without the messages in flight to r. *)
 LoseMail(n, r) == [p \in Ranks |-> [n[p] EXCEPT ![r] = <<>>]]
 
-(* When a new instance of a rank asks its clients to reconnect, the        *)
-(* connections to the old one close, and client messages in flight on them *)
-(* are lost.                                                               *)
+(* Appends the messages `said` of rank r to the client connections k. When *)
+(* a new incarnation asks a client to reconnect, the connection to its     *)
+(* predecessor closes, and the client's messages in flight on it are lost. *)
 LOCAL Say(k, r, said) ==
     LET say(x, o) ==
             [x EXCEPT ![o.client][r].down = Append(@, o.message),
                       ![o.client][r].up = IF o.message.type = "Reconnect" THEN <<>> ELSE @]
     IN FoldSeq(say, k, said)
 
-(* Client messages in flight to r are lost. *)
+(* The client connections k without the messages in flight to r. *)
 LoseCalls(k, r) == [c \in Clients |-> [k[c] EXCEPT ![r].up = <<>>]]
 
 HasCap(k, d, r) == d \in DOMAIN k.caps /\ r \in DOMAIN k.caps[d]
 
-(* Updates the variables after step t of rank r. n, before and k are the   *)
-(* channels, the map queues and the client connections without what the    *)
-(* step has consumed.                                                      *)
+(* Updates the variables after step t of rank r. n, `before` and k are the *)
+(* channels, the map queues and the client connections, without the input  *)
+(* that the step has consumed.                                             *)
 LOCAL ApplyAll(r, t, n, before, k) ==
     /\ mds' = [mds EXCEPT ![r] = IF t.died # "" THEN [@ EXCEPT !.assertion = t.died]
                                  ELSE IF t.killed THEN Halted(t.mds) ELSE t.mds]
@@ -62,19 +63,21 @@ LOCAL ApplyAll(r, t, n, before, k) ==
 
 Apply(r, t, n, before) == ApplyAll(r, t, n, before, calls)
 
-(* The step has consumed a message from a client. *)
+(* Applies a step that has consumed a client's message. *)
 ApplyCall(r, t, k) == ApplyAll(r, t, net, maps, k)
 
-(* A step that consumes neither a message nor a context. *)
+(* Applies a step that consumes neither a message nor a context. *)
 Act(r, t) == Idle(r) /\ Apply(r, t, net, maps)
 
-(* The monitor's map names a newer instance, which has not booted yet. *)
+(* Whether the monitor's map names a newer incarnation of r, which has not *)
+(* booted yet.                                                             *)
 Unbooted(r) == mds[r].incarnation < monitor.map.incarnation[r]
 
 (***************************************************************************)
-(* The next message from p can be handled: it is addressed to this         *)
-(* instance, and the map names its sender as the current instance. Since   *)
-(* channels are ordered, messages of an earlier instance come first.       *)
+(* Whether r can handle the next message from p: the message is addressed  *)
+(* to this incarnation, and r's map names its sender as the current        *)
+(* incarnation of p. Since channels are FIFO, the messages of an earlier   *)
+(* incarnation come first.                                                 *)
 (***************************************************************************)
 Offered(r, p, type) ==
     /\ net[p][r] # <<>>
@@ -85,14 +88,14 @@ Offered(r, p, type) ==
     /\ Head(net[p][r]).sender = mds[r].map.incarnation[p]
     /\ Head(net[p][r]).receiver = mds[r].incarnation
 
-(* Step t, after which the rank runs its queue of contexts first. This is  *)
-(* an operator because TLC evaluates an argument once, but a LET in an     *)
-(* action at each use.                                                     *)
+(* Step t, after which the rank must run its context queue before anything *)
+(* else. This is an operator because TLC evaluates an argument once, but a *)
+(* LET in an action at each use.                                           *)
 ThenDrain(t) == [t EXCEPT !.mds.draining = t.mds.contexts # <<>>]
 
-(* TLC labels a step with the innermost definition that is more than an    *)
-(* alias, so an action that only calls Receive is written `/\              *)
-(* Receive(..)`.                                                           *)
+(* Rank r handles the next message from p, if it has this type. TLC labels *)
+(* a step with the innermost definition that is more than an alias, so an  *)
+(* action that only calls Receive puts `/\` before the call.               *)
 Receive(r, p, type, Handle(_, _, _)) ==
     /\ Offered(r, p, type)
     /\ LET t == Handle(Begin(mds[r]), p, Head(net[p][r]))
@@ -108,8 +111,8 @@ RunContext(r, kind, Handle(_, _)) ==
        IN Apply(r, ThenDrain(t), net, maps)
     /\ UNCHANGED budget
 
-(* Runs the completion of the journal entry at the head, which has become  *)
-(* durable.                                                                *)
+(* The oldest submitted journal entry becomes durable, and rank r runs its *)
+(* completion handler.                                                     *)
 Complete(r, kinds, Handle(_, _)) ==
     /\ mds[r].journal # <<>>
     /\ Head(mds[r].journal).kind \in kinds
@@ -118,11 +121,11 @@ Complete(r, kinds, Handle(_, _)) ==
 
 (***************************************************************************)
 (* DropStale(r, p)      WHO: receiver      CEPH: MDSRank::is_stale_message *)
-(* The receiver drops a message whose sender is down or replaced in its    *)
-(* map, or which is addressed to an earlier instance, or which arrives     *)
-(* after it has stopped. Messages to a halted rank or to an instance that  *)
-(* has yet to boot stay in the channel. So do messages of an instance that *)
-(* the receiver's map does not name yet.                                   *)
+(* The receiver drops a message if the sender is down or replaced in its   *)
+(* map, if the message is addressed to an earlier incarnation, or if the   *)
+(* receiver has stopped. A message stays in the channel if its receiver    *)
+(* has halted or has yet to boot, or if the receiver's map does not name   *)
+(* the sending incarnation yet.                                            *)
 (***************************************************************************)
 Stale(r, p) ==
     LET m == mds[r]
@@ -140,7 +143,7 @@ DropStale(r, p) ==
 
 Spend(what) == budget[what] > 0 /\ budget' = [budget EXCEPT ![what] = @ - 1]
 
-(* The same for a budget that is an optional field. *)
+(* Spends one unit of a budget that is stored in an optional field. *)
 SpendOptional(what) ==
     what \in DOMAIN budget /\ budget' = WithOptionalField(budget, what, budget[what] - 1, 0)
 =============================================================================

@@ -1,19 +1,20 @@
 ------------------------------ MODULE Opening -------------------------------
 (***************************************************************************)
-(* A client may report a cap on a file that the recovering rank does not   *)
-(* hold. The rank knows only the inode's number, and asks the other ranks, *)
-(* one at a time, which of them owns it (MDCache::open_ino). Its rejoins   *)
-(* wait for that, since the cap goes with one of them.                     *)
+(* Look-ups by inode number (MDCache::open_ino). A reconnecting client may *)
+(* report a cap on a file that the recovering rank has not cached. The     *)
+(* rank knows only the inode number, and asks the other ranks, one at a    *)
+(* time, whether they own it. It delays its rejoins until then, since the  *)
+(* rejoin to the owner must carry the cap.                                 *)
 (***************************************************************************)
 EXTENDS Authority, Reconnecting
 
 (***************************************************************************)
-(* dirfrag -> the look-up of the file in there:                            *)
+(* The look-ups in progress, as dirfrag -> the look-up of its file:        *)
 (*   checking  the rank whose answer is missing, or NoRank                 *)
 (*   checked   the ranks that have answered                                *)
 (*   hint      the rank to ask next, or NoRank                             *)
-(*   owner     the result, or NoRank; it stays until that rank has the cap *)
-(* `recovery` has this field only while it is not empty.                   *)
+(*   owner     the result, or NoRank; kept until that rank has the cap     *)
+(* `recovery` has the field openInos only while there is a look-up.        *)
 (***************************************************************************)
 OpenInos(m) == OptionalField(m.recovery, "openInos", Empty)
 
@@ -26,9 +27,10 @@ ForgetOpenInos(t, S) == WithOpenInos(t, Drop(OpenInos(t.mds), S))
 FoundAt(m, q) == {d \in DOMAIN OpenInos(m) : OpenInos(m)[d].owner = q}
 Unopened(m) == FoundAt(m, NoRank)
 
-(* MDCache::do_open_ino_peer: asks the rank of the hint, or else the       *)
-(* lowest one that has not answered. Only ranks that have reached rejoin   *)
-(* are asked. When all have denied it, the next round begins.              *)
+(* Asks the rank in the hint, or else the lowest rank that has not         *)
+(* answered (MDCache::do_open_ino_peer). Only ranks that have reached      *)
+(* rejoin are asked. If all ranks deny owning the file, the next round     *)
+(* begins.                                                                 *)
 LOCAL DoOpenInoPeer(t, d, info) ==
     LET m == t.mds
         all == {q \in Ranks \ {m.rank} : m.map.state[q] # "stopped"}
@@ -44,20 +46,23 @@ LOCAL DoOpenInoPeer(t, d, info) ==
 
 LOCAL Unasked == [checking |-> NoRank, checked |-> {}, hint |-> NoRank, owner |-> NoRank]
 
-(* MDCache::rejoin_start, process_imported_caps: until it has found all    *)
+(* Starts a look-up for each reconnected cap whose file is not cached      *)
+(* (MDCache::rejoin_start, process_imported_caps). Until it has found all  *)
 (* files, the rank counts its own rejoin as missing.                       *)
 OpenMissingInos(t) ==
     LET open(x, d) == DoOpenInoPeer([x EXCEPT !.mds.recovery.rejoinGather = @ \cup {t.mds.rank}], d, Unasked)
     IN FoldDown(open, t, DOMAIN t.mds.sessionMap.reconnected \ Held(t.mds))
 
-(* MDCache::kick_open_ino_peers: a rank has failed, or can answer now.     *)
+(* Continues the look-ups after rank `who` has failed or has become able   *)
+(* to answer (MDCache::kick_open_ino_peers).                               *)
 KickOpenInoPeers(t, who) ==
     LET kick(x, d) == DoOpenInoPeer(x, d, OpenInos(x.mds)[d])
     IN FoldDown(kick, t, {d \in Unopened(t.mds) : OpenInos(t.mds)[d].checking \in {who, NoRank}})
 
 IsChecking(m, d, q) == d \in Unopened(m) /\ OpenInos(m)[d].checking = q
 
-(* The answer of the rank that was asked ends the look-up or continues it. *)
+(* Records the reply of the rank that was asked, which ends or continues   *)
+(* the look-up.                                                            *)
 NoteOpenInoReply(t, from, message) ==
     LET d == message.dir
         hint == IF message.hint \in Ranks \ {t.mds.rank} THEN message.hint ELSE NoRank
@@ -68,9 +73,9 @@ NoteOpenInoReply(t, from, message) ==
 (***************************************************************************)
 (* HandleOpenIno(r, p)      WHO: any rank                                  *)
 (* CEPH: MDCache::handle_open_ino                                          *)
-(* A rank with the auth bit answers that the file is its own. The holder   *)
-(* of a replica names the authority. The asker's map comes first, so the   *)
-(* rank has reached rejoin.                                                *)
+(* A rank with the auth bit replies that it owns the file; a replica       *)
+(* holder names the authority. The requester's map arrives before the      *)
+(* request, so this rank has reached rejoin.                               *)
 (***************************************************************************)
 LOCAL AnswerOpenIno(t, from, message) ==
     LET m == t.mds

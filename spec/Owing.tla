@@ -1,9 +1,10 @@
 ------------------------------- MODULE Owing --------------------------------
 (***************************************************************************)
-(* Whether a fair action is enabled: the guards of Protocol, by source.    *)
-(* They are written out since TLC needs seconds a state for ENABLED. The   *)
-(* kernel derives the same from its enabled events, and conformance        *)
-(* compares the two in every state.                                        *)
+(* Whether a weakly fair action is enabled; the system then "owes" a step. *)
+(* Each operator Owes... gives the guards of Protocol for one source of    *)
+(* steps. They are written out because TLC needs seconds per state for     *)
+(* ENABLED. The kernel derives the same value from its enabled events, and *)
+(* the conformance check compares the two in every state.                  *)
 (***************************************************************************)
 EXTENDS Migration
 
@@ -36,8 +37,8 @@ OwesShutdown(r) ==
           \/ budget.drains > 0 /\ \E d \in Held(m) : MayDrain(m, d) \/ MayTrimEmptyImport(m, d)
           \/ MayAskToStop(m)
 
-(* A rank handles a client's message, or finds that the client is gone or  *)
-(* blacklisted.                                                            *)
+(* Whether rank r can handle a client's reconnect or its timeout, or find  *)
+(* that a client is gone or blacklisted.                                   *)
 OwesReconnect(r) ==
     /\ Idle(r) /\ State(mds[r]) \in AtLeastReconnect
     /\ \E c \in Clients :
@@ -52,8 +53,8 @@ OwesClient(r) ==
            \/ clients[c].gone /\ MayFindIdle(mds[r], c)
            \/ MayKill(mds[r], c)
 
-(* A client handles a rank's message, or is gone and the messenger drops   *)
-(* it.                                                                     *)
+(* Whether a message is in flight to client c. The client handles it, or   *)
+(* the messenger drops it if the client is gone.                           *)
 OwesCall(c) == Alive /\ \E r \in Ranks : calls[c][r].down # <<>>
 
 OwesPublishing ==
@@ -64,7 +65,7 @@ OwesPublishing ==
        \/ \E r \in Ranks :
               monitor.map.state[r] \in Serving /\ Cardinality(monitor.map.targets[r]) < Tree.ranks - 1
 
-(* A rank that is marked as failed halts. *)
+(* Whether rank r is marked as failed and has yet to halt. *)
 OwesHalt(r) == monitor.map.state[r] = "failed" /\ ~mds[r].halted /\ Alive
 
 Owes ==

@@ -1,7 +1,7 @@
 ----------------------------- MODULE Ownership ------------------------------
 (***************************************************************************)
-(* What the whole protocol guarantees: every dirfrag has exactly one owner *)
-(* at any time, and a handover of a tree is one atomic step.               *)
+(* The guarantee of the whole protocol: every dirfrag always has exactly   *)
+(* one owner, and a subtree changes its owner in one atomic step.          *)
 (***************************************************************************)
 CONSTANTS Dirs, Ranks
 
@@ -17,7 +17,8 @@ Handover(p, q, S) ==
 
 Next == \E p \in Ranks, q \in Ranks : \E S \in SUBSET Dirs : Handover(p, q, S)
 
-(* The first disjunct adds no behaviour. It spares TLC trying every set of *)
-(* dirfrags in the many steps of a refinement that change nothing here.    *)
+(* The first disjunct adds no behaviour. It saves TLC from trying every    *)
+(* set of dirfrags in the many steps of a refinement that leave `owner`    *)
+(* unchanged.                                                              *)
 Spec == Init /\ [][UNCHANGED owner \/ Next]_owner
 =============================================================================

@@ -20,7 +20,8 @@ CacheTreeInv ==
            /\ \A d \in DOMAIN m.inodes : d = Root \/ Parent[d] \in Held(m)
            /\ \A d \in Dirs \ {Root} : IsInodeAuth(m, d) => d \in Held(m)
 
-(* How often caps on the file in d come from a replica.                    *)
+(* The number of pending journal entries that import caps on the file in d *)
+(* from a replica holder.                                                  *)
 LOCAL Gathered(m, d) ==
     Cardinality({i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d})
 

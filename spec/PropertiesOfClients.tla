@@ -7,8 +7,8 @@ EXTENDS PropertiesOfQuiescence
 (* The ranks that serve. A recovering rank does not know its subtrees yet. *)
 LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 
-(* The ranks that issued caps in d in the initial state as holders of a    *)
-(* replica.                                                                *)
+(* The ranks that issued caps in d as replica holders in the initial       *)
+(* state.                                                                  *)
 LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 
 (* In a quiescent state, a mounted client and the owner of a directory     *)

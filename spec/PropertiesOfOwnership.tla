@@ -46,9 +46,10 @@ JournalAuthInv ==
         IN /\ DOMAIN replayed = mine
            /\ \A d \in mine : replayed[d] = (IF d \in doubtful THEN "ambiguous" ELSE "owned")
 
-(* The owner of each dirfrag by the durable journals alone. "owned" takes  *)
-(* precedence over "ambiguous", and the lower rank over the higher;        *)
-(* SingleDurableOwnerInv excludes two that own it.                         *)
+(* OwnerByJournal is the owner of each dirfrag according to the durable    *)
+(* journals alone. "owned" takes precedence over "ambiguous", and a lower  *)
+(* rank over a higher rank. SingleDurableOwnerInv rules out two journals   *)
+(* with "owned".                                                           *)
 LOCAL Claims(d, what) ==
     {r \in Ranks : d \in DOMAIN mds[r].durable /\ mds[r].durable[d] = what}
 

@@ -8,14 +8,15 @@ EXTENDS Owing
 (* The ranks that serve. A recovering rank does not know its subtrees yet. *)
 LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 
-(* No rank is missing, starting or recovering. *)
+(* Whether no rank is halted, failed, recovering or waiting to boot. *)
 LOCAL Whole ==
     \A r \in Ranks :
         ~mds[r].halted /\ ~Unbooted(r) /\ monitor.map.state[r] \notin {"failed"} \cup Recovering
 
-(* A quiescent state: no rank is missing, and nothing is in progress or in *)
-(* flight. Only messages of clients to a stopped rank may be left, as no   *)
-(* rank will handle them.                                                  *)
+(* Whether the state is quiescent: no rank is down or recovering, except   *)
+(* for cleanly stopped ranks, and nothing is in progress or in flight.     *)
+(* Only client messages to a stopped rank may remain, since no rank will   *)
+(* handle them.                                                            *)
 Quiet ==
     /\ \A p \in Ranks, q \in Ranks : net[p][q] = <<>>
     /\ \A r \in Ranks : maps[r] = <<>>
@@ -26,14 +27,15 @@ Quiet ==
     /\ \A c \in Clients, r \in Ranks :
            calls[c][r].down = <<>> /\ (calls[c][r].up = <<>> \/ State(mds[r]) = "stopped")
 
-(* A rank has failed or halted for good, and the others wait for nothing   *)
-(* else.                                                                   *)
+(* Whether a rank has failed or halted permanently, and the other ranks    *)
+(* wait only for that rank.                                                *)
 LOCAL Stranded ==
     /\ \E r \in Ranks : mds[r].halted \/ monitor.map.state[r] = "failed"
     /\ SomeIn(monitor.map, Recovering) => SomeIn(monitor.map, {"failed"})
     /\ \A r \in Up_ : mds[r].exports = Empty /\ DOMAIN mds[r].imports \subseteq DOMAIN mds[r].ambiguousImports
 
-(* mds_inject_migrator_session_race makes an import wait for a client. *)
+(* Whether mds_inject_migrator_session_race makes an import wait for a     *)
+(* client.                                                                 *)
 LOCAL Injected ==
     \E r \in Up_ : \E d \in DOMAIN mds[r].imports :
         mds[r].imports[d].state = "PREPPED" /\ Waits(mds[r], "Connection", d)
@@ -83,8 +85,8 @@ QuietSubtreesInv ==
             mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) =>
                 Tree.settings.thrashExports /\ "AUXSUBTREE" \in mds[r].cache[d].state
 
-(* A later instance that has not sent a rejoin to every other rank: it, or *)
-(* that rank, was started after a stop.                                    *)
+(* Whether m is a later incarnation that has not sent a rejoin to every    *)
+(* other rank. That happens if either of the two was started after a stop. *)
 LOCAL Undeclared(m) ==
     m.incarnation > 1 /\ \E q \in Ranks \ {m.rank} : IsUp(m, q) /\ q \notin m.recovery.rejoinSent
 

@@ -1,7 +1,7 @@
 ---------------------------- MODULE Reachability ----------------------------
 (***************************************************************************)
-(* Non-vacuity: each of these states must be reachable in some model.      *)
-(* Otherwise the invariants about it hold for no reason.                   *)
+(* Reachability claims: each of these states must be reachable in some     *)
+(* model. Otherwise the invariants about that state would hold vacuously.  *)
 (***************************************************************************)
 EXTENDS Properties
 

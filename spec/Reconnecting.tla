@@ -1,30 +1,33 @@
 ---------------------------- MODULE Reconnecting ----------------------------
 (***************************************************************************)
-(* Reconnect: after a failure the new instance waits for every client      *)
-(* whose session is in its journal. A client lists the caps that the old   *)
-(* instance issued. The new one issues those on dirfrags that it owns      *)
-(* again, and passes the others with its rejoin to their owners. An owner  *)
-(* that is in rejoin, too, records them, and opens sessions for their      *)
-(* clients before it answers.                                              *)
+(* The recovery state reconnect. After a failure the new incarnation waits *)
+(* for every client whose session is in its journal. Each client lists the *)
+(* caps that the old incarnation issued. The new incarnation reissues the  *)
+(* caps on its own dirfrags, and sends the others to their owners with its *)
+(* rejoin. An owner that is also in rejoin records them, and opens         *)
+(* sessions for their clients before it answers.                           *)
 (***************************************************************************)
 EXTENDS Sessions
 
-(* The sessions in the journal, whether or not the client knows of them. *)
+(* The session map after replay: every session in the journal is open,     *)
+(* whether or not its client knows of it.                                  *)
 ReplayedSessions(durable) ==
     LET session == [NewSession EXCEPT !.state = "open", !.stateSeq = 1]
     IN [NoSessions EXCEPT !.durable = durable, !.sessions = [c \in DOMAIN durable |-> session]]
 
-(* A rank without sessions has no clients to wait for after its resolve.   *)
-(* It skips reconnect, in which it would only ask all clients to           *)
-(* reconnect.                                                              *)
+(* The state that a rank requests after resolve. A rank without sessions   *)
+(* has no clients to wait for, and skips reconnect, in which it would only *)
+(* ask all clients to reconnect.                                           *)
 AfterResolve(m) == IF Sessions(m) = Empty THEN "rejoin" ELSE "reconnect"
 
-(* Server::reconnect_clients: the map asks all clients to reconnect. *)
+(* Asks all clients to reconnect (Server::reconnect_clients). In Ceph the  *)
+(* clients learn this from the map.                                        *)
 ReconnectClients(t) ==
     LET call(x, c) == Announce(x, c, [type |-> "Reconnect", instance |-> t.mds.incarnation])
     IN FoldClients(call, [t EXCEPT !.mds.sessionMap.reconnectGather = DOMAIN Sessions(t.mds)], Clients)
 
-(* The rank waits no longer for this client. *)
+(* Stops waiting for client c. After the last client the rank requests the *)
+(* state rejoin.                                                           *)
 ReconnectGathered(t, c) ==
     LET waited == t.mds.sessionMap.reconnectGather
         heard == [t EXCEPT !.mds.sessionMap.reconnectGather = @ \ {c}]
@@ -32,12 +35,13 @@ ReconnectGathered(t, c) ==
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
-(* HandleClientReconnect(r, c)      WHO: a rank that recovers              *)
+(* HandleClientReconnect(r, c)      WHO: a recovering rank                 *)
 (* CEPH: Server::handle_client_reconnect                                   *)
-(* The client is back. Its session goes on if it is in the journal and the *)
-(* rank still waits for it. Otherwise the rank denies it: it tells the     *)
-(* client that the session is closed, and kills a session that it has      *)
-(* opened since, unless that is still opening or marked as importing.      *)
+(* The client reconnects. Its session continues if it is in the journal    *)
+(* and the rank still waits for it. Otherwise the rank denies the          *)
+(* reconnect: it tells the client that the session is closed, and kills    *)
+(* any session that it has opened for the client since, unless that        *)
+(* session is still opening or is marked as importing.                     *)
 (***************************************************************************)
 LOCAL Back(t, c, message) ==
     LET ids == {message.caps[d] : d \in DOMAIN message.caps} \cup {t.mds.sessionMap.lastCapId}
@@ -61,11 +65,11 @@ HandleClientReconnect(r, c) ==
     /\ ReceiveCall(r, c, {"ClientReconnect"}, AtLeastReconnect, HandleReconnect)
 
 (***************************************************************************)
-(* ReconnectTick(r, c)      WHO: a rank that recovers                      *)
+(* ReconnectTick(r, c)      WHO: a recovering rank                         *)
 (* CEPH: Server::reconnect_tick                                            *)
-(* The timeout has passed without the client, which is gone or knows of no *)
-(* session with this rank. The rank kills its session and evicts it, which *)
-(* bars it from the whole cluster.                                         *)
+(* The reconnect timeout expires for a client that is gone or knows of no  *)
+(* session with this rank. The rank kills the session and evicts the       *)
+(* client, which bars it from the whole cluster.                           *)
 (***************************************************************************)
 LOCAL Evict(t, c, lives) ==
     LET forced == t.mds.sessionMap.durable[c]
@@ -86,8 +90,8 @@ ReconnectTick(r, c) ==
        /\ UNCHANGED budget
 
 ---------------------------------------------------------------------------
-(* CInode::reconnect_cap: issues the cap again under its number, or keeps  *)
-(* the one that the client has here.                                       *)
+(* Reissues a cap under its old id, unless the client already has a cap    *)
+(* here (CInode::reconnect_cap).                                           *)
 LOCAL Reclaim(t, d, c, capId) ==
     LET caps == CapsOn(t.mds, d)
         fresh == [capId |-> capId, seq |-> 0, mseq |-> 0, importing |-> FALSE]
@@ -99,20 +103,21 @@ LOCAL TellImport(t, d, c, cap, peer) ==
                 [type |-> "CapImport", dir |-> d, capId |-> cap.capId, seq |-> cap.seq, mseq |-> cap.mseq,
                  peer |-> peer, release |-> FALSE])
 
-(* Server::handle_client_reconnect: issues the caps on dirfrags that this  *)
-(* rank owns again.                                                        *)
+(* Reissues the reconnected caps on the dirfrags `own`, which this rank    *)
+(* owns (Server::handle_client_reconnect).                                 *)
 ReconnectCaps(t, own) ==
     LET reconnected == t.mds.sessionMap.reconnected
         one(x, d) == LET next(y, c) == Reclaim(y, d, c, reconnected[d][c])
                      IN FoldClients(next, x, DOMAIN reconnected[d])
     IN FoldDown(one, t, DOMAIN reconnected \cap own)
 
-(* The peer in a message about a cap that has not moved. *)
+(* The `peer` field of a message about a cap that has not moved. *)
 LOCAL Nowhere == [capId |-> 0, seq |-> 0, mseq |-> 0, rank |-> NoRank, instance |-> 0]
 
 LOCAL Forget(t, d) == [t EXCEPT !.mds.sessionMap.reconnected = Drop(@, {d})]
 
-(* MDCache::reissue_all_caps: tells the clients of these caps again. *)
+(* Sends the clients their reconnected caps on the dirfrags `own` again    *)
+(* (MDCache::reissue_all_caps).                                            *)
 ReissueCaps(t, own) ==
     LET reconnected == t.mds.sessionMap.reconnected
         tell(x, d, c) == TellImport(x, d, c, [CapsOn(x.mds, d)[c] EXCEPT !.seq = @ + 1], Nowhere)
@@ -120,13 +125,14 @@ ReissueCaps(t, own) ==
                      IN Forget(FoldClients(next, x, DOMAIN reconnected[d]), d)
     IN FoldDown(one, t, DOMAIN reconnected \cap own)
 
-(* The caps on dirfrags of another rank, which go with the rejoin to it. *)
+(* The reconnected caps on the dirfrags `theirs` of another rank, which    *)
+(* the rejoin to that rank carries.                                        *)
 CapExports(m, theirs) ==
     [d \in DOMAIN m.sessionMap.reconnected \cap theirs |-> m.sessionMap.reconnected[d]]
 
 ---------------------------------------------------------------------------
-(* At the owner: adds the caps from one more rank to the map dirfrag ->    *)
-(* client -> rank -> number that the cap had there.                        *)
+(* Adds the caps in the rejoin of rank `from` to `imports`, which maps     *)
+(* dirfrag -> client -> rank -> the cap's id at that rank.                 *)
 NoteCapImports(imports, from, caps) ==
     LET at(f, k) == IF k \in DOMAIN f THEN f[k] ELSE Empty
         noted(d, c) == IF c \in DOMAIN at(caps, d) THEN Put(at(at(imports, d), c), from, caps[d][c])
@@ -141,9 +147,10 @@ ForgetCapImports(imports, who) ==
     IN [d \in {d \in DOMAIN imports : left(d) # {}} |->
            [c \in left(d) |-> Drop(imports[d][c], {who})]]
 
-(* MDCache::process_imported_caps, rejoin_import_cap: clients without a    *)
-(* session get no cap. The client learns of its new cap, which counts as   *)
-(* migrated, or of the one that it had here already.                       *)
+(* Imports a cap that arrived with a rejoin                                *)
+(* (MDCache::process_imported_caps, rejoin_import_cap). The client is sent *)
+(* its new cap, which counts as migrated, or the cap that it already had   *)
+(* here. Clients without a session get no cap.                             *)
 LOCAL ImportCap(t, d, c, from, capId) ==
     LET made == Reclaim(t, d, c, capId)
         cap == CapsOn(made.mds, d)[c]
@@ -158,7 +165,7 @@ ImportRejoinedCaps(t, imports, met) ==
         in(x, d) == LET next(y, c) == one(y, d, c) IN FoldClients(next, x, DOMAIN imports[d] \cap met)
     IN FoldDown(in, t, DOMAIN imports)
 
-(* What the sender of these caps is told of them. *)
+(* The imported caps, as the rejoin ack reports them to rank `from`. *)
 RejoinedCaps(m, imports, from, met) ==
     LET clients_(d) == {c \in DOMAIN imports[d] : from \in DOMAIN imports[d][c]}
         imported(d, c) ==
@@ -168,7 +175,7 @@ RejoinedCaps(m, imports, from, met) ==
             ELSE NoImportedCap(m)
     IN [d \in {d \in DOMAIN imports : clients_(d) # {}} |-> [c \in clients_(d) |-> imported(d, c)]]
 
-(* Logs that sessions open for the clients whose caps have arrived. *)
+(* Journals that sessions open for the clients whose caps have arrived. *)
 OpenRejoinedSessions(t) ==
     LET S == t.mds.sessionMap.rejoin.clients
         prepared == PrepareForceOpenSessions([t EXCEPT !.mds.sessionMap.rejoin.clients = {}], S)
@@ -176,8 +183,9 @@ OpenRejoinedSessions(t) ==
 
 OpensRejoined(m) == \E i \in DOMAIN m.journal : m.journal[i].kind = "ERejoinSessions"
 
-(* MDCache::handle_cache_rejoin_ack: tells the clients which rank has      *)
-(* their caps now. The answer must cover exactly the caps that were sent.  *)
+(* Tells the clients which rank has imported their caps                    *)
+(* (MDCache::handle_cache_rejoin_ack). The ack must list exactly the caps  *)
+(* that the rejoin carried.                                                *)
 ExportRejoinedCaps(t, to, imported) ==
     LET reconnected == t.mds.sessionMap.reconnected
         peer(i) == [capId |-> i.capId, seq |-> i.issueSeq, mseq |-> i.mseq,

@@ -1,18 +1,20 @@
 ----------------------------- MODULE Refinement -----------------------------
 (***************************************************************************)
-(* The ladder from what the protocol guarantees to what it does: Migration *)
-(* refines Handover, and Handover refines Ownership. OwnershipProp in      *)
-(* module Properties is the direct way.                                    *)
+(* Stepwise refinement: Migration refines Handover, and Handover refines   *)
+(* Ownership. OwnershipProp in module PropertiesOfOwnership checks         *)
+(* directly that Migration refines Ownership.                              *)
 (***************************************************************************)
 EXTENDS Properties
 
-(* What the durable journal of each rank says of each dirfrag. *)
+(* The status of each dirfrag in the durable journal of each rank. *)
 LOCAL DurableJournals ==
     [r \in Ranks |-> [d \in Dirs |-> IF d \in DOMAIN mds[r].durable THEN mds[r].durable[d] ELSE "none"]]
 
 LOCAL H == INSTANCE Handover WITH journal <- DurableJournals
 
-(* Migration refines Handover: the ranks log a handover in its order.      *)
-(* Without it: a crash between two entries loses a tree, or doubles it.    *)
+(* Migration refines Handover: the ranks write the three journal entries   *)
+(* of a migration in the right order.                                      *)
+(* Without it: a crash between two entries loses a subtree, or gives it    *)
+(* two owners.                                                             *)
 HandoverProp == H!Spec
 =============================================================================

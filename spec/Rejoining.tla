@@ -1,19 +1,20 @@
 ----------------------------- MODULE Rejoining ------------------------------
 (***************************************************************************)
-(* Rejoin: which rank holds a replica of what (MDCache). A recovering rank *)
-(* declares the replicas it holds, and an owner removes it from the        *)
-(* replica maps of all others. A survivor declares its replicas of what a  *)
-(* recovering rank owns, with their nonces.                                *)
+(* The recovery state rejoin, which rebuilds the replica maps (MDCache). A *)
+(* recovering rank declares the replicas that it holds, and each owner     *)
+(* removes it from all other replica maps. A surviving rank sends each     *)
+(* recovering rank the list of its replicas of that rank's dirfrags, with  *)
+(* their nonces.                                                           *)
 (***************************************************************************)
 EXTENDS Discovery, Opening
 
 LOCAL Own(m) == {d \in Held(m) : m.cache[d].auth}
 
-(* The ranks whose rejoin has arrived and is not answered. *)
+(* The ranks whose rejoin has arrived and has not been answered. *)
 LOCAL Owed(m) == m.recovery.recoverySet \ (m.recovery.rejoinAckSent \cup m.recovery.rejoinGather)
 
-(* Another rank's import has succeeded: updates the authority of d if it   *)
-(* is still ambiguous or unknown here.                                     *)
+(* Records that the import of d by rank w has succeeded, if the authority  *)
+(* of d is still ambiguous or unknown here.                                *)
 LOCAL Concede(t, w, d, bounds) ==
     LET auth == AuthorityOf(t.mds, d)
         theirs == AdjustBoundedSubtreeAuth(t, d, bounds \cap Held(t.mds), Sole(w))
@@ -21,7 +22,8 @@ LOCAL Concede(t, w, d, bounds) ==
        ELSE IF IsAmbiguous(auth) \/ auth = Undef
        THEN TrySubtreeMerge(theirs, d) ELSE t
 
-(* MDCache::disambiguate_other_imports *)
+(* Treats the ambiguous imports that other ranks have reported as          *)
+(* successful (MDCache::disambiguate_other_imports).                       *)
 DisambiguateOtherImports(t) ==
     LET others == t.mds.recovery.otherAmbiguousImports
         one(x, w) ==
@@ -30,17 +32,18 @@ DisambiguateOtherImports(t) ==
     IN [FoldRanks(one, t, DOMAIN others) EXCEPT !.mds.recovery.otherAmbiguousImports = Empty]
 
 ---------------------------------------------------------------------------
-(* MDSRank::rejoin_done. A rank that had finished stopping when it failed  *)
-(* has no subtree left, and asks to stop instead of becoming active.       *)
+(* Requests the state active once no rejoin and no ack is missing          *)
+(* (MDSRank::rejoin_done). A rank that had finished stopping when it       *)
+(* failed has no subtree left, and requests the state stopped instead.     *)
 LOCAL RejoinMaybeDone(t) ==
     LET m == t.mds
         missing == m.recovery.rejoinGather \cup m.recovery.rejoinAckGather
     IN IF missing # {} THEN t
        ELSE AskFor(t, IF m.askedToStop /\ m.rank # RootRank THEN "stopped" ELSE "active")
 
-(* MDCache::rejoin_send_acks: tells these ranks the nonces of their        *)
-(* replicas, and what became of their caps, which are in imports. Clients  *)
-(* outside met get none.                                                   *)
+(* Sends each rank in `to` the nonces of its replicas, and the result of   *)
+(* importing its caps, which are in `imports` (MDCache::rejoin_send_acks). *)
+(* Only the clients in `met` get a cap.                                    *)
 LOCAL SendAcks(t, to, imports, met) ==
     LET imported == ImportRejoinedCaps(t, imports, met)
         dirs(q) == {d \in Own(t.mds) : q \in DOMAIN t.mds.cache[d].replicas}
@@ -60,11 +63,12 @@ LOCAL AnswerRejoins(t) ==
         answered == SendAcks(ReconnectCaps(settled, Own(t.mds)), to, rejoin.capImports, rejoin.sessions)
     IN RejoinMaybeDone(ReissueCaps(answered, Own(t.mds)))
 
-(* MDCache::rejoin_gather_finish: all ranks have declared their replicas.  *)
-(* Before it answers them, this rank opens sessions for the clients that   *)
-(* have reconnected or whose caps have arrived, and waits for that as for  *)
-(* one more answer. In Nautilus it opens none when it gets here a second   *)
-(* time, after another failure.                                            *)
+(* Continues after all ranks have declared their replicas                  *)
+(* (MDCache::rejoin_gather_finish). Before it answers them, this rank      *)
+(* opens sessions for the clients that have reconnected or whose caps have *)
+(* arrived, and counts that journal write as one more missing ack.         *)
+(* Nautilus opens no sessions when it gets here a second time, after       *)
+(* another failure.                                                        *)
 RejoinGatherFinish(t) ==
     LET rejoin == t.mds.sessionMap.rejoin
         opens == rejoin.clients # {} /\ (OpenSessionsAgain \/ rejoin.sessions = {})
@@ -73,13 +77,13 @@ RejoinGatherFinish(t) ==
        ELSE IF OpenSessionsAgain /\ OpensRejoined(t.mds) THEN t ELSE AnswerRejoins(t)
 
 (***************************************************************************)
-(* MDCache::rejoin_send_rejoins: every recovering rank is in rejoin. No    *)
-(* migration may be in progress; after another failure the rejoins are     *)
-(* sent later. A subtree may have two authorities only if the first, its   *)
-(* exporter, gets a rejoin now, and the second, its importer, does not. In *)
-(* Nautilus that fails when the exporter got its own before another        *)
-(* failure, and at a rank that is alone. Every subtree must have a known   *)
-(* owner.                                                                  *)
+(* RejoinSendRejoins sends the rejoins once every recovering rank is in    *)
+(* rejoin (MDCache::rejoin_send_rejoins). After another failure it delays  *)
+(* them. It asserts that no migration is in progress, and that every       *)
+(* subtree has a known owner. It also asserts, for each ambiguous subtree, *)
+(* that the exporter gets a rejoin in this step and the importer does not. *)
+(* In Nautilus that assertion fails if the exporter got its rejoin before  *)
+(* another failure, or if this is the only rank.                           *)
 (***************************************************************************)
 LOCAL Unsent(m) ==
     {q \in m.recovery.recoverySet \ m.recovery.rejoinSent :
@@ -117,16 +121,17 @@ RejoinSendRejoins(t) ==
        THEN [t EXCEPT !.mds.recovery.rejoinsPending = TRUE]
        ELSE Then(all(known), finish)
 
-(* MDCache::maybe_send_pending_rejoins *)
+(* Sends the rejoins if they were delayed                                  *)
+(* (MDCache::maybe_send_pending_rejoins).                                  *)
 MaybeSendPendingRejoins(t) ==
     IF t.mds.recovery.rejoinsPending /\ (HoldRejoins => IsRejoining(t.mds.map))
     THEN RejoinSendRejoins(t) ELSE t
 
 (***************************************************************************)
-(* HandleOpenInoReply(r, p)      WHO: a rank that recovers                 *)
+(* HandleOpenInoReply(r, p)      WHO: a recovering rank                    *)
 (* CEPH: MDCache::handle_open_ino_reply, rejoin_open_ino_finish            *)
-(* The rank asks the next one, or has found the owner of the file. After   *)
-(* the last file it sends the rejoins that have waited.                    *)
+(* The rank has found the owner of the file, or asks the next rank. After  *)
+(* the last file it sends the delayed rejoins.                             *)
 (***************************************************************************)
 LOCAL RejoinOpenInoFinish(t) ==
     IF Unopened(t.mds) # {} THEN t
@@ -141,9 +146,9 @@ HandleOpenInoReply(r, p) == /\ Receive(r, p, "MMDSOpenInoReply", TakeOpenInoRepl
 (***************************************************************************)
 (* HandleCacheRejoin(r, p)      WHO: authority                             *)
 (* CEPH: MDCache::handle_cache_rejoin                                      *)
-(* A survivor learns which replicas a recovering rank still holds, and     *)
-(* removes it from the other replica maps. A rank in rejoin learns from    *)
-(* all others which replicas they hold.                                    *)
+(* A surviving rank learns which replicas a recovering rank still holds,   *)
+(* and removes that rank from its other replica maps. A rank in rejoin     *)
+(* learns from all other ranks which replicas they hold.                   *)
 (***************************************************************************)
 LOCAL Strike(t, S, from) ==
     LET strike(x, d) == [x EXCEPT !.mds.cache[d].replicas = Drop(@, {from})] IN FoldDown(strike, t, S)
@@ -162,14 +167,15 @@ LOCAL Met(m) == {c \in Clients : HasSession(m, c)}
 (* The clients whose session is durable. *)
 LOCAL Opened(m) == {c \in Met(m) : Sessions(m)[c].state \in {"open", "stale"}}
 
-(* The sender must be one of the ranks whose rejoin is missing: one that   *)
-(* this rank has seen fail. A rank that was starting then has not.         *)
+(* Records the rejoin of rank `from`, and asserts that it was expected:    *)
+(* this rank must have seen `from` fail. A rank that was starting at that  *)
+(* time has not seen it.                                                   *)
 LOCAL Gathered(t, from) ==
     Then(Check(t, from \in t.mds.recovery.rejoinGather, "HandleCacheRejoinGather"),
          LAMBDA x : [x EXCEPT !.mds.recovery.rejoinGather = @ \ {from}])
 
-(* A rank that still owes answers from its own rejoin must not repeat this *)
-(* one.                                                                    *)
+(* Records the ack to rank `to`, so that it is not repeated with the acks  *)
+(* that are still pending from this rank's own recovery.                   *)
 LOCAL NoteAnswer(t, to) ==
     IF OpenRejoinSessions /\ t.mds.rank \in t.mds.recovery.rejoinAckGather
     THEN [t EXCEPT !.mds.recovery.rejoinAckSent = @ \cup {to}] ELSE t
@@ -183,7 +189,8 @@ LOCAL SurviveRejoin(t, from, message) ==
        THEN Then(gathered, LAMBDA x : OpenRejoinedSessions(NoteCaps(x, from, caps)))
        ELSE SendAcks(NoteAnswer(gathered, from), {from}, NoteCapImports(Empty, from, caps), Met(t.mds))
 
-(* A recovering rank may have declared replicas as a survivor before it    *)
+(* Handles a rejoin while this rank is itself in rejoin. A recovering      *)
+(* sender may already have declared replicas as a survivor, before it      *)
 (* failed.                                                                 *)
 LOCAL GatherRejoin(t, from, message) ==
     LET declared == Own(t.mds) \cap DOMAIN message.dirs
@@ -204,7 +211,7 @@ HandleCacheRejoin(r, p) == /\ Receive(r, p, "MMDSCacheRejoin", HandleRejoin)
 (***************************************************************************)
 (* HandleCacheRejoinAck(r, p)      WHO: any rank                           *)
 (* CEPH: MDCache::handle_cache_rejoin_ack                                  *)
-(* The authority has recorded this rank's replicas, which get their        *)
+(* The authority has recorded this rank's replicas, and sends their        *)
 (* nonces.                                                                 *)
 (***************************************************************************)
 LOCAL HandleRejoinAck(t, from, message) ==
@@ -221,10 +228,10 @@ HandleCacheRejoinAck(r, p) == /\ Receive(r, p, "MMDSCacheRejoinAck", HandleRejoi
 (***************************************************************************)
 (* RejoinOpenSessionsFinish(r)      WHO: authority                         *)
 (* CEPH: MDCache::rejoin_open_sessions_finish                              *)
-(* The sessions for the clients whose caps came with rejoins are durable.  *)
+(* The sessions of the clients whose caps came with rejoins are durable.   *)
 (* If no rejoin is missing, the authority answers all of them. In Nautilus *)
-(* it fails an assertion if it has answered in the meantime, as another    *)
-(* rank had failed and rejoined once more, or if it serves by then.        *)
+(* it fails an assertion if it is already serving, or if it has answered   *)
+(* in the meantime because another rank failed and rejoined again.         *)
 (***************************************************************************)
 LOCAL AnswerNoted(t) ==
     LET r == t.mds.recovery
@@ -250,8 +257,9 @@ LOCAL SessionsOpened(t, entry) ==
 
 RejoinOpenSessionsFinish(r) == /\ Complete(r, {"ERejoinSessions"}, SessionsOpened)
 
-(* A rank that becomes active may have put off answers until a rejoin that *)
-(* is still missing. In Nautilus it never sends them.                      *)
+(* Sends the rejoin acks that a rank has delayed until it became active,   *)
+(* because another rejoin was missing (repair AnswerWhenActive). Nautilus  *)
+(* never sends them.                                                       *)
 AnswerOwed(t) ==
     LET owing == [t EXCEPT !.mds.recovery.rejoinAckGather = @ \cup {t.mds.rank}]
         opens == OpenRejoinSessions /\ t.mds.sessionMap.rejoin.clients # {}

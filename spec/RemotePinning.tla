@@ -1,13 +1,14 @@
 --------------------------- MODULE RemotePinning ----------------------------
 (***************************************************************************)
-(* Pins that the request of an export takes at other ranks. It needs a pin *)
-(* wherever it needs a lock; at another rank only if this one cannot grant *)
-(* the lock itself. The owner never waits: it grants all the pins at once, *)
-(* or drops all that the request has there. The request keeps its pins     *)
-(* until it ends, and then tells every rank that has answered.             *)
+(* The auth pins that an export's request takes at other ranks. The        *)
+(* request needs an auth pin for each lock; it needs one at another rank   *)
+(* only if this rank cannot grant the lock itself. The owner never waits:  *)
+(* it grants all the pins together, or drops all the pins that the request *)
+(* has there. The request keeps its pins until it ends, and then notifies  *)
+(* every rank that has answered.                                           *)
 (*                                                                         *)
-(* A request that is to end while an answer is missing outlives its        *)
-(* export, and keeps its pins until the answer arrives.                    *)
+(* If the request is aborted while an answer is missing, it outlives its   *)
+(* export and keeps its pins until the answer arrives.                     *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Repairing
 
@@ -20,8 +21,9 @@ LOCAL ExportAuthPin(d, tid, wants) ==
     [type |-> "MMDSExportAuthPin", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d, tid |-> tid,
      wants |-> wants]
 
-(* Locker::acquire_locks: sends each owner one message, which repeats the  *)
-(* pins that the request already has there.                                *)
+(* Requests auth pins on the inodes `wanted` (Locker::acquire_locks). Each *)
+(* owner gets one message, which also repeats the pins that the request    *)
+(* already has there.                                                      *)
 AskOwners(t, d, wanted) ==
     LET m == t.mds
         e == m.exports[d]
@@ -37,25 +39,26 @@ AskOwners(t, d, wanted) ==
     IN FoldRanks(ask, Check(t, theirs, "AcquireLocksRemotePin"), {OwnerOf(m, x) : x \in wanted})
 
 ---------------------------------------------------------------------------
-(* Tells an owner that the request has ended. *)
+(* The message that tells an owner that the request has ended. *)
 
 LOCAL ExportRequestFinish(d, tid) ==
     [type |-> "MMDSExportRequestFinish", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
      tid |-> tid]
 
-(* MDCache::request_cleanup: releases the pins at every rank that has      *)
-(* answered, and those here.                                               *)
+(* Releases the request's auth pins, locally and at every rank that has    *)
+(* answered (MDCache::request_cleanup).                                    *)
 RequestCleanup(t, d, tid, pins, remote) ==
     AuthUnpinAll(SendAll(t, DOMAIN remote.pinned, ExportRequestFinish(d, tid)), pins)
 
-(* MDCache::request_kill *)
+(* Ends an export's request, or marks it as aborted if an answer is        *)
+(* missing (MDCache::request_kill).                                        *)
 RequestKill(t, d, tid, pins, remote) ==
     LET request == [dir |-> d, pins |-> pins, remote |-> [remote EXCEPT !.aborted = TRUE],
                     awaited |-> NoRank]
     IN IF remote.waitingOnSlave = {} THEN RequestCleanup(t, d, tid, pins, remote)
        ELSE Then(t, LAMBDA x : [x EXCEPT !.mds.remoteRequests.aborted = Put(@, tid, request)])
 
-(* Kills a request that outlives its export once no answer is missing. *)
+(* Ends a request that has outlived its export, once no answer is missing. *)
 KillAborted(t, tid) ==
     LET r == t.mds.remoteRequests.aborted[tid]
         gone == [t EXCEPT !.mds.remoteRequests.aborted = Drop(@, {tid})]
@@ -64,7 +67,8 @@ KillAborted(t, tid) ==
        ELSE RequestCleanup(gone, r.dir, tid, r.pins, r.remote)
 
 ---------------------------------------------------------------------------
-(* Pins here that requests of other ranks hold, one for each inode. *)
+(* An auth pin on inode x that this rank has granted to a request of rank  *)
+(* `from`.                                                                 *)
 
 LOCAL Grant(from, tid, x) == [rank |-> from, tid |-> tid, dir |-> x]
 
@@ -89,11 +93,11 @@ EndSlaveRequestsOf(t, who) ==
 (***************************************************************************)
 (* HandleExportAuthPin(r, p)      WHO: authority                           *)
 (* CEPH: Server::handle_slave_auth_pin                                     *)
-(* The request of an export needs pins here. The authority grants all of   *)
-(* them at once, or takes back all that the request has. Since the request *)
-(* never waits for a thaw, no freeze counts it as a waiter. If several     *)
-(* pins are refused, the first by name decides the reason; in Ceph, the    *)
-(* first by address.                                                       *)
+(* An export's request needs auth pins here. The authority grants all of   *)
+(* them, or takes back all that the request has. The request never waits   *)
+(* for a subtree to unfreeze, so no freeze counts it as a waiter. If       *)
+(* several pins are refused, the first by name decides the reason; in      *)
+(* Ceph, the first by address does.                                        *)
 (***************************************************************************)
 LOCAL HandlePin(t, from, message) ==
     LET m == t.mds
@@ -123,16 +127,18 @@ LOCAL HandleFinish(t, from, message) == EndSlaveRequest(t, from, message.tid)
 HandleExportRequestFinish(r, p) == /\ Receive(r, p, "MMDSExportRequestFinish", HandleFinish)
 
 ---------------------------------------------------------------------------
-(* MDCache::handle_mds_failure: a failed rank will not answer. If a        *)
-(* request waits for no other rank, its export is cancelled already, and   *)
-(* the request ends when the failed rank is active again.                  *)
+(* Stops waiting for the answer of the failed rank `who`                   *)
+(* (MDCache::handle_mds_failure). If a request waits for no other rank,    *)
+(* its export is already cancelled, and the request ends when the failed   *)
+(* rank is active again.                                                   *)
 ForgetSlave(t, who) ==
     LET without(r) == [r EXCEPT !.remote.waitingOnSlave = @ \ {who},
                                 !.awaited = IF r.remote.waitingOnSlave = {who} THEN who ELSE @]
         forget(r) == IF who \in r.remote.waitingOnSlave THEN without(r) ELSE r
     IN [t EXCEPT !.mds.remoteRequests.aborted = [tid \in DOMAIN @ |-> forget(@[tid])]]
 
-(* MDSRank::handle_mds_recovery: these ranks are active again. *)
+(* Retries the aborted requests that waited for `ranks`, which are active  *)
+(* again (MDSRank::handle_mds_recovery).                                   *)
 RetryAborted(t, ranks) ==
     LET aborted == t.mds.remoteRequests.aborted
         again(tid) == [kind |-> "DispatchExportDir", dir |-> aborted[tid].dir, tid |-> tid, count |-> 0]

@@ -1,23 +1,24 @@
 ------------------------------ MODULE Renaming ------------------------------
 (***************************************************************************)
-(* What becomes of an export that is over when its path changes. The locks *)
-(* on the path keep everybody from renaming, removing, splitting or        *)
-(* merging a directory on it. They are free as soon as the exporter has    *)
-(* cancelled, before the importer knows.                                   *)
+(* The path of a cancelled export changes before the importer knows of the *)
+(* cancel. An export's locks prevent renaming, removing, splitting or      *)
+(* merging any directory on its path, but the exporter releases them as    *)
+(* soon as it cancels.                                                     *)
 (*                                                                         *)
-(* The tree of the model stays as it is: a change matters here only if a   *)
-(* rank aborts because of it. Others may still lock the path when that     *)
-(* happens here. But they let go of it in time, and the message that this  *)
-(* rank has not handled yet may take longer than that.                     *)
+(* The model's tree does not change: a change is modelled only if a rank   *)
+(* aborts because of it. Other operations may still hold locks on the path *)
+(* in such a state. They eventually release them, though, and the message  *)
+(* that this rank has yet to handle may be delayed for longer.             *)
 (***************************************************************************)
 EXTENDS Importing, Exporting
 
 (***************************************************************************)
 (* FailExportDiscover(r, p)      WHO: importer                             *)
 (* CEPH: handle_export_discover, MDCache::path_traverse                    *)
-(* The importer looks up the inode of d when the path leads elsewhere by   *)
-(* now. So says whoever owns the next directory on it, while the cancel is *)
-(* in flight. If that is the exporter itself, its cancel comes first.      *)
+(* The importer is still looking up the inode when the path has changed.   *)
+(* The owner of the next directory on the path reports that, while the     *)
+(* cancel is in flight. If that owner is the exporter itself, its cancel   *)
+(* arrives first.                                                          *)
 (***************************************************************************)
 LOCAL FailDiscover(t, from, message) ==
     ImportReverseDiscovering(Check(t, AwaitCancel, "HandleExportDiscoverPath"), message.dir)
@@ -37,14 +38,14 @@ FailExportDiscover(r, p) ==
 (* HandleAckAfterSplit(r, p)      WHO: exporter                            *)
 (* CEPH: handle_export_discover_ack, handle_export_prep_ack,               *)
 (* MDCache::dispatch_fragment_dir                                          *)
-(* The exporter has cancelled and has split d, or merged it with others,   *)
-(* when the importer's answer comes: it names a dirfrag that is gone.      *)
+(* The exporter has cancelled, and has split the dirfrag or merged it with *)
+(* others. The importer's ack then names a dirfrag that no longer exists.  *)
 (***************************************************************************)
 LOCAL AckAfterSplit(t, from, message) ==
     Check(t, IgnoreAckForMissingDir, IF message.type = "MExportDirPrepAck" THEN "HandleExportPrepAckDir"
                                      ELSE "HandleExportDiscoverAckDir")
 
-(* MDCache::can_fragment *)
+(* Whether m may split or merge the dirfrag d (MDCache::can_fragment). *)
 LOCAL MaySplit(m, d) ==
     /\ d \in Held(m) /\ CanAuthPin(m, d) /\ d \notin DOMAIN m.exports
     /\ ~m.readonly /\ ~Degraded(m)

@@ -1,6 +1,8 @@
 ----------------------------- MODULE Repairing ------------------------------
 (***************************************************************************)
-(* The named repairs. With none in force the protocol is that of Nautilus. *)
+(* The repairs: small, named changes to the protocol, each of which        *)
+(* removes a violation. A model enables them in the set Repairs. With none *)
+(* enabled, the spec models Ceph Nautilus.                                 *)
 (***************************************************************************)
 EXTENDS State
 

@@ -1,15 +1,17 @@
 ----------------------------- MODULE Requesting -----------------------------
 (***************************************************************************)
-(* Requests that need a second pin, usually at another rank: each holds    *)
-(* one here and asks for the other, which it gets at once or after a thaw. *)
-(* A request ends when it gets the pin, or when the tree turns out to have *)
-(* moved. The authority keeps no such pin; AuthPin models requests that go *)
-(* on for longer. Such a request may meet a frozen tree when it is         *)
-(* dispatched again, and keeps its pin while it waits.                     *)
+(* Client requests that need a second auth pin, usually at another rank.   *)
+(* Such a request holds one pin here and asks for the second, which it     *)
+(* gets immediately or when the subtree unfreezes. The request ends when   *)
+(* it gets the pin, or when it finds that the subtree has moved. The       *)
+(* authority does not keep the granted pin; AuthPin models requests that   *)
+(* last longer. A request of that kind may meet a frozen subtree when it   *)
+(* is dispatched again, and keeps its pin while it waits.                  *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Repairing
 
-(* A request that works on something in d may need a pin in x. *)
+(* Whether the topology allows a request at r that works in d and needs an *)
+(* auth pin in x.                                                          *)
 LOCAL MayWant(r, d, x) ==
     /\ ServesClients(r)
     /\ <<r, d, x>> \in Tree.requests
@@ -20,8 +22,8 @@ LOCAL EndRequest(t, d) == AuthUnpinOn([t EXCEPT !.mds.requests = Drop(@, {d})], 
 (***************************************************************************)
 (* BeginRequest(r, d, x)      WHO: a client's request                      *)
 (* CEPH: Locker::acquire_locks                                             *)
-(* The request works on something in d and needs a pin in x, which another *)
-(* rank owns.                                                              *)
+(* A request works in d and asks for an auth pin in x, which another rank  *)
+(* owns.                                                                   *)
 (***************************************************************************)
 BeginRequest(r, d, x) ==
     LET m == mds[r]
@@ -37,9 +39,9 @@ BeginRequest(r, d, x) ==
 (***************************************************************************)
 (* HandleSlaveAuthPin(r, p)      WHO: authority                            *)
 (* CEPH: Server::handle_slave_auth_pin, export_freeze_inc_num_waiters      *)
-(* The authority grants the pin, or lets the request wait for the thaw. A  *)
-(* freeze in progress records that a waiter exists, since that waiter may  *)
-(* hold the pin that the freeze needs.                                     *)
+(* The authority grants the auth pin, or makes the request wait until the  *)
+(* subtree unfreezes. A freeze in progress records that it has a waiter,   *)
+(* since that waiter may hold the pin that the freeze needs.               *)
 (***************************************************************************)
 LOCAL HandlePin(t, from, message) ==
     LET m == t.mds
@@ -60,8 +62,8 @@ HandleSlaveAuthPin(r, p) == /\ Receive(r, p, "MMDSSlaveAuthPin", HandlePin)
 
 (***************************************************************************)
 (* RetrySlaveAuthPin(r)      WHO: authority      CEPH: C_MDS_RetryRequest  *)
-(* The tree has thawed. The authority handles the request again if the     *)
-(* instance that asked is still up.                                        *)
+(* The subtree has unfrozen. The authority handles the request again if    *)
+(* the requesting incarnation is still up.                                 *)
 (***************************************************************************)
 LOCAL RetryPin(t, c) ==
     IF IsUp(t.mds, c.from) /\ t.mds.map.incarnation[c.from] = c.message.sender
@@ -70,9 +72,9 @@ LOCAL RetryPin(t, c) ==
 RetrySlaveAuthPin(r) == /\ RunContext(r, "RetrySlaveAuthPin", RetryPin)
 
 (***************************************************************************)
-(* HandleSlaveAuthPinAck(r, p)      WHO: who has asked                     *)
+(* HandleSlaveAuthPinAck(r, p)      WHO: requester                         *)
 (* CEPH: Server::handle_slave_auth_pin_ack                                 *)
-(* The request has its pin and ends, or starts anew at another rank.       *)
+(* The request has its auth pin and ends, or restarts at another rank.     *)
 (***************************************************************************)
 LOCAL HandlePinAck(t, from, message) ==
     LET d == message.dir
@@ -85,10 +87,10 @@ HandleSlaveAuthPinAck(r, p) == /\ Receive(r, p, "MMDSSlaveAuthPinAck", HandlePin
 (***************************************************************************)
 (* WaitWithPin(r, d, x)      WHO: a client's request                       *)
 (* CEPH: Server::validate_dentry_dir, Server::try_open_auth_dirfrag        *)
-(* The request has its pin in d, is dispatched again, and meets x, which   *)
-(* this rank owns, too, and which is frozen. It waits for the thaw and     *)
-(* keeps its pin. Every other request drops its pins before it waits for a *)
-(* thaw (Server::rdlock_path_pin_ref, Locker::acquire_locks), which        *)
+(* A request with an auth pin in d is dispatched again and meets x, which  *)
+(* this rank also owns and has frozen. The request waits for x to          *)
+(* unfreeze, and keeps its pin. Every other request drops its pins before  *)
+(* such a wait (Server::rdlock_path_pin_ref, Locker::acquire_locks), which *)
 (* AuthUnpin covers.                                                       *)
 (***************************************************************************)
 LOCAL AwaitThaw(t, d, x) ==
@@ -108,15 +110,17 @@ WaitWithPin(r, d, x) ==
 (***************************************************************************)
 (* RetryRequest(r)      WHO: a client's request                            *)
 (* CEPH: C_MDS_RetryRequest                                                *)
-(* The tree has thawed. The request ends here or at another rank, or drops *)
-(* its pin because the tree freezes again, unless it is frozen by now.     *)
+(* The subtree has unfrozen. If it is already frozen again, the request    *)
+(* keeps waiting. Otherwise it drops its pin: it ends here or at another   *)
+(* rank, or meets a new freeze in progress.                                *)
 (***************************************************************************)
 LOCAL Retry(t, c) ==
     IF IsKeptFrom(t.mds, c.want) THEN AwaitThaw(t, c.dir, c.want) ELSE EndRequest(t, c.dir)
 
 RetryRequest(r) == /\ RunContext(r, "RetryRequest", Retry)
 
-(* Requests that wait for a rank that is gone start anew. *)
+(* Ends the requests that wait for the failed or stopped rank `who`. In    *)
+(* Ceph they restart.                                                      *)
 EndRequestsTo(t, who) ==
     FoldDown(EndRequest, t, {d \in DOMAIN t.mds.requests : t.mds.requests[d] = who})
 =============================================================================

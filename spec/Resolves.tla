@@ -1,15 +1,16 @@
 ------------------------------ MODULE Resolves ------------------------------
 (***************************************************************************)
-(* What a rank tells the others of its subtrees when a rank recovers       *)
-(* (MDCache). It waits for its migrations to end, since their outcome is   *)
-(* still open.                                                             *)
+(* Sending resolves (MDCache). When a rank recovers, each rank declares    *)
+(* its subtrees in an MMDSResolve. It first waits for its migrations to    *)
+(* end, since their outcome is still open. Module Resolving handles the    *)
+(* message.                                                                *)
 (***************************************************************************)
 EXTENDS Authority
 
 LOCAL Owns(m, d) == d \in Held(m) /\ AuthorityOf(m, d) = Sole(m.rank)
 
-(* What this rank owns unambiguously, with adjacent subtrees merged into   *)
-(* one.                                                                    *)
+(* The roots of the subtrees that this rank owns unambiguously, with       *)
+(* adjacent subtrees merged.                                               *)
 LOCAL ClaimRoots(m) == {d \in Held(m) : Owns(m, d) /\ (d = Root \/ ~Owns(m, Parent[d]))}
 
 LOCAL ClaimBounds(m, d) ==
@@ -22,9 +23,10 @@ LOCAL Resolve(m) ==
      ambiguousImports |-> m.ambiguousImports]
 
 (***************************************************************************)
-(* MDCache::send_subtree_resolves. A rank in resolve tells all others. Any *)
-(* other rank tells only those in resolve: survivors learn of a migration  *)
-(* by its notifies.                                                        *)
+(* Sends the resolves, or delays them during a migration                   *)
+(* (MDCache::send_subtree_resolves). A rank in resolve sends to all other  *)
+(* ranks. Any other rank sends only to the ranks in resolve, because       *)
+(* survivors learn of a migration from MExportDirNotify.                   *)
 (***************************************************************************)
 SendSubtreeResolves(t) ==
     LET m == t.mds
@@ -34,7 +36,8 @@ SendSubtreeResolves(t) ==
        THEN [t EXCEPT !.mds.recovery.resolvesPending = TRUE]
        ELSE SendAll([t EXCEPT !.mds.recovery.resolvesPending = FALSE], to, Resolve(m))
 
-(* MDCache::maybe_send_pending_resolves, at the end of a migration. *)
+(* Sends the delayed resolves at the end of a migration                    *)
+(* (MDCache::maybe_send_pending_resolves).                                 *)
 MaybeSendPendingResolves(t) ==
     Then(t, LAMBDA x : IF x.mds.recovery.resolvesPending THEN SendSubtreeResolves(x) ELSE x)
 =============================================================================

@@ -1,15 +1,15 @@
 ----------------------------- MODULE Resolving ------------------------------
 (***************************************************************************)
-(* Resolve: which rank owns what after a failure (MDCache). A recovering   *)
-(* rank learns from all others what they own, and keeps its ambiguous      *)
-(* imports that no other rank claims. A survivor learns whether the        *)
-(* exporter of an import that waits for MExportDirFinish still owns the    *)
-(* tree.                                                                   *)
+(* The recovery state resolve, which settles the owner of each subtree     *)
+(* after a failure (MDCache). A recovering rank learns the subtrees of all *)
+(* other ranks, and keeps each of its ambiguous imports that no other rank *)
+(* claims. A surviving importer that waits for MExportDirFinish learns     *)
+(* whether the exporter still owns the subtree.                            *)
 (***************************************************************************)
 EXTENDS Taking, Rejoining
 
-(* A rank in resolve keeps each ambiguous import that no other rank        *)
-(* claims.                                                                 *)
+(* Settles the ambiguous import of d at a rank in resolve: the import      *)
+(* succeeds unless another rank claims d.                                  *)
 LOCAL DisambiguateMyImport(t, d) ==
     LET m == t.mds
         bounds == m.ambiguousImports[d]
@@ -26,8 +26,8 @@ DisambiguateMyImports(t) ==
         single(m) == \A d \in Held(m) : ~IsAmbiguous(m.cache[d].dirAuth)
     IN Check(decided, single(decided.mds), "DisambiguateMyImportsAmbiguous")
 
-(* MDCache::recalc_auth_bits, trim_non_auth: drops what no subtree of this *)
-(* rank hangs on.                                                          *)
+(* Recomputes the auth bits, and drops the replicas that this rank's       *)
+(* subtrees do not need (MDCache::recalc_auth_bits, trim_non_auth).        *)
 LOCAL RecalcAuthBits(t) ==
     LET m == t.mds
         own == {d \in Held(m) : AuthorityOf(m, d)[1] = m.rank}
@@ -37,7 +37,8 @@ LOCAL RecalcAuthBits(t) ==
     IN [t EXCEPT !.mds.cache = [d \in DOMAIN @ \ gone |-> [@[d] EXCEPT !.auth = d \in own]],
                  !.mds.inodes = Drop(@, gone)]
 
-(* MDCache::maybe_resolve_finish: goes on when no resolve is missing. *)
+(* Continues the recovery once no resolve is missing                       *)
+(* (MDCache::maybe_resolve_finish).                                        *)
 MaybeResolveFinish(t) ==
     LET m == t.mds
         known == Check(t, m.ambiguousImports = Empty, "DisambiguateMyImports")
@@ -50,9 +51,9 @@ MaybeResolveFinish(t) ==
 (***************************************************************************)
 (* HandleResolve(r, p)      WHO: any rank                                  *)
 (* CEPH: MDCache::handle_resolve                                           *)
-(* Rank p declares its subtrees. A survivor aborts its import from p if p  *)
-(* claims the tree, and finishes it otherwise. It records the other claims *)
-(* of p.                                                                   *)
+(* Rank p declares its subtrees. A surviving rank aborts its ambiguous     *)
+(* import from p if p claims the subtree, and finishes the import          *)
+(* otherwise. The receiver also records the other claims of p.             *)
 (***************************************************************************)
 LOCAL Claimed(m, d, subtrees) ==
     \E base \in DOMAIN subtrees \cap Held(m) :

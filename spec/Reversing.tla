@@ -1,32 +1,33 @@
 ----------------------------- MODULE Reversing ------------------------------
 (***************************************************************************)
-(* The importer aborts, because the exporter cancels or has failed. Once   *)
-(* bystanders may know of two authorities, the importer of a failed        *)
-(* exporter has to tell them that the tree went back: the entry is         *)
-(* ABORTING, and the tree stays frozen, until every bystander has          *)
-(* acknowledged.                                                           *)
+(* The importer reverses an import, because the exporter has cancelled or  *)
+(* failed. If the exporter has failed after it may have warned the         *)
+(* bystanders, the importer must tell them that the exporter still owns    *)
+(* the subtree. The import is then ABORTING, and the subtree stays frozen, *)
+(* until every bystander has acknowledged.                                 *)
 (***************************************************************************)
 EXTENDS Cancelling, Repairing, KillPoints, Sessions
 
 Pin(t, d, pin) == Then(t, LAMBDA x : [x EXCEPT !.mds.inodes[d] = @ \cup {pin}])
 Unpin(t, d, pin) == Then(t, LAMBDA x : [x EXCEPT !.mds.inodes[d] = @ \ {pin}])
 
-(* The message belongs to the current attempt. *)
+(* Whether the message belongs to the current attempt to import d. *)
 Attempt(m, d, from, message) ==
     /\ d \in DOMAIN m.imports
     /\ m.imports[d].peer = from
     /\ m.imports[d].tid = message.tid
 
-(* Removes one importing mark from the sessions of a tree's clients. *)
+(* Removes one importing mark from the sessions of an import's clients. *)
 Unmark(t, sessions) == ReleaseSessionsOf([t EXCEPT !.mds.importing = @ - 1], DOMAIN sessions)
 
-(* The same where the import is reversed.                                  *)
+(* Removes the marks of a reversed import; the repair CloseForcedSessions  *)
+(* also closes the sessions that the import opened.                        *)
 UnmarkReversed(t, sessions) == CloseForced(Unmark(t, sessions), DOMAIN sessions)
 
 Erase(t, d) == [t EXCEPT !.mds.imports = Drop(@, {d})]
 
-(* import_remove_pins: of the root, of the bounds' inodes, and of the      *)
-(* bounds.                                                                 *)
+(* Removes the import's flags and pins from its root, its bounds and their *)
+(* inodes (import_remove_pins).                                            *)
 ImportRemovePins(t, d, bounds) ==
     LET e == t.mds.imports[d]
         strict == e.state # "PREPPING"
@@ -37,23 +38,25 @@ ImportRemovePins(t, d, bounds) ==
                    b, "IMPORTBOUND")
     IN FoldDown(drop, FoldDown(loosen, Unflag(t, d, "IMPORTING"), e.bounds), bounds)
 
-(* import_reverse_final *)
+(* Erases the import and sends delayed resolves (import_reverse_final). *)
 LOCAL ImportReverseFinal(t, d) == MaybeSendPendingResolves(Erase(t, d))
 
-(* import_reverse_discovering: in Nautilus it does not send a pending      *)
-(* resolve.                                                                *)
+(* Reverses an import in DISCOVERING (import_reverse_discovering).         *)
+(* Nautilus does not send delayed resolves here.                           *)
 ImportReverseDiscovering(t, d) ==
     IF SendPendingResolves THEN ImportReverseFinal(t, d) ELSE Erase(t, d)
 
-(* import_reverse_discovered: nor does this. *)
+(* Reverses an import in DISCOVERED (import_reverse_discovered). Nautilus  *)
+(* does not send delayed resolves here.                                    *)
 ImportReverseDiscovered(t, d) == ImportReverseDiscovering(Unpin(t, d, "IMPORTING"), d)
 
-(* import_reverse_prepping *)
+(* Reverses an import in PREPPING (import_reverse_prepping). *)
 ImportReversePrepping(t, d) ==
     LET bounds == t.mds.imports[d].bounds \cap Held(t.mds)
     IN ImportReverseFinal(ImportRemovePins(t, d, bounds), d)
 
-(* import_reverse_unfreeze: every bystander has acknowledged. *)
+(* Unfreezes the subtree and ends the import, once no bystander's ack is   *)
+(* missing (import_reverse_unfreeze).                                      *)
 ImportReverseUnfreeze(t, d) ==
     LET checked == Check(t, ~t.mds.cache[d].auth, "ImportReverseUnfreezeAuth")
         thawed == UnfreezeTree(DiscardDelayedExpire(checked, d), d)
@@ -62,8 +65,8 @@ ImportReverseUnfreeze(t, d) ==
     IN ImportReverseFinal(merged, d)
 
 ---------------------------------------------------------------------------
-(* import_notify_abort: tells the bystanders. A bystander that is down     *)
-(* need not acknowledge.                                                   *)
+(* Notifies the bystanders of the abort (import_notify_abort). A bystander *)
+(* that is down need not acknowledge.                                      *)
 ImportNotifyAbort(t, d, bounds) ==
     LET m == t.mds
         e == m.imports[d]
@@ -75,7 +78,7 @@ ImportNotifyAbort(t, d, bounds) ==
 LOCAL Aborting(e) ==
     [state |-> "ABORTING", peer |-> e.peer, tid |-> e.tid, bounds |-> e.bounds, bystanders |-> e.bystanders]
 
-(* From PREPPED, when nothing has been decoded yet. *)
+(* Reverses an import in PREPPED, before any data have been decoded. *)
 ImportReversePrepped(t, d) ==
     LET bounds == Bounds(t.mds, d)
         unpinned == ImportRemovePins(t, d, bounds)
@@ -83,7 +86,7 @@ ImportReversePrepped(t, d) ==
         aborting == Then(theirs, LAMBDA x : [x EXCEPT !.mds.imports[d] = Aborting(@)])
     IN KillAt(ImportNotifyAbort(aborting, d, bounds), "ImportAborting")
 
-(* CDir::abort_import: the tree's dirfrags become replicas again. *)
+(* Turns the imported dirfrags back into replicas (CDir::abort_import). *)
 LOCAL AbortImport(t, d) ==
     LET cache == t.mds.cache
         tree == Region(t.mds, d)
@@ -91,11 +94,12 @@ LOCAL AbortImport(t, d) ==
     IN [t EXCEPT !.mds.cache = [x \in DOMAIN cache |-> IF x \in tree THEN replica(x) ELSE cache[x]]]
 
 (***************************************************************************)
-(* import_reverse, from LOGGINGSTART: the exporter has failed before it    *)
-(* learned that this rank has the tree, so the exporter still owns it. The *)
-(* journal records that. The dirfrags can be trimmed from now on. In       *)
-(* Nautilus an acknowledged import never releases its sessions here, since *)
-(* the code that would do so tests the state after it has become ABORTING. *)
+(* Reverses an import in LOGGINGSTART or ACKING (import_reverse). The      *)
+(* exporter failed before it journaled the export, so it still owns the    *)
+(* subtree. The importer journals the failure, after which the dirfrags    *)
+(* can be trimmed. In Nautilus an acknowledged import never releases its   *)
+(* sessions here, since the code that would do so tests the phase after it *)
+(* has become ABORTING.                                                    *)
 (***************************************************************************)
 ImportReverse(t, d) ==
     LET bounds == Bounds(t.mds, d)
@@ -118,8 +122,7 @@ ImportReverse(t, d) ==
 (* CEPH: handle_export_cancel                                              *)
 (* The exporter has cancelled, and the importer drops its import. In       *)
 (* Nautilus the handler compares neither the sender nor the attempt, and   *)
-(* asserts that there is an import. The exporter itself tells the          *)
-(* bystanders.                                                             *)
+(* asserts that the import exists. The exporter notifies the bystanders.   *)
 (***************************************************************************)
 LOCAL CancelPrepped(t, d) ==
     LET e == t.mds.imports[d]

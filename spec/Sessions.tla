@@ -1,8 +1,10 @@
 ------------------------------ MODULE Sessions ------------------------------
 (***************************************************************************)
-(* A rank and its clients: sessions, and the caps that clients have on the *)
-(* file in a dirfrag. Of a cap the model keeps its number, and how often   *)
-(* it was sent and has migrated.                                           *)
+(* A rank's client sessions and caps. Each dirfrag stands for one file on  *)
+(* which clients may have caps. A cap has an id (capId), and counts how    *)
+(* often it was sent (seq) and how often it has migrated (mseq). An import *)
+(* marks the sessions of its clients as importing, which keeps them from   *)
+(* being closed.                                                           *)
 (***************************************************************************)
 EXTENDS Network, Journal, Repairing
 
@@ -17,7 +19,7 @@ Blacklist(m) == OptionalField(m.sessionMap, "blacklist", {})
 
 CapsOn(m, d) == IF d \in DOMAIN m.sessionMap.caps THEN m.sessionMap.caps[d] ELSE Empty
 
-(* The clients with a cap in S. *)
+(* The clients with a cap in one of the dirfrags S. *)
 ClientsIn(m, S) == UNION {DOMAIN CapsOn(m, d) : d \in S}
 
 LOCAL WithSession(t, c, session) ==
@@ -37,20 +39,20 @@ TellClient(t, c, message) ==
                   ELSE [x EXCEPT !.mds.sessionMap.sessions[c].outbox = Append(@, message)]
     IN Then(t, say)
 
-(* Sends it on the client's connection, with or without a session. *)
+(* Sends a message on the client's connection, with or without a session. *)
 Announce(t, c, message) ==
     Then(t, LAMBDA x : [x EXCEPT !.calls = Append(@, [client |-> c, message |-> message])])
 
-(* Sends or queues a message about a cap, which the session counts. *)
+(* Sends or queues a cap message, and counts it in the session's pushSeq. *)
 TellCounted(t, c, message) ==
     IF ~HasSession(t.mds, c) THEN t
     ELSE TellClient([t EXCEPT !.mds.sessionMap.sessions[c].pushSeq = @ + 1], c, message)
 
-(* A message to the client waits for its connection, or its session is     *)
-(* closing.                                                                *)
+(* Whether a message is queued until client c connects, or its session is  *)
+(* being killed.                                                           *)
 IsToldLater(m, c) == HasSession(m, c) /\ (Sessions(m)[c].outbox # <<>> \/ Sessions(m)[c].state = "killing")
 
-(* The client has connected and gets the queued messages. *)
+(* Marks the client as connected, and sends it the queued messages. *)
 Accept(t, c) ==
     LET outbox == Sessions(t.mds)[c].outbox
         connected == [t EXCEPT !.mds.sessionMap.sessions[c].connected = TRUE,
@@ -60,9 +62,10 @@ Accept(t, c) ==
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
-(* Server::flush_client_sessions: asks each client with an open and        *)
-(* connected session to acknowledge everything sent to it before. The      *)
-(* flush ends when the last one has answered or lost its session.          *)
+(* Asks client c to acknowledge all messages sent to it so far             *)
+(* (Server::flush_client_sessions). An export asks each client with an     *)
+(* open and connected session. Its flush ends when the last client has     *)
+(* answered or lost its session.                                           *)
 (***************************************************************************)
 FlushSession(t, c, d, tid) ==
     LET session == Sessions(t.mds)[c]
@@ -70,8 +73,9 @@ FlushSession(t, c, d, tid) ==
                        @ \cup {[seq |-> session.pushSeq, dir |-> d, tid |-> tid]}]
     IN TellClient(waiting, c, [type |-> "FlushMsg", seq |-> session.pushSeq])
 
-(* The exporter of a tree has sent the client here, so it will connect.    *)
-(* The sender of a cap from a replica may fail before it does that.        *)
+(* Whether a CapImport from a subtree migration is queued for the client.  *)
+(* The exporter has then directed the client here, so it will connect. A   *)
+(* replica holder that exports a cap may fail before it does the same.     *)
 LOCAL QueuesImport(session) ==
     \E i \in DOMAIN session.outbox : session.outbox[i].type = "CapImport" /\ ~session.outbox[i].release
 
@@ -87,12 +91,12 @@ LOCAL FinishFlush(t, c, seq) ==
         heard == {f \in over : ~owed(f)}
     IN [left EXCEPT !.mds.flushes = @ \cup {[dir |-> f.dir, tid |-> f.tid] : f \in heard}]
 
-(* The session is no longer open, so no flush waits for it. *)
+(* Moves a session out of the state open, so that no flush waits for it. *)
 LOCAL Leave(t, c, state) ==
     LET flushed == FinishFlush(t, c, Sessions(t.mds)[c].pushSeq)
     IN WithSession(flushed, c, Enter(Sessions(flushed.mds)[c], state))
 
-(* Server::journal_close_session *)
+(* Journals the end of a session (Server::journal_close_session). *)
 LogEnd(t, c, state) ==
     LET left == Leave(t, c, state)
     IN Submit(left, [kind |-> "ESession", client |-> c, open |-> FALSE,
@@ -100,11 +104,11 @@ LogEnd(t, c, state) ==
 
 ---------------------------------------------------------------------------
 (***************************************************************************)
-(* Server::prepare_force_open_sessions: opens sessions for the clients of  *)
-(* arriving caps, and marks them as importing. Records the sequence number *)
-(* that the session's state must have when this is durable, or 0 for a     *)
-(* session that was open or opening already. It passes over blacklisted    *)
-(* clients.                                                                *)
+(* PrepareForceOpenSessions opens sessions for the clients of arriving     *)
+(* caps, and marks them as importing; it skips blacklisted clients         *)
+(* (Server::prepare_force_open_sessions). Expected gives the stateSeq that *)
+(* each session must have when the journal entry is durable, or 0 for a    *)
+(* session that was already open or opening.                               *)
 (***************************************************************************)
 LOCAL Opens == {"opening", "open", "stale"}
 
@@ -118,11 +122,12 @@ PrepareForceOpenSessions(t, S) ==
         prepare(x, c) == WithSession(x, c, [open(Known(x.mds, c)) EXCEPT !.importing = @ + 1])
     IN FoldClients(prepare, t, S \ Blacklist(t.mds))
 
-(* Server::kill_session ends no other session. *)
+(* Whether Server::kill_session would end the session of client c. *)
 IsKillable(m, c) == HasSession(m, c) /\ Sessions(m)[c].state \in Opens /\ Sessions(m)[c].importing = 0
 
-(* Ends a session that only its marks have kept. In Nautilus nothing       *)
-(* follows when the last mark is removed.                                  *)
+(* Ends a session that only its importing marks have kept open (repairs    *)
+(* KillBlacklisted and DeferClose). Nautilus does nothing when the last    *)
+(* mark is removed.                                                        *)
 LOCAL EndSpared(t, c) ==
     IF ~IsKillable(t.mds, c) THEN t
     ELSE IF KillBlacklisted /\ c \in Blacklist(t.mds) THEN LogEnd(t, c, "killing")
@@ -130,12 +135,14 @@ LOCAL EndSpared(t, c) ==
     THEN LogEnd([t EXCEPT !.mds.sessionMap.sessions[c] = Drop(@, {"closeDeferred"})], c, "closing")
     ELSE t
 
-(* Session::dec_importing *)
+(* Removes one importing mark from the session of each client in S         *)
+(* (Session::dec_importing).                                               *)
 ReleaseSessionsOf(t, S) ==
     LET release(x, c) == EndSpared([x EXCEPT !.mds.sessionMap.sessions[c].importing = @ - 1], c)
     IN FoldClients(release, t, {c \in S : HasSession(t.mds, c)})
 
-(* Server::finish_force_open_sessions, with what was recorded. *)
+(* Opens the sessions whose stateSeq is still as expected                  *)
+(* (Server::finish_force_open_sessions).                                   *)
 FinishForceOpenSessions(t, expected) ==
     LET finish(x, c) ==
             LET session == Sessions(x.mds)[c]
@@ -146,22 +153,24 @@ FinishForceOpenSessions(t, expected) ==
         next(x, c) == Then(x, LAMBDA y : finish(y, c))
     IN FoldClients(next, t, DOMAIN expected)
 
-(* The same, and removes the marks from the sessions. *)
+(* Finishes opening the sessions, and removes their importing marks. *)
 OpenedByForce(t, expected) ==
     ReleaseSessionsOf(FinishForceOpenSessions(t, expected), DOMAIN expected)
 
 ---------------------------------------------------------------------------
-(* Caps: what the exporter sends with the data, what the importer answers, *)
-(* and which clients are told.                                             *)
+(* The migration of caps: the exporter sends them with the data, the       *)
+(* importer answers with its new caps, and both notify the clients.        *)
 
-(* Capability::Export of each cap in S. *)
+(* The caps on the dirfrags S, as the exporter sends them                  *)
+(* (Capability::Export).                                                   *)
 ExportedCaps(m, S) ==
     LET exported(cap) == [capId |-> cap.capId, seq |-> cap.seq, mseq |-> cap.mseq + 1,
                           instance |-> m.incarnation]
         on(d) == CapsOn(m, d)
     IN [d \in {d \in S : on(d) # Empty} |-> [c \in DOMAIN on(d) |-> exported(on(d)[c])]]
 
-(* decode_import_inode_caps: pins the inodes while their caps arrive. *)
+(* Pins the inodes whose caps are being imported                           *)
+(* (decode_import_inode_caps).                                             *)
 PinImportingCaps(t, S) ==
     LET count(pins, d) == IF d \in DOMAIN pins THEN pins[d] ELSE 0
         pin(x, d) == [x EXCEPT !.mds.sessionMap.importingCaps = Put(@, d, count(@, d) + 1)]
@@ -172,16 +181,15 @@ UnpinImportingCaps(t, S) ==
                             IF @[d] = 1 THEN Drop(@, {d}) ELSE [@ EXCEPT ![d] = @ - 1]]
     IN FoldDown(unpin, t, S)
 
-(* The caps of those clients for which sessions were opened. *)
+(* The exported caps of the clients for which sessions were opened. *)
 Admitted(exports, sessions) ==
     [d \in DOMAIN exports |-> Drop(exports[d], DOMAIN exports[d] \ DOMAIN sessions)]
 
-(* What the former issuer is told of a client without a session here. *)
+(* The reply to a cap's former issuer if the client has no session here. *)
 NoImportedCap(m) == [capId |-> 0, issueSeq |-> 0, mseq |-> 0, instance |-> m.incarnation]
 
-(* finish_import_inode_caps, when the import is durable: issues a cap to   *)
-(* each client that has none here. A client that has one keeps it as it    *)
-(* is.                                                                     *)
+(* Issues a cap to each client that has none here, once the import is      *)
+(* durable (finish_import_inode_caps). An existing cap stays unchanged.    *)
 AddImportedCaps(t, exports) ==
     LET cap(x) == [capId |-> x.mds.sessionMap.lastCapId + 1, seq |-> 0, mseq |-> 0, importing |-> TRUE]
         one(x, d, c) ==
@@ -196,8 +204,8 @@ ImportedCaps(m, exports, sessions) ==
     IN [d \in DOMAIN exports |->
            [c \in DOMAIN exports[d] |-> IF c \in DOMAIN sessions THEN imported(d, c) ELSE NoImportedCap(m)]]
 
-(* import_finish: the caps are this rank's, and it tells the clients which *)
-(* rank had issued them.                                                   *)
+(* Takes over the imported caps, and tells the clients which rank had      *)
+(* issued them (import_finish).                                            *)
 FinishImportedCaps(t, from, exports) ==
     LET peer(e) == [capId |-> e.capId, seq |-> e.seq, mseq |-> e.mseq - 1, rank |-> from,
                     instance |-> e.instance]
@@ -212,16 +220,16 @@ FinishImportedCaps(t, from, exports) ==
         in(x, d) == LET next(y, c) == one(y, d, c) IN FoldClients(next, x, DOMAIN exports[d])
     IN FoldDown(in, t, DOMAIN exports)
 
-(* The release of caps that import_reverse would do, were it reachable     *)
-(* there.                                                                  *)
+(* Removes the caps of a reversed import. import_reverse has this code,    *)
+(* but Nautilus never reaches it.                                          *)
 RemoveImportingCaps(t, exports) ==
     LET kept(d) == LET caps == CapsOn(t.mds, d)
                    IN Drop(caps, {c \in DOMAIN exports[d] \cap DOMAIN caps : caps[c].importing})
         in(x, d) == WithCaps(x, d, kept(d))
     IN FoldDown(in, t, DOMAIN exports)
 
-(* finish_export_inode_caps: tells the clients which rank has their caps   *)
-(* now.                                                                    *)
+(* Tells the clients which rank has imported their caps, and removes the   *)
+(* caps here (finish_export_inode_caps).                                   *)
 FinishExportInodeCaps(t, d, to, imported) ==
     LET caps == CapsOn(t.mds, d)
         given == IF d \in DOMAIN imported THEN imported[d] ELSE Empty
@@ -235,7 +243,8 @@ FinishExportInodeCaps(t, d, to, imported) ==
     IN WithCaps(FoldClients(tell, t, DOMAIN caps), d, Empty)
 
 ---------------------------------------------------------------------------
-(* Takes the next message from a client. *)
+(* Rank r handles the next message from client c, if the message has one   *)
+(* of `types` and the rank is in one of `states`.                          *)
 
 ReceiveCall(r, c, types, states, Handle(_, _, _)) ==
     /\ calls[c][r].up # <<>>
@@ -249,11 +258,11 @@ ReceiveCall(r, c, types, states, Handle(_, _, _)) ==
 (***************************************************************************)
 (* HandleClientSession(r, c)      WHO: any rank                            *)
 (* CEPH: Server::handle_client_session                                     *)
-(* The client opens a session, which the rank ignores if there is one      *)
-(* already or if it is stopping, and refuses to a blacklisted client. Or   *)
-(* the client acknowledges a flush. Or it closes its session, which the    *)
-(* rank ignores if an import marks the session, or if the client has not   *)
-(* seen every message about a cap.                                         *)
+(* The client opens a session, acknowledges a flush, or closes its         *)
+(* session. The rank ignores an open request if the session exists or the  *)
+(* rank is stopping, and refuses it to a blacklisted client. It ignores a  *)
+(* close request if an import marks the session, or if the client has not  *)
+(* seen every cap message.                                                 *)
 (***************************************************************************)
 LOCAL OpenSession(t, c) ==
     LET opening == WithSession(t, c, [Enter(Known(t.mds, c), "opening") EXCEPT !.connected = TRUE])
@@ -284,9 +293,9 @@ HandleClientSession(r, c) ==
 (***************************************************************************)
 (* HandleAccept(r, c)      WHO: any rank                                   *)
 (* CEPH: MDSDaemon::ms_handle_accept                                       *)
-(* The client has a new connection. A flush sent on the old one is lost,   *)
-(* and Nautilus does not repeat it. A client without a session is unknown. *)
-(* The connection wakes an import that waits for any client.               *)
+(* The client has a new connection. A flush request sent on the old        *)
+(* connection is lost, and Nautilus does not repeat it. A connection of a  *)
+(* client without a session wakes any import that waits for a client.      *)
 (***************************************************************************)
 LOCAL FlushAgain(t, c) ==
     LET seqs == {f.seq : f \in Sessions(t.mds)[c].flushes}
@@ -304,8 +313,8 @@ HandleAccept(r, c) == /\ ReceiveCall(r, c, {"Accept"}, Serving, HandleConnection
 (***************************************************************************)
 (* FindIdleSessions(r, c)      WHO: any rank                               *)
 (* CEPH: Server::find_idle_sessions                                        *)
-(* The client is gone and its lease has expired. No flush waits for it any *)
-(* longer.                                                                 *)
+(* The client is gone and its lease has expired. The session becomes       *)
+(* stale, and flushes stop waiting for it.                                 *)
 (***************************************************************************)
 MayFindIdle(m, c) == HasSession(m, c) /\ Sessions(m)[c].state = "open"
 
@@ -318,8 +327,8 @@ FindIdleSessions(r, c) ==
 
 (***************************************************************************)
 (* KillSession(r, c)      WHO: any rank      CEPH: Server::kill_session    *)
-(* The client of a stale session does not return, and the rank logs the    *)
-(* session's end, unless the session is marked as importing.               *)
+(* The client of a stale session does not return. The rank journals the    *)
+(* end of the session, unless the session is marked as importing.          *)
 (***************************************************************************)
 MayKill(m, c) == HasSession(m, c) /\ Sessions(m)[c].state = "stale" /\ Sessions(m)[c].importing = 0
 
@@ -329,15 +338,16 @@ KillSession(r, c) ==
     /\ Act(r, LogEnd(Begin(mds[r]), c, "killing"))
     /\ UNCHANGED budget
 
-(* Server::terminate_sessions, of a stopping rank. It ignores the          *)
-(* importing marks.                                                        *)
+(* Closes all sessions of a stopping rank, regardless of importing marks   *)
+(* (Server::terminate_sessions).                                           *)
 TerminateSessions(t) ==
     LET terminate(x, c) == LogEnd(x, c, "closing")
     IN FoldClients(terminate, t, {c \in DOMAIN Sessions(t.mds) : Sessions(t.mds)[c].state \in Opens})
 
-(* An import that is reversed has opened sessions for clients that never   *)
-(* hear of them. In Nautilus these stay open, and when they have been idle *)
-(* for minutes the rank evicts the clients (Server::find_idle_sessions).   *)
+(* Closes the sessions that a reversed import has opened, and of which the *)
+(* clients never learn (repair CloseForcedSessions). In Nautilus they stay *)
+(* open, and after minutes of idleness the rank evicts the clients         *)
+(* (Server::find_idle_sessions).                                           *)
 CloseForced(t, S) ==
     LET unheard(m, c) ==
             /\ HasSession(m, c) /\ Sessions(m)[c].state = "open"
@@ -349,8 +359,8 @@ CloseForced(t, S) ==
 (***************************************************************************)
 (* SessionLogged(r)      WHO: any rank      CEPH: Server::_session_logged  *)
 (* The opening or the end of a session is durable. If the session's state  *)
-(* has changed since, nothing follows. Otherwise it is open, or removed    *)
-(* with all its caps.                                                      *)
+(* has changed since the entry was submitted, nothing happens. Otherwise   *)
+(* the session opens, or is removed with all its caps.                     *)
 (***************************************************************************)
 LOCAL RemoveSession(t, c) ==
     LET dirs == {d \in DOMAIN t.mds.sessionMap.caps : c \in DOMAIN t.mds.sessionMap.caps[d]}

@@ -1,68 +1,72 @@
 ------------------------------- MODULE Shapes -------------------------------
 (***************************************************************************)
-(* Topologies: the directory tree of a model, the placement of its         *)
-(* dirfrags in the initial state, and the exports that may be requested. A *)
-(* .cfg file can hold numbers and strings but no records, so a model names *)
-(* a topology of this module, `Shape = "one"`, or an operator of a module  *)
-(* beside it, `Shape <- MyShape`; see Topology.                            *)
+(* Topologies. A topology is the directory tree of a model, the initial    *)
+(* placement of its dirfrags, and the exports that may be requested. A     *)
+(* .cfg file cannot hold records, so a model either names a topology of    *)
+(* this module, `Shape = "one"`, or an operator of a module beside the     *)
+(* .cfg file, `Shape <- MyShape`; see Topology. A topology has these       *)
+(* fields:                                                                 *)
 (*                                                                         *)
+(* ranks        the number of ranks                                        *)
 (* parent       dirfrag -> the dirfrag that contains it; "" for the root   *)
 (* owner        subtree root -> the rank that owns it                      *)
-(* holds        rank -> the replicas it holds in addition to the path to   *)
-(*              its own subtrees                                           *)
-(* exports      the exports that the balancer may request: <<from, dir,    *)
-(*              to>>                                                       *)
-(* caps         dirfrags in which clients that the model does not name     *)
-(*              have caps                                                  *)
-(* clients      client -> the dirfrags on whose file it has a cap; further *)
-(*              ranks with which it has a session; and, by rank, the       *)
-(*              dirfrags on whose file that rank has issued a cap though   *)
-(*              it holds only a replica                                    *)
-(* untargeted   pairs <<from, to>> that the first map does not list as     *)
+(* holds        rank -> the replicas that it holds in addition to the      *)
+(*              paths to its own subtrees                                  *)
+(* exports      the exports that the balancer may request, each as         *)
+(*              <<from, dir, to>>                                          *)
+(* caps         the dirfrags in which anonymous clients have caps; the     *)
+(*              model keeps no state for these clients                     *)
+(* clients      client -> a record of: caps, the dirfrags on whose file it *)
+(*              has a cap from the owner; ranks, further ranks with which  *)
+(*              it has a session; elsewhere, rank -> the dirfrags on whose *)
+(*              file that rank has issued it a cap as a replica holder     *)
+(* untargeted   the pairs <<from, to>> that the first map does not list as *)
 (*              export targets                                             *)
-(* uncommitted  dirfrags whose inode has no committed parent dentry yet    *)
-(* requests     <<r, d, x>>: requests of clients at r that work in d and   *)
-(*              need a pin in x, which another rank owns or which freezes  *)
-(*              at r                                                       *)
-(* settings     the administrator's settings: export pins, as directory -> *)
-(*              rank; whether an export first makes a subtree of its own   *)
-(*              (mds_thrash_exports); whether a freeze can become stale    *)
-(*              (mds_freeze_tree_timeout); whether the data of a tree wait *)
-(*              until a client connects (mds_inject_migrator_session_race) *)
-(*              and whether the monitor can leave a rank unanswered for so *)
-(*              long that it puts messages aside: then it is laggy. Also   *)
-(*              whether clients rename and remove directories, and these   *)
-(*              split and merge, where no export locks them; and the       *)
-(*              directories on whose inode a client leaves the revocation  *)
-(*              of a cap unanswered. What a topology leaves out is as in   *)
-(*              NoSettings                                                 *)
-(* sizing       the size of each dirfrag without its nested dirfrags, the  *)
-(*              size from which a tree is split, and the other values of   *)
-(*              that limit                                                 *)
+(* uncommitted  the dirfrags whose parent dentry is not committed yet      *)
+(* requests     <<r, d, x>>: a client request at r may work in d and need  *)
+(*              an auth pin in x, which another rank owns or r freezes     *)
+(* sizing       size, dirfrag -> its size without nested dirfrags;         *)
+(*              maxSize, the size at which an export is split; resizes,    *)
+(*              the other values that this limit may take                  *)
+(* settings     a record of the following; NoSettings has the defaults     *)
+(*   exportPins         directory -> the rank to which it is pinned        *)
+(*   thrashExports      whether an export first makes its root a subtree   *)
+(*                      root (mds_thrash_exports)                          *)
+(*   staleFreezes       whether a freeze can time out                      *)
+(*                      (mds_freeze_tree_timeout)                          *)
+(*   injectSessionRace  whether imported data wait until a client connects *)
+(*                      (mds_inject_migrator_session_race)                 *)
+(*   laggy              whether the monitor can leave a rank unanswered    *)
+(*                      for so long that the rank defers messages          *)
+(*   renames            whether directories that no export locks can be    *)
+(*                      renamed, removed, split and merged                 *)
+(*   unanswered         the directories on whose inode a client never      *)
+(*                      answers the revocation of a cap                    *)
 (*                                                                         *)
-(* A test compares the kernel's table of the same name with this one.      *)
+(* A test compares this module with the kernel's class Shapes.             *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
-(* Nothing is set. *)
+(* The default settings. *)
 NoSettings == [exportPins |-> <<>>, thrashExports |-> FALSE, staleFreezes |-> TRUE,
                injectSessionRace |-> FALSE, laggy |-> FALSE, renames |-> FALSE, unanswered |-> {}]
 
-(* Sizes do not matter: every export takes the whole tree at once. *)
+(* A topology without clients, settings or sizes, in which no export is    *)
+(* split.                                                                  *)
 LOCAL Plain(ranks, parent, owner, holds, exports) ==
     [ranks |-> ranks, parent |-> parent, owner |-> owner, holds |-> holds, exports |-> exports,
      caps |-> {}, clients |-> <<>>, untargeted |-> {}, uncommitted |-> {},
      requests |-> {}, settings |-> NoSettings,
      sizing |-> [size |-> [d \in DOMAIN parent |-> 0], maxSize |-> 1, resizes |-> {}]]
 
-(* A topology by the paths of its directories, as in                       *)
+(* Builds a topology from the paths of its directories. For example, in    *)
 (*                                                                         *)
 (*   Topology(3, {"/", "/home", "/home/ann"},                              *)
 (*            "/" :> 0 @@ "/home/ann" :> 2, {<<0, "/home", 1>>})           *)
 (*                                                                         *)
-(* where rank 2 owns /home/ann, rank 0 the rest, and the balancer may      *)
-(* request an export of /home to rank 1. What else a topology has can be   *)
-(* changed: [Topology(...) EXCEPT !.caps = {"/home"}].                     *)
+(* rank 2 owns /home/ann, rank 0 owns the rest, and the balancer may       *)
+(* request an export of /home to rank 1. Set other fields with EXCEPT:     *)
+(* [Topology(...) EXCEPT !.caps = {"/home"}].                              *)
 Topology(ranks, paths, owner, exports) ==
     LET inside(d, x) == \/ x = "/" /\ d # "/"
                         \/ Len(x) < Len(d) /\ SubSeq(d, 1, Len(x) + 1) = x \o "/"
@@ -75,7 +79,8 @@ Topology(ranks, paths, owner, exports) ==
 (* name of one letter and an inode without caps.                           *)
 LOCAL Weigh(n) == 800 + n * 1001
 
-(* The same topology, with this many dentries in each dirfrag. *)
+(* Adds sizes to a topology. `dentries` gives the number of dentries in    *)
+(* each dirfrag.                                                           *)
 LOCAL Sized(shape, dentries, maxSize, resizes) ==
     [shape EXCEPT !.sizing = [size |-> [d \in DOMAIN shape.parent |-> Weigh(dentries[d])],
                               maxSize |-> maxSize, resizes |-> resizes]]
@@ -102,8 +107,8 @@ LOCAL DeepFork ==
     [d \in {"/", "/a", "/a/b", "/a/b/c", "/a/c"} |->
         CASE d = "/" -> "" [] d = "/a" -> "/" [] d = "/a/b/c" -> "/a/b" [] OTHER -> "/a"]
 
-(* One dentry for each directory, and one file where there is no           *)
-(* directory.                                                              *)
+(* The number of dentries in each dirfrag: one for each subdirectory, or   *)
+(* one file if there is no subdirectory.                                   *)
 LOCAL Dentries(parent) ==
     LET inside(d) == {x \in DOMAIN parent : parent[x] = d}
     IN [d \in DOMAIN parent |-> IF inside(d) = {} THEN 1 ELSE Cardinality(inside(d))]
@@ -114,18 +119,19 @@ LOCAL Nobody2 == [r \in 0..1 |-> {}]
 LOCAL Nobody3 == [r \in 0..2 |-> {}]
 LOCAL Nobody4 == [r \in 0..3 |-> {}]
 
-(* The ranks in S hold a replica of /a. *)
+(* A value of `holds` in which the ranks in S hold a replica of /a. *)
 LOCAL Replicas(ranks, S) == [r \in 0..(ranks - 1) |-> IF r \in S THEN {"/a"} ELSE {}]
 
-(* Two ranks export trees to each other while requests work in both trees. *)
+(* Two ranks export subtrees to each other while requests work in both     *)
+(* subtrees.                                                               *)
 LOCAL Crossing ==
     [Plain(2, Pair, [d \in {"/", "/b"} |-> IF d = "/" THEN 0 ELSE 1], Replicas(2, {1}),
            {<<0, "/a", 1>>, <<1, "/b", 0>>}) EXCEPT
         !.requests = {<<0, "/a", "/b">>, <<1, "/b", "/a">>}]
 
-(* A rank exports a tree, imports the tree around it and is to export      *)
-(* that, while a request that works in the inner tree needs a pin in the   *)
-(* outer one.                                                              *)
+(* A rank exports a subtree, imports the enclosing subtree and then        *)
+(* exports that, while a request that works in the inner subtree needs an  *)
+(* auth pin in the outer subtree.                                          *)
 LOCAL Around ==
     [Plain(2, Chain, [d \in {"/", "/a/b"} |-> IF d = "/" THEN 0 ELSE 1], Nobody2,
            {<<1, "/a/b", 0>>, <<0, "/a", 1>>, <<1, "/a", 0>>}) EXCEPT
@@ -134,14 +140,15 @@ LOCAL Around ==
 LOCAL AwayAt(r) == [d \in {"/", "/a"} |-> IF d = "/" THEN 0 ELSE r]
 LOCAL BoundAt(r) == [d \in {"/", "/a/b"} |-> IF d = "/" THEN 0 ELSE r]
 
-(* Each dirfrag is a subtree of its own. *)
+(* A value of `owner` in which each dirfrag is a subtree root. *)
 LOCAL ApartAt(r, q) == [d \in {"/", "/a", "/a/b"} |-> CASE d = "/" -> 0 [] d = "/a" -> r [] OTHER -> q]
 
 LOCAL Holding(dirs, ranks, elsewhere) == [caps |-> dirs, ranks |-> ranks, elsewhere |-> elsewhere]
 LOCAL Holds1(dirs) == [c \in {"c1"} |-> Holding(dirs, {}, <<>>)]
 LOCAL Holds2(dirs) == [c \in {"c1", "c2"} |-> Holding(dirs, {}, <<>>)]
 
-(* A cap on the file in /a, issued by each of the ranks in S. *)
+(* A value of `elsewhere` in which each rank in S has issued a cap on the  *)
+(* file in /a.                                                             *)
 LOCAL From(S) == [r \in S |-> {"/a"}]
 
 Shapes ==

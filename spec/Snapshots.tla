@@ -1,9 +1,9 @@
 ------------------------------ MODULE Snapshots -----------------------------
 (***************************************************************************)
-(* The news of a snapshot goes to all ranks, not only to the holders of a  *)
-(* replica. A migration warns only those, and waits for their answers; so  *)
-(* it can overtake the news on its way to any other rank. The model keeps  *)
-(* nothing of the snapshot itself.                                         *)
+(* Snapshot updates. MMDSSnapUpdate goes to all ranks, not only to replica *)
+(* holders. A migration warns and waits for replica holders only, so it    *)
+(* can overtake an update that is in flight to any other rank. The model   *)
+(* keeps no state for the snapshot itself.                                 *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Repairing
 
@@ -12,8 +12,9 @@ LOCAL HasInodeAuthBit(m, d) == d # Root /\ d \in DOMAIN m.inodes /\ m.cache[Pare
 (***************************************************************************)
 (* SendSnapUpdate(r, d)      WHO: authority of an inode                    *)
 (* CEPH: MDCache::send_snap_update                                         *)
-(* A snapshot of d is durable. The rank tells every other rank that is in  *)
-(* resolve or further. The request has a pin, so the inode is not frozen.  *)
+(* A snapshot of d is durable. The rank notifies every other rank that has *)
+(* reached resolve. The request holds an auth pin, so the inode is not     *)
+(* frozen.                                                                 *)
 (***************************************************************************)
 SendSnapUpdate(r, d) ==
     LET m == mds[r]
@@ -27,8 +28,8 @@ SendSnapUpdate(r, d) ==
 (***************************************************************************)
 (* HandleSnapUpdate(r, p)      WHO: any rank                               *)
 (* CEPH: MDCache::handle_snap_update                                       *)
-(* The rank updates the inode if it has it. In Nautilus it asserts that    *)
-(* this is a replica.                                                      *)
+(* The rank updates the inode if it is cached. Nautilus asserts that the   *)
+(* inode is a replica.                                                     *)
 (***************************************************************************)
 LOCAL HandleUpdate(t, from, message) ==
     Check(t, IgnoreLateSnapUpdate \/ ~HasInodeAuthBit(t.mds, message.dir), "HandleSnapUpdateAuth")

@@ -1,30 +1,33 @@
 ----------------------------- MODULE Splitting ------------------------------
 (***************************************************************************)
-(* How much of a tree an export takes: all of it; or some of its nested    *)
-(* dirfrags, if the tree is too large or a part of it is being exported    *)
-(* already.                                                                *)
+(* Splitting an export. An export takes the whole subtree, or only some of *)
+(* its nested dirfrags if the subtree is too large or a part of it is      *)
+(* already being exported.                                                 *)
 (***************************************************************************)
 EXTENDS Authority
 
 (* The size of d without its nested dirfrags. *)
 LOCAL Size(d) == Tree.sizing.size[d]
 
-(* CInode::get_nested_dirfrags, of all directories in d. *)
+(* The cached dirfrags directly below d that are not subtree roots         *)
+(* (CInode::get_nested_dirfrags, for each directory in d).                 *)
 Nested(m, d) == {x \in Held(m) : Parent[x] = d /\ ~IsSubtreeRoot(m, x)}
 
 LOCAL Busy(m, d) == "EXPORTING" \in m.cache[d].state
 
 (***************************************************************************)
-(* Searches d and its nested dirfrags, depth first.                        *)
-(*   found, skipped  the sizes, without nested dirfrags, of the searched   *)
-(*                   dirfrags with nothing busy in them, and of the others *)
-(*   results         the parts below the latter, each to be exported on    *)
-(*                   its own                                               *)
-(*   stopped         whether the search has found enough                   *)
-(*   complete        whether nothing in d is busy                          *)
-(*   parts           the largest complete trees in d; once stopped, also   *)
-(*                   those between d and the end of the search             *)
-(*   size            the size of d with its parts                          *)
+(* Searches d and its nested dirfrags, depth first. A dirfrag is busy if   *)
+(* it is being exported, and complete if nothing in it is busy. The search *)
+(* state s has these fields:                                               *)
+(*   found     the total size of the complete dirfrags searched so far     *)
+(*   skipped   the total size of the other dirfrags searched so far        *)
+(*   results   the complete subtrees below the skipped dirfrags, each to   *)
+(*             be exported separately                                      *)
+(*   stopped   whether the search has found enough                         *)
+(*   complete  whether d is complete                                       *)
+(*   parts     the largest complete subtrees in d; once stopped, also      *)
+(*             those between d and the end of the search                   *)
+(*   size      the size of d with its parts                                *)
 (***************************************************************************)
 RECURSIVE Look(_, _, _)
 Look(m, d, s) ==
@@ -45,12 +48,13 @@ Look(m, d, s) ==
     IN IF all.stopped THEN all
        ELSE IF ~all.complete
        THEN [all EXCEPT !.skipped = @ + Size(d), !.results = @ \o all.parts]
-       ELSE IF all.size >= max /\ 2 * all.found > max    \* large trees are of no use
+       ELSE IF all.size >= max /\ 2 * all.found > max    \* d is too large, and enough has been found
        THEN [all EXCEPT !.stopped = TRUE]
        ELSE [all EXCEPT !.found = @ + Size(d)]
 
-(* maybe_split_export: <<d>> for the whole tree, with its size. The result *)
-(* may be empty only for a part of a split.                                *)
+(* The parts to export and their total size (maybe_split_export). The      *)
+(* parts are <<d>> for the whole subtree. They may be empty only if d is   *)
+(* itself a part of a split export (nullOkay).                             *)
 MaybeSplitExport(m, d, nullOkay) ==
     LET nothing == [found |-> 0, skipped |-> 0, results |-> <<>>, stopped |-> FALSE,
                     complete |-> TRUE, parts |-> <<>>, size |-> 0]

@@ -1,18 +1,20 @@
 ------------------------------- MODULE State --------------------------------
 (***************************************************************************)
-(* The constants, the bounds, the variables, and the state of one rank.    *)
+(* The constants, budgets and variables of the spec, and the state of one  *)
+(* rank.                                                                   *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets, TLC, Shapes
 
-CONSTANT Shape    \* the topology: the name of a field of Shapes, or a record like those
+CONSTANT Shape    \* the topology: the name of a field of Shapes, or a record of the same form
 
 (***************************************************************************)
-(* What else a model may set, as if these were constants: a .cfg file      *)
-(* says `MaxPins = 2`, and nothing of what is to stay as it is here. TLC   *)
-(* passes over a name that is misspelt there.                              *)
+(* A model may override the following definitions as if they were          *)
+(* constants, as in `MaxPins = 2`. Its .cfg file lists only the values     *)
+(* that differ from these defaults. TLC silently ignores a misspelt name   *)
+(* there.                                                                  *)
 (***************************************************************************)
 
-(* How often each environment action may occur. *)
+(* The budgets: how often each environment action may occur. *)
 MaxExports == 0     \* exports that the balancer requests
 MaxPins == 0        \* client requests that pin a dirfrag for a while
 MaxLocks == 0       \* client requests that hold a lock which a migration needs
@@ -23,53 +25,54 @@ MaxDrains == 0      \* passes in which a stopping rank exports its subtrees
 MaxEpochs == 0      \* maps that change nothing
 MaxFailures == 0    \* ranks that fail
 MaxStandbys == 0    \* standbys, each of which can replace a failed rank
-MaxRestarts == 0    \* new instances that take the number of a stopped rank
+MaxRestarts == 0    \* stopped ranks that are started again
 MaxSegments == 0    \* journal segments that are started
 MaxQueued == 0      \* exports that the balancer queues
 MaxClears == 0      \* export queues that are emptied
-MaxResizes == 0     \* changes of the size from which a tree is split
+MaxResizes == 0     \* changes of the size at which an export is split
 MaxEmpties == 0     \* directories that clients empty
 MaxErrors == 0      \* failed writes, each of which makes a rank read-only
 MaxRequests == 0    \* requests that need a second pin, at another rank or in another freeze
 MaxGone == 0        \* clients that disappear without notice
-MaxGathers == 0     \* requests of an authority for the caps on replicas
+MaxGathers == 0     \* requests of an authority for the caps of replica holders
 MaxResets == 0      \* client connections that break and lose a flush
 MaxUnmounts == 0    \* clients that unmount
 MaxBlacklists == 0  \* clients that are blacklisted
-MaxSnapshots == 0   \* snapshots, of which all ranks are told
+MaxSnapshots == 0   \* snapshots, each announced to all ranks
 
 KillExportAt == 0   \* the kill point at which an exporter dies: mds_kill_export_at; 0 for none
 KillImportAt == 0   \* the kill point at which an importer dies: mds_kill_import_at; 0 for none
 
-Repairs == {}       \* the named repairs in force; {} is Nautilus
+Repairs == {}       \* the enabled repairs; {} models Ceph Nautilus
 
 VARIABLES
     mds,       \* mds[r]: the state of rank r
     net,       \* net[p][q]: the messages in flight from p to q, in order
     maps,      \* maps[r]: the published maps that r has not handled, in order
-    monitor,   \* the current map, and the state that each rank has asked for
+    monitor,   \* the current map, and the state that each rank has requested
     clients,   \* clients[c]: the state of client c
     calls,     \* calls[c][r]: the messages in flight between client c and rank r, in order
     budget     \* how often each environment action may still occur
 
 vars == <<mds, net, maps, monitor, clients, calls, budget>>
 
-(* Functions whose domain changes. *)
+(* Functions used as maps, with a changing domain. *)
 
 Put(f, k, v) == [x \in DOMAIN f \cup {k} |-> IF x = k THEN v ELSE f[x]]
 Drop(f, S) == [x \in DOMAIN f \ S |-> f[x]]
 Empty == <<>>
 
-(* A record lacks an optional field while that has the value `none`. So a  *)
-(* model that never sets it has the same states as without it.             *)
+(* Reads an optional field. A record omits such a field while it has the   *)
+(* value `none`, so a model that never sets the field has the same states  *)
+(* as if the field did not exist.                                          *)
 OptionalField(record, name, none) == IF name \in DOMAIN record THEN record[name] ELSE none
 WithOptionalField(record, name, value, none) ==
     IF value # none THEN Put(record, name, value)
     ELSE IF name \in DOMAIN record THEN Drop(record, {name}) ELSE record
 
 ---------------------------------------------------------------------------
-(* The order of names is that of their characters in ASCII, so a directory *)
-(* precedes those in it.                                                   *)
+(* Names are ordered by their ASCII characters, so a directory precedes    *)
+(* its subdirectories.                                                     *)
 
 LOCAL Characters == "%+,-./0123456789:=@ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz~"
 
@@ -86,9 +89,11 @@ Precedes(a, b) ==
 LOCAL Numbered(names) == [x \in names |-> Cardinality({y \in names : Precedes(y, x)})]
 
 ---------------------------------------------------------------------------
-(* The topology: a constant of the model. *)
+(* The topology, which is constant in a model. Module Shapes describes its *)
+(* fields.                                                                 *)
 
-(* TLC can compare no name with a record, only what it prints of them. *)
+(* TLC cannot compare a string with a record, so isNamed compares their    *)
+(* printed forms.                                                          *)
 Tree ==
     LET isNamed == \E name \in DOMAIN Shapes : ToString(name) = ToString(Shape)
     IN [(IF isNamed THEN Shapes[Shape] ELSE Shape) EXCEPT !.settings = @ @@ NoSettings]
@@ -105,8 +110,8 @@ Up(d) == IF d = NoDir THEN {} ELSE {d} \cup Up(Parent[d])
 Path == [d \in Dirs |-> Up(d)]
 Clients == DOMAIN Tree.clients
 
-(* The dirfrags in which r has issued a cap to client c in the initial     *)
-(* state, though it holds only a replica.                                  *)
+(* The dirfrags in which r, as a replica holder, has issued a cap to       *)
+(* client c in the initial state.                                          *)
 Elsewhere(c, r) ==
     IF r \in DOMAIN Tree.clients[c].elsewhere THEN Tree.clients[c].elsewhere[r] ELSE {}
 
@@ -122,36 +127,36 @@ ExportPin(d) ==
         pinned == Path[d] \cap DOMAIN pins
     IN IF pinned = {} THEN -1 ELSE pins[CHOOSE x \in pinned : \A y \in pinned : y \in Path[x]]
 
-(* A guard as a single value. Without it TLC takes one step for each true  *)
-(* disjunct of an action.                                                  *)
+(* Evaluates a guard to a single value. Otherwise TLC takes one step for   *)
+(* each true disjunct of an action.                                        *)
 When(guard) == IF guard THEN TRUE ELSE FALSE
 
 ---------------------------------------------------------------------------
-(* dir_auth: a pair <<first, second>>. *)
+(* The authority pair of a dirfrag, <<first, second>> (dir_auth). It is    *)
+(* ambiguous if it names two ranks, as it does during a migration.         *)
 
 Unknown == -2                    \* no rank: CDIR_AUTH_UNKNOWN
-Inherit == <<-1, Unknown>>       \* no subtree root; the parent's pair applies (CDIR_AUTH_DEFAULT)
-NoRank == -1                     \* MDS_RANK_NONE: "the client sessions" in a warning set
+Inherit == <<-1, Unknown>>       \* not a subtree root; the parent's pair applies (CDIR_AUTH_DEFAULT)
+NoRank == -1                     \* MDS_RANK_NONE; in warningAckWaiting it stands for the client flush
 Sole(r) == <<r, Unknown>>
 Undef == <<Unknown, Unknown>>    \* unknown, but not ambiguous (CDIR_AUTH_UNDEF)
 IsAmbiguous(auth) == auth[2] # Unknown
 
 ---------------------------------------------------------------------------
-(* Folds: over a set in any order, over dirfrags by name, over ranks by    *)
-(* number, over a sequence.                                                *)
+(* Folds Op over the set S, in an unspecified order. *)
 
 RECURSIVE FoldSet(_, _, _)
 FoldSet(Op(_, _), base, S) ==
     IF S = {} THEN base
     ELSE LET x == CHOOSE x \in S : TRUE IN FoldSet(Op, Op(base, x), S \ {x})
 
-(* The dirfrags in S by name, so from the root down. *)
+(* Folds Op over the dirfrags in S by name, so from the root down. *)
 RECURSIVE FoldDown(_, _, _)
 FoldDown(Op(_, _), base, S) ==
     IF S = {} THEN base
     ELSE LET x == First(S) IN FoldDown(Op, Op(base, x), S \ {x})
 
-(* The ranks in S in ascending order. *)
+(* Folds Op over the ranks in S in ascending order. *)
 RECURSIVE FoldRanks(_, _, _)
 FoldRanks(Op(_, _), base, S) ==
     IF S = {} THEN base
@@ -165,17 +170,17 @@ FoldSeq(Op(_, _), base, s) ==
 ---------------------------------------------------------------------------
 (***************************************************************************)
 (* One dirfrag in one rank's cache (CDir).                                 *)
-(*   dirAuth   the pair, or Inherit                                        *)
-(*   auth      the auth bit                                                *)
-(*   replicas  rank -> nonce; with the auth bit only                       *)
-(*   nonce     the nonce of this replica; without the auth bit only        *)
-(*   authPins  the number of pins on it and on its inodes                  *)
-(*   freeze    the root of the freeze that it takes part in, or NoDir      *)
+(*   dirAuth   the authority pair, or Inherit                              *)
+(*   auth      the auth bit: whether this rank owns the dirfrag            *)
+(*   replicas  the replica map, rank -> nonce; empty without the auth bit  *)
+(*   nonce     the version of this replica; 0 with the auth bit            *)
+(*   authPins  the number of auth pins on the dirfrag and its inodes       *)
+(*   freeze    the root of the freeze that covers the dirfrag, or NoDir    *)
 (*   frozen    whether that freeze is complete                             *)
 (*   state     flags: EXPORTING, EXPORTBOUND, IMPORTING, IMPORTBOUND;      *)
-(*             AUXSUBTREE, which keeps it from merging into its parent's   *)
-(*             subtree; EMPTY, if this rank has the auth bit and the       *)
-(*             dirfrag has no entries                                      *)
+(*             AUXSUBTREE, which keeps the dirfrag from merging into its   *)
+(*             parent's subtree; EMPTY, if this rank has the auth bit and  *)
+(*             the dirfrag has no entries                                  *)
 (***************************************************************************)
 AuthDirfrag(dirAuth, replicas) ==
     [dirAuth |-> dirAuth, auth |-> TRUE, replicas |-> replicas, nonce |-> 0, authPins |-> 0,
@@ -190,7 +195,7 @@ IsSubtreeRoot(m, d) == m.cache[d].dirAuth # Inherit
 IsEmpty(m, d) == "EMPTY" \in m.cache[d].state
 
 ---------------------------------------------------------------------------
-(* The clients in S by name. *)
+(* FoldClients folds Op over the clients in S by name. *)
 ClientIndex == Numbered(Clients)
 
 RECURSIVE FoldClients(_, _, _)
@@ -200,10 +205,10 @@ FoldClients(Op(_, _), base, S) ==
          IN FoldClients(Op, Op(base, x), S \ {x})
 
 ---------------------------------------------------------------------------
-(* The states in a map. A failed rank that a standby has replaced goes     *)
-(* through replay, resolve, reconnect (if clients had sessions with it)    *)
-(* and rejoin to active. A stopped rank whose number is used again goes    *)
-(* through starting.                                                       *)
+(* The states of a rank in a map. A failed rank that a standby has         *)
+(* replaced goes through replay, resolve, reconnect (if it had sessions)   *)
+(* and rejoin to active. A stopped rank that is started again goes through *)
+(* starting to active.                                                     *)
 Recovering == {"replay", "resolve", "reconnect", "rejoin"}
 Serving == {"active", "stopping"}
 AtLeastRejoin == {"rejoin"} \cup Serving
@@ -213,19 +218,20 @@ AtLeastResolve == {"resolve"} \cup AtLeastReconnect
 UpIn(map, r) == map.state[r] \notin {"stopped", "failed"}
 SomeIn(map, states) == \E r \in Ranks : map.state[r] \in states
 
-(* MDSMap::get_recovery_mds_set: the other ranks that take part in a       *)
-(* recovery of r.                                                          *)
+(* The other ranks that take part in a recovery of r                       *)
+(* (MDSMap::get_recovery_mds_set).                                         *)
 Others(map, r) == {q \in Ranks \ {r} : map.state[q] \notin {"stopped", "starting"}}
 
-(* All recovering ranks have reached resolve, or rejoin. *)
+(* Whether all recovering ranks have reached resolve (IsResolving), or     *)
+(* rejoin (IsRejoining).                                                   *)
 IsResolving(map) == SomeIn(map, {"resolve"}) /\ ~SomeIn(map, {"failed", "replay"})
 IsRejoining(map) == SomeIn(map, {"rejoin"}) /\ ~SomeIn(map, {"failed", "replay", "resolve", "reconnect"})
 
-(* A failed rank has yet to become active. *)
+(* Whether some rank is failed or recovering. *)
 IsDegraded(map) == SomeIn(map, {"failed"} \cup Recovering)
 
-(* By rank m's own map: which ranks are up, whether a failed rank has yet  *)
-(* to become active, and so which ranks m may tell of a migration.         *)
+(* According to m's own map: whether r is up, whether the cluster is       *)
+(* degraded, and whether m may send r messages about a migration.          *)
 IsUp(m, r) == UpIn(m.map, r)
 Degraded(m) == IsDegraded(m.map)
 Serves(m, r) == ~Degraded(m) \/ m.map.state[r] \in Serving
@@ -239,20 +245,21 @@ FirstMap ==
      targets |-> [r \in Ranks |-> {p \in Ranks \ {r} : <<r, p>> \notin Tree.untargeted}]]
 
 (***************************************************************************)
-(* What a rank knows of a recovery, its own or another's.                  *)
-(*   recoverySet     the other ranks in the map when the recovery began    *)
-(*   resolveGather   the ranks whose resolve is missing                    *)
-(*   otherAmbiguousImports  rank -> dirfrag -> bounds: imports of other    *)
-(*                   ranks whose outcome is unknown                        *)
-(*   resolvesPending, rejoinsPending  resolves or rejoins that wait for    *)
-(*                   something else to end                                 *)
-(*   rejoinGather    the ranks whose rejoin is missing; itself while it    *)
-(*                   looks for files by their inode numbers                *)
-(*   rejoinAckGather  the ranks whose answer to this one's rejoin is       *)
-(*                   missing; itself while it opens sessions               *)
-(*   rejoinSent      the ranks that have this one's rejoin                 *)
-(*   rejoinAckSent   the ranks that have the answer to theirs              *)
-(*   openInos        look-ups by inode number, if any: see module Opening  *)
+(* A rank's record of a recovery, either its own or another rank's.        *)
+(*   recoverySet      the other ranks in the map when the recovery began   *)
+(*   resolveGather    the ranks whose resolve is missing                   *)
+(*   otherAmbiguousImports                                                 *)
+(*                    rank -> dirfrag -> bounds: the imports of other      *)
+(*                    ranks whose outcome is unknown                       *)
+(*   resolvesPending  whether this rank's resolves are delayed             *)
+(*   rejoinsPending   whether this rank's rejoins are delayed              *)
+(*   rejoinGather     the ranks whose rejoin is missing; includes this     *)
+(*                    rank while it looks up files by inode number         *)
+(*   rejoinAckGather  the ranks whose rejoin ack is missing; includes this *)
+(*                    rank while it opens sessions                         *)
+(*   rejoinSent       the ranks to which it has sent its rejoin            *)
+(*   rejoinAckSent    the ranks to which it has sent a rejoin ack          *)
+(*   openInos         optional: see module Opening                         *)
 (***************************************************************************)
 NoRecovery ==
     [recoverySet |-> {}, resolveGather |-> {}, otherAmbiguousImports |-> Empty,
@@ -260,49 +267,49 @@ NoRecovery ==
      rejoinGather |-> {}, rejoinSent |-> {}, rejoinAckGather |-> {}, rejoinAckSent |-> {}]
 
 (***************************************************************************)
-(* The exporter's queue and counters, which decide what export begins      *)
-(* next.                                                                   *)
+(* The exporter's queue and counters, which decide when the next export    *)
+(* begins.                                                                 *)
 (*   entries    the queued exports: [dir, dest]                            *)
-(*   gen        how often the queue has been emptied, counted from 1       *)
+(*   gen        1 + the number of times that the queue has been emptied    *)
 (*   locking    the number of exports in LOCKING                           *)
 (*   exporting  the total size of the other exports                        *)
-(*   maxSize    the size from which a tree is split: mds_max_export_size   *)
+(*   maxSize    the size at which an export is split: mds_max_export_size  *)
 (*   sizes      dirfrag -> the approximate size of its export, once known  *)
-(*   parents    dirfrag -> the split that its export is a part of          *)
-(*   splits     tid -> a tree that is exported in parts (export_base_t),   *)
-(*              by the attempt that was split: [dir, dest, pending, gen,   *)
-(*              restart], where pending counts the parts in progress, and  *)
-(*              restart says whether the tree is exported anew after them  *)
+(*   parents    dirfrag -> the tid of the split export that it is part of  *)
+(*   splits     tid -> a subtree that is exported in parts                 *)
+(*              (export_base_t): [dir, dest, pending, gen, restart].       *)
+(*              pending counts the parts in progress, and restart is       *)
+(*              whether the subtree is queued again after them             *)
 (***************************************************************************)
 NoQueue ==
     [entries |-> <<>>, gen |-> 1, locking |-> 0, exporting |-> 0, maxSize |-> Tree.sizing.maxSize,
      sizes |-> Empty, parents |-> Empty, splits |-> Empty]
 
 (***************************************************************************)
-(* What a rank knows of its clients.                                       *)
-(*   sessions   client -> [state, stateSeq, importing, connected, outbox,  *)
-(*              pushSeq, flushes]: the state and how often it has changed; *)
-(*              how many imports mark the session; whether the client is   *)
-(*              connected, and the messages queued until it is; the number *)
-(*              of messages about caps; and the flushes in progress, with  *)
-(*              the number of messages that each covers. Optional:         *)
-(*              closeDeferred, see the repair DeferClose                   *)
-(*   caps       dirfrag -> client -> its cap on the file in there: [capId, *)
-(*              seq, mseq, importing]                                      *)
-(*   lastCapId  the number of the last cap issued                          *)
-(*   importingCaps  dirfrag -> the number of imports that pin the file in  *)
-(*              there                                                      *)
-(*   durable    client -> whether only an import has opened the session;   *)
-(*              for the sessions in the durable journal                    *)
-(*   reconnectGather  the clients that have yet to reconnect after a       *)
-(*              failure                                                    *)
-(*   reconnected  dirfrag -> client -> the number of the cap that the      *)
-(*              client has reported                                        *)
-(*   rejoin     clients: those whose sessions are to be opened; sessions:  *)
-(*              those opened; capImports: the caps that came with rejoins, *)
-(*              as dirfrag -> client -> rank -> the number there           *)
-(*   evicted    clients that were evicted while alive                      *)
-(*   blacklist  optional: the clients that it knows to be blacklisted      *)
+(* A rank's record of its clients.                                         *)
+(*   sessions         client -> a record of:                               *)
+(*     state, stateSeq  the session's state, and how often it has changed  *)
+(*     importing        the number of imports that mark the session        *)
+(*     connected        whether the client is connected                    *)
+(*     outbox           the messages queued until the client connects      *)
+(*     pushSeq          the number of cap messages sent                    *)
+(*     flushes          the flushes in progress, each with its pushSeq     *)
+(*     closeDeferred    optional: see the repair DeferClose                *)
+(*   caps             dirfrag -> client -> its cap on the dirfrag's file:  *)
+(*                    [capId, seq, mseq, importing]                        *)
+(*   lastCapId        the id of the last cap issued                        *)
+(*   importingCaps    dirfrag -> the number of imports that pin its file   *)
+(*   durable          for each session in the durable journal: client ->   *)
+(*                    whether only an import has opened the session        *)
+(*   reconnectGather  the clients that must reconnect after a failure      *)
+(*   reconnected      dirfrag -> client -> the cap id that it has reported *)
+(*   rejoin           a record of:                                         *)
+(*     clients          the clients whose sessions are to be opened        *)
+(*     sessions         the clients whose sessions have been opened        *)
+(*     capImports       the caps that came with rejoins, as dirfrag ->     *)
+(*                      client -> rank -> the cap id at that rank          *)
+(*   evicted          the clients that were evicted while alive            *)
+(*   blacklist        optional: the clients known to be blacklisted        *)
 (***************************************************************************)
 NoRejoin == [clients |-> {}, sessions |-> {}, capImports |-> Empty]
 
@@ -311,31 +318,56 @@ NoSessions ==
      reconnectGather |-> {}, reconnected |-> Empty, rejoin |-> NoRejoin, evicted |-> {}]
 
 (***************************************************************************)
-(* The pins that an export's request has at other ranks.                   *)
-(*   pinned          rank -> what the request has pinned there, for each   *)
-(*                   rank that has answered                                *)
+(* The auth pins that an export's request has at other ranks (NoRemote):   *)
+(*   pinned          rank -> the inodes pinned there, for each rank that   *)
+(*                   has answered                                          *)
 (*   asked           the inodes for which it has requested pins            *)
 (*   waitingOnSlave  the ranks that have yet to answer                     *)
-(*   aborted         whether the request is to end: a pin was refused, or  *)
-(*                   its export is over                                    *)
-(* What a rank knows of such requests apart from its exports:              *)
-(*   aborted   tid -> a request of this rank that outlives its export:     *)
-(*             [dir, pins, remote, awaited], where awaited is a failed     *)
-(*             rank that must be active again before the request ends      *)
-(*   granted   the pins that requests of other ranks have here: [rank,     *)
-(*             tid, dir]                                                   *)
+(*   aborted         whether the request must end, because a pin was       *)
+(*                   refused or its export has ended                       *)
+(* A rank's record of such requests outside its exports (NoRequests):      *)
+(*   aborted         tid -> a request of this rank that outlives its       *)
+(*                   export: [dir, pins, remote, awaited]. awaited is a    *)
+(*                   failed rank that must be active again before the      *)
+(*                   request ends                                          *)
+(*   granted         the pins that requests of other ranks have here:      *)
+(*                   [rank, tid, dir]                                      *)
 (***************************************************************************)
 NoRemote == [pinned |-> Empty, asked |-> {}, waitingOnSlave |-> {}, aborted |-> FALSE]
 NoRequests == [aborted |-> Empty, granted |-> {}]
 
-(* What a request that outlives its export keeps in the cache: the tree's  *)
-(* root, and the inodes it has asked for.                                  *)
+(* Whether a request that outlives its export keeps d in the cache: as the *)
+(* root of its subtree, or as an inode that it has asked to pin.           *)
 KeepsDirfrag(m, d) ==
     \E tid \in DOMAIN m.remoteRequests.aborted : m.remoteRequests.aborted[tid].dir = d
 KeepsInode(m, d) ==
     \E tid \in DOMAIN m.remoteRequests.aborted : d \in m.remoteRequests.aborted[tid].remote.asked
 
-(* An instance with an empty cache and no sessions. *)
+(* The state of one rank, here with an empty cache and no sessions.        *)
+(*   map               the last map that the rank has handled              *)
+(*   cache             dirfrag -> its record; see AuthDirfrag              *)
+(*   inodes            each cached inode -> its pins: IMPORTING, STICKY    *)
+(*   exports, imports  subtree root -> the entry of its migration          *)
+(*   ambiguousImports  root -> bounds, for imports that a resolve settles  *)
+(*   contexts          the queue of contexts that are ready to run         *)
+(*   draining          whether that queue must run before anything else    *)
+(*   waiting           the contexts that wait for an event                 *)
+(*   journal           the submitted entries that are not durable yet      *)
+(*   durable...        the result of a replay; see module Journal          *)
+(*   delayedExpires    subtree root -> the expires deferred by a migration *)
+(*   flushes           the client flushes whose completion has yet to run  *)
+(*   clientPins        the dirfrags that client requests have auth-pinned  *)
+(*   locked            each inode that a client request has locked ->      *)
+(*                     whether the request also holds an auth pin          *)
+(*   uncommitted       the dirfrags whose dentry is not committed yet      *)
+(*   lastTid           the number of the last export attempt               *)
+(*   importing         the number of imports that mark sessions            *)
+(*   askedToStop       whether the rank has requested the state stopped    *)
+(*   readonly          whether a failed write has made the rank read-only  *)
+(*   requests          dirfrag -> the rank at which a request that works   *)
+(*                     in the dirfrag waits for a second auth pin          *)
+(*   halted            whether this incarnation has died                   *)
+(*   assertion         the name of the failed assertion, or ""             *)
 Blank(r) ==
     [ rank |-> r,
       incarnation |-> 1,
@@ -369,9 +401,10 @@ Blank(r) ==
       halted |-> FALSE,
       assertion |-> "" ]
 
-(* What outlives an instance: the journal, what the monitor knows, and the *)
-(* configuration. Journal entries that are not durable yet may or may not  *)
-(* survive; a sync leaves no entry.                                        *)
+(* The state of a rank after a halt. It keeps the journal, the             *)
+(* configuration, and the facts that the monitor knows. Journal entries    *)
+(* that are not durable yet may or may not survive; a sync is not an       *)
+(* entry.                                                                  *)
 Halted(m) ==
     [Blank(m.rank) EXCEPT
         !.incarnation = m.incarnation,

@@ -1,19 +1,26 @@
 -------------------------------- MODULE Step --------------------------------
 (***************************************************************************)
-(* The effects of one step at one rank: the rank's next state; its         *)
-(* messages to ranks and to clients, in order; the state it asks the       *)
-(* monitor for; the assertion it fails, or ""; whether a kill point kills  *)
-(* it; and whether it is processing its export queue.                      *)
+(* A step in progress at one rank. Handlers pass this record, always       *)
+(* called t, from one operator to the next:                                *)
+(*   mds      the rank's next state                                        *)
+(*   out      its messages to ranks, in order                              *)
+(*   calls    its messages to clients, in order                            *)
+(*   ask      the state that it requests from the monitor, or ""           *)
+(*   died     the name of the assertion that it has failed, or ""          *)
+(*   killed   whether a kill point has killed it                           *)
+(*   running  whether it is processing its export queue                    *)
 (*                                                                         *)
-(* After a failed assertion or a kill the step is over. Whatever sends,    *)
-(* logs, asks, checks, waits, wakes or pins does nothing then, and any     *)
-(* other change to `mds` is lost. A killed rank leaves behind what it had  *)
-(* sent and logged by then.                                                *)
+(* Check(t, condition, name) models an assertion in Ceph. An assertion     *)
+(* failure or a kill ends the step. The operators that send, journal,      *)
+(* request, check, wait, wake or pin then do nothing, and any other change *)
+(* to `mds` is lost. The messages and journal entries that a killed rank   *)
+(* had produced until then remain.                                         *)
 (*                                                                         *)
-(* So callers pass a step on and need not ask whether it is over. `Then`   *)
-(* is for what relies on `mds`, such as the fields of an entry, which may  *)
-(* be missing after a failed assertion. TLC evaluates an argument only     *)
-(* when it is needed, so arguments need no `Then`.                         *)
+(* So a caller can pass a step on without checking whether it has ended.   *)
+(* Then(t, Op) applies Op only if it has not. Use it for code that reads   *)
+(* parts of `mds`, such as the fields of an entry, that may be missing     *)
+(* after an assertion failure. TLC evaluates arguments lazily, so          *)
+(* arguments need no Then.                                                 *)
 (***************************************************************************)
 EXTENDS State
 
@@ -27,47 +34,50 @@ Then(t, Op(_)) == IF Over(t) THEN t ELSE Op(t)
 Check(t, condition, name) ==
     IF Over(t) THEN t ELSE IF condition THEN t ELSE [t EXCEPT !.died = name]
 
-(* The rank's beacon asks the monitor for another state. *)
+(* Requests another state from the monitor, as the rank's beacon does. *)
 AskFor(t, state) == Then(t, LAMBDA x : [x EXCEPT !.ask = state])
 
 ---------------------------------------------------------------------------
-(* Every message names the instances that send and receive it, by their    *)
-(* incarnations.                                                           *)
+(* Stamps a message with the map's epoch and the incarnations of its       *)
+(* sender and receiver, and sends it.                                      *)
 LOCAL Post(t, to, epoch, instance, message) ==
     LET stamped == [message EXCEPT !.epoch = epoch, !.sender = t.mds.incarnation, !.receiver = instance]
     IN Then(t, LAMBDA x : [x EXCEPT !.out = Append(@, [to |-> to, message |-> stamped])])
 
-(* MDSRank::send_message_mds: sends nothing to a rank that is down. *)
+(* Sends a message, unless the receiver is down                            *)
+(* (MDSRank::send_message_mds).                                            *)
 Send(t, to, message) ==
     LET map == t.mds.map
     IN Then(t, LAMBDA x :
             IF UpIn(map, to) THEN Post(x, to, map.epoch, map.incarnation[to], message) ELSE x)
 
-(* While the cluster is degraded, sends only to ranks that serve. *)
+(* Sends a message, unless the cluster is degraded and the receiver is not *)
+(* serving.                                                                *)
 Tell(t, to, message) == IF Serves(t.mds, to) THEN Send(t, to, message) ELSE t
 
 SendAll(t, ranks, message) ==
     LET send(x, q) == Send(x, q, message) IN FoldRanks(send, t, ranks)
 
-(* An answer on the connection of the request, so to the instance that     *)
-(* asked: the sender does not push its map first, and suppresses nothing.  *)
+(* Replies on the connection of the request, and so to the incarnation     *)
+(* that asked. Unlike Send, it neither sends the map first nor checks that *)
+(* the receiver is up.                                                     *)
 Reply(t, to, instance, message) == Post(t, to, 0, instance, message)
 
 ---------------------------------------------------------------------------
-(* Contexts: those queued to run, and those that wait for something first. *)
+(* Appends contexts to the queue of contexts that are ready to run. *)
 
 Queue(t, contexts) == Then(t, LAMBDA x : [x EXCEPT !.mds.contexts = @ \o contexts])
 
-(* on: the kind of event that the context waits for; dirs: the dirfrags at *)
-(* which it has yet to occur.                                              *)
+(* Makes a context wait until an event of the kind `on` has occurred at    *)
+(* each of `dirs`.                                                         *)
 WaitFor(t, on, dirs, context) ==
     Then(t, LAMBDA x :
         [x EXCEPT !.mds.waiting = Append(@, [on |-> on, dirs |-> dirs, context |-> context])])
 
 Waits(m, on, d) == \E i \in DOMAIN m.waiting : m.waiting[i].on = on /\ d \in m.waiting[i].dirs
 
-(* Removes Met(w) from what each waiter w waits for, and queues those that *)
-(* wait for nothing more.                                                  *)
+(* Removes the dirfrags Met(w) from each waiter w, and queues the context  *)
+(* of each waiter that has no dirfrag left.                                *)
 LOCAL Strike(t, Met(_)) ==
     LET struck(w) == [w EXCEPT !.dirs = @ \ Met(w)]
         after == [i \in DOMAIN t.mds.waiting |-> struck(t.mds.waiting[i])]
@@ -77,34 +87,35 @@ LOCAL Strike(t, Met(_)) ==
             [x EXCEPT !.mds.waiting = rest,
                       !.mds.contexts = @ \o [i \in DOMAIN ready |-> ready[i].context]])
 
-(* The event has occurred at d. *)
+(* Signals the event `on` at d. *)
 Wake(t, on, d) == Strike(t, LAMBDA w : IF w.on = on THEN {d} ELSE {})
 
-(* The event has occurred everywhere. *)
+(* Signals the event `on` at every dirfrag. *)
 WakeAll(t, on) == Strike(t, LAMBDA w : IF w.on = on THEN w.dirs ELSE {})
 
-(* The dirfrag that keeps the waiter: for a dentry, an inode and its locks *)
-(* it is the parent.                                                       *)
+(* The dirfrag in which Ceph stores a waiter. For a dentry, an inode or a  *)
+(* lock it is the parent of d.                                             *)
 Site(on, d) == IF on \in {"Dentry", "Dir", "Lock"} THEN Parent[d] ELSE d
 
-(* CDir::take_waiting on import: the waiters in d wait for its thaw        *)
-(* instead.                                                                *)
+(* Makes the waiters in d wait for d to unfreeze instead                   *)
+(* (CDir::take_waiting during an import).                                  *)
 DeferToUnfreeze(t, d) ==
     LET moved(w) == IF w.on \in {"Dentry", "SingleAuth"} /\ \E x \in w.dirs : Site(w.on, x) = d
                     THEN [w EXCEPT !.on = "Unfreeze", !.dirs = {d}] ELSE w
     IN Then(t, LAMBDA x : [x EXCEPT !.mds.waiting = [i \in DOMAIN @ |-> moved(@[i])]])
 
-(* CDir::take_waiting with all flags, of d and the inodes in it. *)
+(* Wakes all waiters on d and on the inodes in it (CDir::take_waiting with *)
+(* all flags).                                                             *)
 TakeWaiting(t, d) ==
     Strike(t, LAMBDA w : IF w.on \in {"Map", "Active", "Connection"} THEN {} ELSE {x \in w.dirs : Site(w.on, x) = d})
 
 ---------------------------------------------------------------------------
-(* MDLog::cap: a stopping rank that has asked to be let go has closed its  *)
-(* journal.                                                                *)
+(* Whether the journal is closed, because the stopping rank has requested  *)
+(* the state stopped (MDLog::cap).                                         *)
 IsCapped(m) == m.askedToStop /\ State(m) = "stopping"
 
-(* Submits a journal entry, or a sync of the journal, which becomes        *)
-(* durable later.                                                          *)
+(* Submits a journal entry or a sync of the journal. It becomes durable in *)
+(* a later step.                                                           *)
 Submit(t, entry) ==
     Then(Check(t, ~IsCapped(t.mds), "SubmitEntryCapped"),
          LAMBDA x : [x EXCEPT !.mds.journal = Append(@, entry)])

@@ -1,19 +1,22 @@
 ------------------------------ MODULE Stopping ------------------------------
 (***************************************************************************)
-(* How a stopping rank gets rid of its subtrees, replicas and sessions.    *)
+(* A stopping rank exports its subtrees, drops its replicas and closes its *)
+(* sessions.                                                               *)
 (***************************************************************************)
 EXTENDS MdsMap
 
-(* The parts of a stopping rank's periodic pass: MDCache::shutdown_pass. *)
+(* The actions below are the parts of a stopping rank's periodic           *)
+(* MDCache::shutdown_pass.                                                 *)
 
 LOCAL Stopping(r) == State(mds[r]) = "stopping"
 
-(* The owner of d's inode if it can import d, or the root's owner. *)
+(* The rank to which a stopping rank exports d: the owner of d's inode if  *)
+(* that rank is active, or else the owner of the root.                     *)
 LOCAL Home(m, d) ==
     LET owner == InodeAuthority(m, d)[1]
     IN IF owner >= 0 /\ m.map.state[owner] = "active" THEN owner ELSE RootRank
 
-(* A subtree that this rank owns and that is not migrating. *)
+(* Whether d is a subtree root that this rank owns and may export. *)
 MayDrain(m, d) ==
     /\ m.cache[d].auth /\ m.cache[d].dirAuth = Sole(m.rank) /\ MayExport(m, d, Home(m, d))
 
@@ -22,8 +25,8 @@ LOCAL Drains(m) == {d \in Held(m) : MayDrain(m, d)}
 (***************************************************************************)
 (* ShutdownExport(r)      WHO: stopping rank                               *)
 (* CEPH: MDCache::shutdown_pass, clear_export_queue, export_dir_nicely     *)
-(* The rank empties its export queue, and queues all its subtrees by name, *)
-(* each to be exported to the owner of its inode.                          *)
+(* The rank empties its export queue, and then queues all its subtrees in  *)
+(* the order of their names, each for the owner of its inode.              *)
 (***************************************************************************)
 ShutdownExport(r) ==
     LET m == mds[r]
@@ -53,7 +56,7 @@ ShutdownTrimInode(r, d) ==
 (***************************************************************************)
 (* ShutdownTrimEmptyImport(r, d)      WHO: stopping rank                   *)
 (* CEPH: MDCache::shutdown_pass, trim                                      *)
-(* The rank exports an empty subtree at once, past the queue.              *)
+(* The rank exports an empty subtree immediately, bypassing the queue.     *)
 (***************************************************************************)
 ShutdownTrimEmptyImport(r, d) ==
     /\ Spend("drains")
@@ -81,8 +84,8 @@ ShutdownSessions(r) ==
 (***************************************************************************)
 (* ShutdownPass(r)      WHO: stopping rank                                 *)
 (* CEPH: MDCache::shutdown_pass                                            *)
-(* The cache and the journal are empty and no session is left. The rank    *)
-(* asks the monitor to let it go. It asserts that no migration is in       *)
+(* The cache and the journal are empty, and no session is left. The rank   *)
+(* requests the state stopped, and asserts that no migration is in         *)
 (* progress.                                                               *)
 (***************************************************************************)
 LOCAL Finished(m) == DOMAIN m.exports = {} /\ DOMAIN m.imports = {}

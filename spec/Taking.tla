@@ -1,15 +1,16 @@
 ------------------------------- MODULE Taking -------------------------------
 (***************************************************************************)
-(* The importer in LOGGINGSTART, ACKING and FINISHING.                     *)
+(* The importer in LOGGINGSTART, ACKING and FINISHING: it takes over the   *)
+(* subtree.                                                                *)
 (***************************************************************************)
 EXTENDS Importing, Emptying
 
 (***************************************************************************)
 (* HandleExportDir(r, p)      WHO: importer      PREPPED -> LOGGINGSTART   *)
 (* CEPH: handle_export_dir                                                 *)
-(* The importer decodes the tree and logs that it may own it. From now on  *)
-(* the pair names it first, and the sessions of the tree's clients are     *)
-(* marked as importing.                                                    *)
+(* The importer decodes the subtree and journals that it may own it. From  *)
+(* here on the authority pair names the importer first, and the sessions   *)
+(* of the subtree's clients are marked as importing.                       *)
 (***************************************************************************)
 LOCAL Decode(t, d, from, replicas, empty) ==
     LET rank == t.mds.rank
@@ -56,10 +57,10 @@ LOCAL HandleDir(received, from, message) ==
                    [kind |-> "EImportStart", dir |-> d, bounds |-> message.bounds, from |-> from,
                     sessions |-> sessions])
 
-(* With mds_inject_migrator_session_race the data wait until a client      *)
-(* without a session here connects. (The data would then wait again if the *)
+(* With mds_inject_migrator_session_race, the data wait until a client     *)
+(* without a session here connects. In Ceph they would wait again if the   *)
 (* option were still set; the model assumes that it has been unset by      *)
-(* then.)                                                                  *)
+(* then.                                                                   *)
 LOCAL Dispatch_(t, from, message) ==
     IF Tree.settings.injectSessionRace
     THEN WaitFor(t, "Connection", {message.dir},
@@ -71,8 +72,9 @@ HandleExportDir(r, p) == /\ Receive(r, p, "MExportDir", Dispatch_)
 (***************************************************************************)
 (* RetryExportDir(r)      WHO: importer      PREPPED -> LOGGINGSTART       *)
 (* CEPH: C_MDS_RetryMessage                                                *)
-(* A client has connected, and the importer handles the waiting data. It   *)
-(* drops them if their sender is down or has been replaced.                *)
+(* A client has connected, and the importer handles the delayed            *)
+(* MExportDir. It drops the message if the sender is down or has been      *)
+(* replaced.                                                               *)
 (***************************************************************************)
 LOCAL RetryDir(t, c) ==
     IF IsUp(t.mds, c.from) /\ t.mds.map.incarnation[c.from] = c.message.sender
@@ -84,11 +86,11 @@ RetryExportDir(r) == /\ RunContext(r, "RetryExportDir", RetryDir)
 (***************************************************************************)
 (* ImportLoggedStart(r)      WHO: importer      LOGGINGSTART -> ACKING     *)
 (* CEPH: import_logged_start                                               *)
-(* The import is durable, and the importer acknowledges it. In Nautilus it *)
-(* does not compare the attempt that the journal entry belongs to. (It     *)
-(* could if the import recorded the position of its entry.) If the import  *)
-(* was aborted meanwhile, only its marks on the sessions are left, and are *)
-(* removed.                                                                *)
+(* The import is durable, and the importer acknowledges it. Nautilus does  *)
+(* not check which attempt the journal entry belongs to, although it could *)
+(* if the import recorded the position of its entry. If the import was     *)
+(* aborted meanwhile, the importer only removes its marks from the         *)
+(* sessions.                                                               *)
 (***************************************************************************)
 LOCAL IsOfEarlier(m, entry) ==
     \E i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" /\ m.journal[i].dir = entry.dir
@@ -115,9 +117,9 @@ LOCAL LoggedStart(t, entry) ==
 ImportLoggedStart(r) == /\ Complete(r, {"EImportStart"}, LoggedStart)
 
 ---------------------------------------------------------------------------
-(* The end of an import: import_finish with its last flag, in Nautilus'    *)
-(* order. An empty tree is exported to the owner of its inode in the same  *)
-(* step.                                                                   *)
+(* Ends a successful import, in the same order as import_finish with its   *)
+(* flag `last` in Nautilus. An empty subtree is exported to the owner of   *)
+(* its inode in the same step.                                             *)
 LOCAL Conclude(t, d, notify) ==
     LET m == t.mds
         e == m.imports[d]
@@ -150,9 +152,9 @@ ImportFinish(t, d, notify, last) ==
 (***************************************************************************)
 (* HandleExportFinish(r, p)    WHO: importer    ACKING -> FINISHING -> end *)
 (* CEPH: handle_export_finish                                              *)
-(* The export is durable. The first message arrives while bystanders have  *)
-(* yet to acknowledge, and lets the importer serve clients. The last       *)
-(* message ends the import.                                                *)
+(* The export is durable. The first MExportDirFinish arrives while         *)
+(* bystanders have yet to acknowledge, and lets the importer serve         *)
+(* clients. The last MExportDirFinish ends the import.                     *)
 (***************************************************************************)
 LOCAL HandleFinish(t, from, message) ==
     LET m == t.mds
@@ -167,7 +169,7 @@ HandleExportFinish(r, p) == /\ Receive(r, p, "MExportDirFinish", HandleFinish)
 (***************************************************************************)
 (* JournalSafe(r)      WHO: any rank                                       *)
 (* CEPH: EImportFinish and ESubtreeMap are submitted without a completion  *)
-(* The end of an import, or a subtree map, is durable. Nothing waits for   *)
+(* An EImportFinish or an ESubtreeMap becomes durable. Nothing waits for   *)
 (* it.                                                                     *)
 (***************************************************************************)
 JournalSafe(r) == /\ Complete(r, {"EImportFinish", "ESubtreeMap"}, Write)

@@ -1,8 +1,8 @@
 ------------------------------ MODULE Trimming ------------------------------
 (***************************************************************************)
-(* A rank drops a replica and tells the authority (MDCache::trim). The     *)
-(* authority removes the rank from the replica map, or defers that while d *)
-(* is migrating.                                                           *)
+(* A rank drops a replica and sends the authority an expire, MCacheExpire  *)
+(* (MDCache::trim). The authority removes the rank from the replica map,   *)
+(* or defers that while the subtree is migrating.                          *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Journal, Repairing
 
@@ -10,9 +10,10 @@ LOCAL Expire(con, d, nonce) ==
     [type |-> "MCacheExpire", epoch |-> 0, sender |-> 0, receiver |-> 0, container |-> con, dir |-> d,
      nonce |-> nonce]
 
-(* CDir::PIN_PTRWAITER: what the migrator has yet to be told of keeps the  *)
-(* dirfrag that it is about: a flush, a sync of the journal, an import     *)
-(* that is being logged. (So does a freeze, but no replica freezes.)       *)
+(* Whether a pending callback of the migrator keeps d in the cache: a      *)
+(* flush, a journal sync, or an import that is being journaled             *)
+(* (CDir::PIN_PTRWAITER). A freeze would also keep it, but a replica is    *)
+(* never freezing.                                                         *)
 LOCAL IsAwaited(m, d) ==
     LET owed == m.flushes \cup UNION {m.sessionMap.sessions[c].flushes : c \in DOMAIN m.sessionMap.sessions}
         names(entry) == entry.kind \in {"ExportGo", "EImportStart"} /\ entry.dir = d
@@ -27,8 +28,8 @@ LOCAL Unused(m, d) ==
     /\ ~\E x \in Dirs : x # Root /\ Parent[x] = d /\ Waits(m, "Dentry", x)
     /\ ~Waits(m, "SingleAuth", d) /\ ~Waits(m, "Unfreeze", d)
 
-(* A recovering rank learns of replicas by rejoins, so no expire is sent   *)
-(* to it before its rejoin.                                                *)
+(* Whether an expire may be sent to rank q. A recovering rank learns of    *)
+(* replicas from rejoins, so it gets no expire before this rank's rejoin.  *)
 LOCAL TakesExpires(m, q) ==
     CASE m.map.state[q] \in {"replay", "resolve", "reconnect"} -> FALSE
       [] m.map.state[q] = "rejoin" -> q \in m.recovery.rejoinSent
@@ -43,8 +44,8 @@ LOCAL SendExpire(t, con, d) ==
 
 LOCAL Remove(t, d) == [t EXCEPT !.mds.cache = Drop(@, {d})]
 
-(* A subtree root is trimmed without its inode, but not before its         *)
-(* authority has answered the rejoin.                                      *)
+(* Whether the replica of the subtree root d may be trimmed, without its   *)
+(* inode. Its authority must have answered any rejoin first.               *)
 MayTrimDirfrag(m, d) ==
     /\ d \in Held(m)
     /\ IsSubtreeRoot(m, d)
@@ -56,7 +57,8 @@ MayTrimDirfrag(m, d) ==
 
 TrimDirfragNow(t, d) == Remove(SendExpire(t, d, d), d)
 
-(* An inode is trimmed with its dirfrag, unless that is a subtree root. *)
+(* Whether the replica of d's inode may be trimmed. Its dirfrag is trimmed *)
+(* with it, and must not be a subtree root.                                *)
 MayTrimInode(m, d) ==
     /\ d # Root
     /\ d \in DOMAIN m.inodes
@@ -72,8 +74,9 @@ TrimInodeNow(t, d) ==
        ELSE forgotten(t)
 
 ---------------------------------------------------------------------------
-(* Whether the authority must defer an expire: the export is past the      *)
-(* point at which the sender knows of two authorities.                     *)
+(* Whether an expire for the subtree `con` must be deferred: this rank     *)
+(* lacks the auth bit, or exports the subtree and the sender already sees  *)
+(* an ambiguous authority.                                                 *)
 LOCAL Defers(m, con, from) ==
     LET e == m.exports[con]
     IN IF ~m.cache[con].auth THEN TRUE
@@ -111,9 +114,9 @@ LOCAL HandleExpire(t, from, message) ==
 (***************************************************************************)
 (* HandleCacheExpire(r, p)      WHO: authority                             *)
 (* CEPH: MDCache::handle_cache_expire                                      *)
-(* The sender has dropped a replica, and the authority removes it from the *)
-(* replica map unless it has got a newer replica since. Before rejoin a    *)
-(* rank ignores this, as it does not know its replicas yet.                *)
+(* The sender has dropped a replica. The authority removes the sender from *)
+(* the replica map, unless it has sent it a newer replica since. A rank    *)
+(* ignores expires before rejoin, when it has no replica maps yet.         *)
 (***************************************************************************)
 HandleCacheExpire(r, p) == /\ Receive(r, p, "MCacheExpire", HandleExpire)
 
@@ -126,13 +129,13 @@ ProcessDelayedExpire(t, d) ==
 DiscardDelayedExpire(t, d) == [t EXCEPT !.mds.delayedExpires = Drop(@, {d})]
 
 (***************************************************************************)
-(* AdvanceQueues(r, p)      WHO: any rank                                 *)
+(* AdvanceQueues(r, p)      WHO: any rank                                  *)
 (* CEPH: MDSRank::_advance_queues                                          *)
-(* A rank that was laggy looks again at a message that it put aside, in    *)
-(* the map that has come since. To find out whether a CacheExpire is of    *)
-(* the instance in the map it asks for the address of the sender. A rank   *)
-(* that is down has none. Of other messages it asks nothing once the       *)
-(* sender is down: see DropStale.                                          *)
+(* A rank that was laggy handles a deferred message, with a newer map. To  *)
+(* check whether an MCacheExpire comes from the current incarnation, it    *)
+(* looks up the sender's address, and a rank that is down has no address.  *)
+(* For other messages it skips the look-up if the sender is down: see      *)
+(* DropStale.                                                              *)
 (***************************************************************************)
 AdvanceQueues(r, p) ==
     /\ Tree.settings.laggy

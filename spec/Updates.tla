@@ -1,20 +1,22 @@
 ------------------------------- MODULE Updates ------------------------------
 (***************************************************************************)
-(* The promise of module Durability, for the full protocol. Its dirfrags   *)
-(* have no contents, so a history variable records which copies of each    *)
+(* The property of module Durability, checked on the full protocol: no     *)
+(* acknowledged update is lost. The dirfrags of Migration have no          *)
+(* contents, so a history variable records which copies of each dirfrag    *)
 (* are current. The variable restricts no step of Migration.               *)
 (*                                                                         *)
-(* Clients are as busy as they can be: in every state, each rank that      *)
-(* holds or could take a pin on a dirfrag commits and acknowledges an      *)
-(* update of it. All other copies are stale from then on. Fewer updates    *)
-(* leave fewer copies stale.                                               *)
+(* The module assumes the busiest possible clients: in every state, each   *)
+(* rank that holds or could take an auth pin on a dirfrag commits and      *)
+(* acknowledges an update of it. All other copies are then stale. With     *)
+(* fewer updates, fewer copies would be stale.                             *)
 (***************************************************************************)
 EXTENDS Liveness
 
-(* current.cache[r]    the dirfrags that are current in the cache of r     *)
-(* current.durable[r]  those that are in its durable journal               *)
-(* current.logged[r]   those in each EImportStart that is not durable yet  *)
-(* current.sent        <<attempt, dirfrag>>: those in an MExportDir        *)
+(* The dirfrags of which each place has a current copy:                    *)
+(* current.cache[r]    the cache of r                                      *)
+(* current.durable[r]  the durable journal of r                            *)
+(* current.logged[r]   each EImportStart of r that is not durable yet      *)
+(* current.sent        each MExportDir, as pairs <<attempt, dirfrag>>      *)
 VARIABLE current
 
 MayUpdate(m, d) ==
@@ -24,15 +26,16 @@ MayUpdate(m, d) ==
 LOCAL Starts(m) == SelectSeq(m.journal, LAMBDA entry : entry.kind = "EImportStart")
 LOCAL Contents(entry) == {d \in {entry.dir} \cup Below[entry.dir] : entry.bounds \cap Path[d] = {}}
 
-(* What the exporter p has in flight. An attempt is its rank, its instance *)
-(* and a number.                                                           *)
+(* The pairs <<attempt, dirfrag>> in the MExportDir messages that p has in *)
+(* flight. An attempt is <<rank, incarnation, tid>>.                       *)
 LOCAL InFlight(n, p) ==
     LET all == UNION {{n[p][q][i] : i \in DOMAIN n[p][q]} : q \in Ranks}
     IN UNION {{<<p, x.sender, x.tid>>} \X DOMAIN x.replicas : x \in {x \in all : x.type = "MExportDir"}}
 
-(* A step copies data in one of four ways: from the cache into a message,  *)
-(* from a message into the cache and an entry, from an entry into the      *)
-(* durable journal, or from there into the cache of a new instance.        *)
+(* A step copies data in one of four ways: from the cache into a message   *)
+(* (Sent), from a message into the cache and a journal entry (Arrive),     *)
+(* from an entry into the durable journal (Commit), or from there into the *)
+(* cache of a new incarnation (Reload).                                    *)
 LOCAL Sent ==
     UNION {{x \in InFlight(net', p) \ InFlight(net, p) : x[2] \in current.cache[p]} : p \in Ranks}
 
@@ -56,7 +59,8 @@ LOCAL Copy(c, r) ==
     ELSE IF Len(Starts(mds'[r])) < Len(Starts(mds[r])) THEN Commit(c, r)
     ELSE c
 
-(* The ranks update what they may.                                         *)
+(* Each rank updates every dirfrag that it may update, which makes all     *)
+(* other copies stale.                                                     *)
 LOCAL Update(c, ranks) ==
     LET by(S) == {d \in Dirs : \E r \in S : MayUpdate(ranks[r], d)}
     IN [cache |-> [r \in Ranks |-> c.cache[r] \ by(Ranks \ {r})],
@@ -82,7 +86,7 @@ AcknowledgedInv ==
         /\ \E r \in Ranks : r = OwnerByJournal[d] /\ d \in current.durable[r]
         /\ \A r \in Ranks : MayUpdate(mds[r], d) => d \in current.cache[r]
 
-(* Negative control, to be substituted for MayUpdate: an exporter updates  *)
-(* a tree that it has sent, until the importer answers.                    *)
+(* Negative control, to be substituted for MayUpdate: an exporter keeps    *)
+(* updating a subtree that it has sent, until the importer answers.        *)
 DespiteFreeze(m, d) == d \in DOMAIN m.exports /\ m.exports[d].state = "EXPORTING"
 =============================================================================

@@ -1,7 +1,7 @@
 package tern.kernel;
 
-/// A small named change to the protocol, off unless it is in force. With none the protocol is the
-/// seed's.
+/// A small, named change to the protocol that removes a violation. Repairs are off by default; with
+/// none enabled, the protocol is the model of Ceph Nautilus.
 ///
 /// TLA+: `Repairs`, `AllRepairs`.
 public enum Repair {
@@ -206,12 +206,13 @@ public enum Repair {
     this.ceph = ceph;
   }
 
-  /// What it changes, as a sentence.
+  /// Returns a description of the change.
   public String sentence() {
     return sentence;
   }
 
-  /// The function of the seed that it changes.
+  /// Returns the name of the Ceph function that the repair changes, or several names separated by
+  /// commas.
   public String ceph() {
     return ceph;
   }

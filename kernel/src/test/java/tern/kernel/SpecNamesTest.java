@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Call;
 
-/// One name everywhere: fails when spec and kernel drift apart.
+/// Tests that the spec and the kernel use the same names for actions, messages, assertions, kill
+/// points and repairs.
 final class SpecNamesTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home"), "spec");
   private static final Pattern DISJUNCT =
@@ -119,7 +120,7 @@ final class SpecNamesTest {
     }
   }
 
-  /// The last argument of every use of an operator, where it is a name.
+  /// Returns the last argument of every call of an operator, if that argument is a string literal.
   private static Vector<String> lastNames(String operator, String text) {
     return Vector.ofAll(Pattern.compile(operator + "\\(").matcher(text).results())
         .map(r -> text.substring(r.end(), closing(text, r.end())))
@@ -127,7 +128,7 @@ final class SpecNamesTest {
         .map(r -> r.group(1));
   }
 
-  /// Where the parenthesis ends that was open at `from`.
+  /// Returns the index of the `)` that closes the parenthesis that is open at `from`.
   private static int closing(String text, int from) {
     int open = 1;
     int at = from;

@@ -4,7 +4,7 @@ import tern.kernel.Audit;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Model;
 
-/// What the seed checks itself.
+/// The invariants that Ceph Nautilus checks itself: its assertions, and the migrator's audit.
 final class AssertionInvariants {
   private AssertionInvariants() {}
 

@@ -6,7 +6,8 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.pinning.Remote;
 
-/// The numbers, ranks and objects that the migrations of one rank name.
+/// Invariants on the attempt numbers, peers and cached objects to which one rank's migrations
+/// refer.
 final class AttemptInvariants {
   private AttemptInvariants() {}
 

@@ -10,10 +10,10 @@ import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cluster.Model;
 
-/// Who a rank that is up believes to own what it holds.
+/// A serving rank's view of who owns each dirfrag in its cache.
 ///
-/// @param authorities the pair that each of its dirfrags is under
-/// @param auth its dirfrags with the auth bit
+/// @param authorities the authority pair of each cached dirfrag
+/// @param auth the dirfrags whose auth bit the rank has
 record Beliefs(TreeMap<Dir, DirAuth> authorities, TreeSet<Dir> auth) {
   static Option<Beliefs> of(Model model, Mds m) {
     var tree = model.rules().tree();

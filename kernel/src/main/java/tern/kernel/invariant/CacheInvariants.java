@@ -4,7 +4,7 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Model;
 
-/// The shape of one rank's cache.
+/// The invariant that one rank's cache is a connected tree.
 final class CacheInvariants {
   private CacheInvariants() {}
 

@@ -5,11 +5,10 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Model;
 
-/// What a rank owns, and whether it has something frozen or is about to; nothing of one that has
-/// stopped.
+/// The view of a rank that `QuietOwnerInv` needs. It is empty for a rank that is not serving.
 ///
-/// @param owned the dirfrags that it believes to be its own and nobody else's
-/// @param freezes whether one of its dirfrags is frozen or freezing
+/// @param owned the dirfrags of which the rank considers itself the sole authority
+/// @param freezes whether any of its dirfrags is frozen or freezing
 record Calm(TreeSet<Dir> owned, boolean freezes) {
   static Calm of(Model model, Mds m) {
     return new Calm(

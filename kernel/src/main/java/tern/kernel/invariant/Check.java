@@ -10,16 +10,16 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 
-/// How much of a cluster a property looks at: whoever looks at many clusters asks no more than once
-/// about a part that they share.
+/// The test of a [Property], typed by the part of the state that it reads. An explorer can then
+/// evaluate the test once for a part that many states share.
 public sealed interface Check {
-  /// One rank at a time.
+  /// A test of one rank at a time.
   record OfRank(BiPredicate<Model, Mds> test) implements Check {}
 
-  /// The ranks together, of each no more than a view.
+  /// A test of all ranks together, which reads only a view (a projection) of each rank.
   ///
-  /// @param view what is looked at of a rank, with a meaningful `equals`
-  /// @param test what follows from the views
+  /// @param view extracts the view from a rank; the view must implement `equals`
+  /// @param test decides the property from the views
   record OfRanks<V>(BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> test)
       implements Check {
     boolean holds(Model model, Cluster cluster) {
@@ -27,25 +27,25 @@ public sealed interface Check {
     }
   }
 
-  /// The same, but only when no migration is under way.
+  /// A test of all ranks together that applies only in quiescent states; see
+  /// [QuietInvariants#isQuiet(Cluster)].
   record WhenQuiet<V>(OfRanks<V> check) implements Check {
     boolean holds(Model model, Cluster cluster) {
       return !QuietInvariants.isQuiet(cluster) || check.holds(model, cluster);
     }
   }
 
-  /// One rank or one client at a time.
+  /// A test of one rank at a time, combined with a test of one client at a time.
   record OfEach(BiPredicate<Model, Mds> ofRank, BiPredicate<Model, ClientState> ofClient)
       implements Check {}
 
-  /// One client at a time.
+  /// A test of one client at a time.
   record OfClient(BiPredicate<Model, ClientState> test) implements Check {}
 
-  /// The ranks and the clients together, of each no more than a view, when no migration is under
-  /// way.
+  /// A test of all ranks and clients together that applies only in quiescent states.
   ///
-  /// @param ofRank what is looked at of a rank
-  /// @param test what follows from the views and from what the clients know
+  /// @param ofRank extracts from a rank the view that the test reads
+  /// @param test decides the property from the views and the clients' states
   record OfClients<V>(BiFunction<Model, Mds, V> ofRank, ClientTest<V> test) implements Check {
     boolean holds(Model model, Cluster cluster) {
       return !QuietInvariants.isQuiet(cluster)
@@ -53,17 +53,19 @@ public sealed interface Check {
     }
   }
 
-  /// A question about views of the ranks and what the clients know.
+  /// A predicate on a view of each rank and the state of each client.
   @FunctionalInterface
   interface ClientTest<V> {
-    /// Whether it holds.
+    /// Whether the property holds for these ranks and clients.
     boolean test(Model model, TreeMap<Rank, V> ranks, TreeMap<Client, ClientState> clients);
   }
 
-  /// The whole cluster: when the system owes no step, that no migration is under way.
+  /// A test of the whole state, which requires the state to be quiescent if no fair action is
+  /// enabled.
   record AtRest(BiPredicate<Model, Cluster> test) implements Check {}
 
-  /// One rank at a time, when the system owes no step and no migration is under way.
+  /// A test of one rank at a time that applies only in quiescent states in which no fair action is
+  /// enabled.
   record OfRankAtRest(BiPredicate<Model, Mds> test) implements Check {
     boolean holds(Model model, Cluster cluster) {
       return cluster.mds().valuesIterator().forAll(m -> test.test(model, m))
@@ -73,8 +75,8 @@ public sealed interface Check {
     }
   }
 
-  /// Views of the ranks at the start, and before and after each step. A step that leaves all views
-  /// as they were is allowed. TLA+: `[Next]_view`.
+  /// A test of the initial state and of each transition, which reads only a view of each rank. A
+  /// transition that changes no view is always allowed. TLA+: `[Next]_view`.
   record OfSteps<V>(
       BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> start, StepTest<V> step)
       implements Check {
@@ -89,10 +91,10 @@ public sealed interface Check {
     }
   }
 
-  /// A question about views of the ranks before and after a step.
+  /// A predicate on the views of the ranks before and after a transition.
   @FunctionalInterface
   interface StepTest<V> {
-    /// Whether the step may be.
+    /// Whether the transition is allowed.
     boolean test(Model model, TreeMap<Rank, V> before, TreeMap<Rank, V> after);
   }
 

@@ -11,7 +11,7 @@ import tern.kernel.client.ClientState.Standing;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 
-/// What holds of clients and their caps.
+/// Invariants on clients, their sessions and their caps.
 public final class ClientInvariants {
   private ClientInvariants() {}
 
@@ -82,7 +82,7 @@ public final class ClientInvariants {
     return m.sessionMap().evicted().isEmpty();
   }
 
-  /// Whether a rank is active, and waits for no journal entry.
+  /// Whether a rank is active and has no pending journal entry.
   static boolean isCaughtUp(Model model, Mds m) {
     return m.state() == MdsMap.State.ACTIVE && m.journal().isEmpty();
   }

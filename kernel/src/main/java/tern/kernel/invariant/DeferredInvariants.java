@@ -6,7 +6,7 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// Work that one rank has put off until a migration ends or a journal entry is durable.
+/// The invariant on work that one rank defers until a migration ends or a journal entry is durable.
 final class DeferredInvariants {
   private DeferredInvariants() {}
 

@@ -12,13 +12,15 @@ import tern.kernel.cache.Authority;
 import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
 
-/// What a rank has frozen as an exporter, and what requests have pinned at it.
+/// The view of a rank that `FrozenUntouchedInv` needs: the subtrees that the rank has frozen for
+/// export, and the dirfrags that requests have auth-pinned there.
 ///
-/// @param rightly whether each tree is a frozen subtree root of its own
-/// @param region the dirfrags of those trees
-/// @param handedOver those of them that only bystanders are still to be told of
-/// @param pinned the dirfrags with a request at work in them
-/// @param failed the ranks that have failed in this one's map
+/// @param rightly whether the root of each such export is cached, and is the root of a completed
+///   freeze
+/// @param region the dirfrags of those subtrees
+/// @param handedOver the part of `region` whose export is durable and only waits for the bystanders
+/// @param pinned the dirfrags that client requests have auth-pinned
+/// @param failed the ranks that are failed in this rank's map
 record Frozen(
     boolean rightly,
     TreeSet<Dir> region,
@@ -51,9 +53,8 @@ record Frozen(
             TreeSet.empty(), (all, d) -> all.addAll(Authority.region(model.rules().tree(), m, d)));
   }
 
-  /// Whether no request here is at work in what an exporter has frozen. One that has failed in this
-  /// rank's map is not waited for any more once the tree is handed over: it can only end the
-  /// export, or end.
+  /// Whether no request at this rank works in a subtree that the exporter `r` has frozen. If `r` is
+  /// failed in this rank's map, its durable exports are exempt: it can only finish them or halt.
   boolean leavesAlone(Frozen exporter, Rank r) {
     var frozen =
         failed.contains(r) ? exporter.region().diff(exporter.handedOver()) : exporter.region();

@@ -9,11 +9,11 @@ import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Model;
 
-/// What a rank that is up holds, and who else does as far as it has to know.
+/// The view of a serving rank that `ReplicaMapInv` needs.
 ///
-/// @param holds its dirfrags
-/// @param replicas for each dirfrag with the auth bit, who is in its replica map
-/// @param undeclared whether it came back without having to declare what it holds
+/// @param holds the dirfrags in the rank's cache
+/// @param replicas for each dirfrag that the rank owns, the ranks in its replica map
+/// @param undeclared whether the rank restarted without having to declare its replicas
 record Holding(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean undeclared) {
   static Option<Holding> of(Model model, Mds m) {
     return Option.when(
@@ -27,8 +27,8 @@ record Holding(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean
                 isUndeclared(m)));
   }
 
-  /// A later instance that has not sent a rejoin to every other rank: it, or that rank, was started
-  /// after a stop. TLA+: `Undeclared`.
+  /// Whether `m` is a later incarnation that has not sent a rejoin to every other rank. That
+  /// happens if either of the two was started after a stop. TLA+: `Undeclared`.
   private static boolean isUndeclared(Mds m) {
     return m.incarnation() > 1
         && m.map()

@@ -13,9 +13,10 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.invariant.Property.Kind;
 
-/// Every property, in the order in which reports tell of them: a table of contents.
+/// The table of all invariants, step properties and reachability claims, in the order in which
+/// reports list them.
 ///
-/// TLA+: modules `Properties` and `Reachability`, which a test compares.
+/// TLA+: modules `Properties` and `Reachability`. A test checks that the names and sentences agree.
 public final class Invariants {
   private static final Vector<Property> MUST_HOLD =
       Vector.of(
@@ -314,22 +315,26 @@ public final class Invariants {
 
   private Invariants() {}
 
-  /// What must hold in every state and of every step. TLA+: module `Properties`.
+  /// Returns the properties that must hold in every state or for every transition. TLA+: module
+  /// `Properties`.
   public static Vector<Property> mustHold() {
     return MUST_HOLD;
   }
 
-  /// What must be found in some state. TLA+: module `Reachability`.
+  /// Returns the reachability claims, each of which must be true in some state. TLA+: module
+  /// `Reachability`.
   public static Vector<Property> mustBeFound() {
     return MUST_BE_FOUND;
   }
 
-  /// All of them.
+  /// Returns all properties: [#mustHold()], then [#mustBeFound()].
   public static Vector<Property> all() {
     return MUST_HOLD.appendAll(MUST_BE_FOUND);
   }
 
-  /// The one of this name.
+  /// Returns the property with this name.
+  ///
+  /// @throws IllegalArgumentException if there is no such property
   public static Property named(String name) {
     return all()
         .find(property -> property.name().equals(name))
@@ -341,7 +346,7 @@ public final class Invariants {
                     + all().map(Property::name).mkString(", ")));
   }
 
-  /// What must hold in every state and does not in this one.
+  /// Returns the invariants that this state violates.
   public static Vector<Property> violated(Model model, Cluster cluster) {
     return MUST_HOLD.filter(
         property -> property.kind() == Kind.INV && !property.holds(model, cluster));

@@ -10,15 +10,14 @@ import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// What of a rank matters to the caps of clients.
+/// The view of a rank that `CapsInv` needs.
 ///
-/// @param up whether it serves
-/// @param active whether it does not stop either
-/// @param caps the caps that it has issued
-/// @param held the dirfrags that it holds in which it has issued caps
-/// @param auth those of them whose auth bit it has
-/// @param later the clients to which it has something to say when they connect, or whose session is
-///   to end
+/// @param up whether the rank is active or stopping
+/// @param active whether the rank is active
+/// @param caps the caps that the rank has issued
+/// @param held the cached dirfrags in which the rank has issued caps
+/// @param auth the part of `held` whose auth bit the rank has
+/// @param later the clients whose session has queued messages or is being killed
 record Issuer(
     boolean up,
     boolean active,
@@ -42,13 +41,13 @@ record Issuer(
     return !session.outbox().isEmpty() || session.state() == Session.State.KILLING;
   }
 
-  /// Whether it has something to say to a client when that connects, or its session is to end.
-  /// TLA+: `IsToldLater`.
+  /// Whether the rank has queued messages for client `c`, or is killing its session. TLA+:
+  /// `IsToldLater`.
   boolean tellsLater(Client c) {
     return up && later.contains(c);
   }
 
-  /// Whether it has a cap of a client.
+  /// Whether the rank is serving and has issued a cap to client `c` on the file in `d`.
   boolean issues(Client c, Dir d) {
     return up && caps.getOrElse(d, TreeMap.empty()).containsKey(c);
   }

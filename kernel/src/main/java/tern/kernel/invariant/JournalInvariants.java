@@ -12,7 +12,7 @@ import tern.kernel.journal.Replay;
 import tern.kernel.journal.Replay.Standing;
 import tern.kernel.recovery.Segment;
 
-/// What the journals say about who owns what.
+/// Invariants on the ownership that the ranks' journals record.
 final class JournalInvariants {
   private JournalInvariants() {}
 

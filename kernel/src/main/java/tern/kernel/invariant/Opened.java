@@ -7,10 +7,11 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// The clients whose sessions are open at a rank; none at one that has stopped.
+/// The view of a rank that `SessionsAgreeInv` needs. It is empty for a rank that is not serving.
 ///
-/// @param clients all but those for which an import is being logged
-/// @param unsaid those to which it has something to say when they connect
+/// @param clients the clients with an open session, unless an import is being journaled for the
+///   session
+/// @param unsaid the part of `clients` for which messages are queued until the client connects
 record Opened(TreeSet<Client> clients, TreeSet<Client> unsaid) {
   private static final Opened NONE = new Opened(TreeSet.empty(), TreeSet.empty());
 

@@ -9,23 +9,24 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Model;
 import tern.kernel.journal.Replay.Standing;
 
-/// What all of it is for: every dirfrag has exactly one owner, and a handover of a tree is one
-/// step.
+/// The main guarantee of the protocol: every dirfrag has exactly one owner, and a subtree changes
+/// its owner in one step.
 ///
 /// TLA+: module `Ownership`, whose `owner` is `OwnerByJournal`.
 public final class Ownership {
   private Ownership() {}
 
-  /// A tree changes hands. TLA+: `Handover`.
+  /// A change of owner. TLA+: `Handover`.
   private record Handover(Rank from, Rank to) {}
 
-  /// What a rank's durable journal says.
+  /// Returns the dirfrags in a rank's durable journal, each as owned or ambiguous.
   static TreeMap<Dir, Standing> durable(Model model, Mds m) {
     return m.durable();
   }
 
-  /// Who owns each dirfrag, by the durable journals alone; a rank in doubt stands behind one that
-  /// is sure, and [Rank#NONE] behind both. TLA+: `OwnerByJournal`.
+  /// Returns the owner of each dirfrag according to the durable journals alone: a rank that owns
+  /// it, or else a rank with an ambiguous import of it, or else [Rank#NONE]. TLA+:
+  /// `OwnerByJournal`.
   public static TreeMap<Dir, Rank> ownerByJournal(
       Model model, TreeMap<Rank, TreeMap<Dir, Standing>> durable) {
     return model.rules().tree().parent().map((d, _) -> Tuple.of(d, ownerOf(durable, d)));
@@ -37,7 +38,7 @@ public final class Ownership {
         .getOrElse(Rank.NONE);
   }
 
-  /// The lowest rank whose durable journal says this of a dirfrag.
+  /// Returns the lowest rank whose durable journal gives the dirfrag this standing.
   private static Option<Rank> claimant(
       TreeMap<Rank, TreeMap<Dir, Standing>> durable, Dir d, Standing standing) {
     return durable.find(own -> own._2.get(d).contains(standing)).map(own -> own._1);
@@ -55,14 +56,14 @@ public final class Ownership {
     return isStutterOrHandover(ownerByJournal(model, before), ownerByJournal(model, after));
   }
 
-  /// Every dirfrag has an owner. TLA+: `Ownership!Init`.
+  /// Whether the durable journals name an owner of every dirfrag. TLA+: `Ownership!Init`.
   static boolean everyDirfragHasAnOwner(
       Model model, TreeMap<Rank, TreeMap<Dir, Standing>> durable) {
     return ownerByJournal(model, durable).valuesIterator().forAll(Rank::isSomebody);
   }
 
-  /// Whether the dirfrags that change owner, if any, all go from one rank to one other. TLA+:
-  /// `[Ownership!Next]_owner`.
+  /// Whether all dirfrags that change their owner, if any, move from the same rank to the same
+  /// other rank. TLA+: `[Ownership!Next]_owner`.
   private static boolean isStutterOrHandover(TreeMap<Dir, Rank> before, TreeMap<Dir, Rank> after) {
     var moves =
         before

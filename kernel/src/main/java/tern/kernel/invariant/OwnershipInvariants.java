@@ -13,7 +13,7 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Tree;
 import tern.kernel.cluster.Model;
 
-/// One owner and one writer.
+/// The invariants that a dirfrag has at most one owner and at most one writer.
 final class OwnershipInvariants {
   private OwnershipInvariants() {}
 
@@ -32,12 +32,12 @@ final class OwnershipInvariants {
     return areDisjoint(writable);
   }
 
-  /// The dirfrags that a rank believes to be its own and nobody else's.
+  /// Returns the dirfrags of which a serving rank considers itself the sole authority.
   static TreeSet<Dir> owned(Model model, Mds m) {
     return claimed(m, d -> owns(model.rules().tree(), m, d));
   }
 
-  /// The dirfrags that a rank has the auth bit of and has not frozen.
+  /// Returns the unfrozen dirfrags whose auth bit a serving rank has.
   static TreeSet<Dir> writable(Model model, Mds m) {
     return claimed(m, d -> m.dirfrag(d).auth() && !isFrozen(m, d));
   }
@@ -46,7 +46,7 @@ final class OwnershipInvariants {
     return Up.isUp(m) ? TreeSet.ofAll(m.cache().keysIterator().filter(claims)) : TreeSet.empty();
   }
 
-  /// Whether a rank believes that a dirfrag which it holds is its own and nobody else's.
+  /// Whether a rank considers itself the sole authority of the cached dirfrag `d`.
   static boolean owns(Tree tree, Mds m, Dir d) {
     return authorityOf(tree, m, d).equals(DirAuth.sole(m.rank()));
   }

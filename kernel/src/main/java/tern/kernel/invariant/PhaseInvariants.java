@@ -14,7 +14,7 @@ import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// What the phase of a migration says about its tree.
+/// The invariants that the authority and the freeze of a subtree match the phase of its migration.
 final class PhaseInvariants {
   private PhaseInvariants() {}
 
@@ -49,13 +49,15 @@ final class PhaseInvariants {
         && m.imports().forAll(entry -> isGivenBack(tree, m, entry._1, entry._2));
   }
 
-  /// A tree whose export is cancelled is this rank's, on its own or within a larger one.
+  /// Whether this rank is the sole authority of `d` again, if the export is CANCELLING. `d` may
+  /// have merged into an enclosing subtree.
   private static boolean isBack(Tree tree, Mds m, Dir d, Export export) {
     return !(export instanceof Export.Cancelling)
         || (m.holds(d) && authorityOf(tree, m, d).equals(DirAuth.sole(m.rank())));
   }
 
-  /// A tree whose import is aborted is the exporter's, or within a larger one.
+  /// Whether the exporter is the sole authority of `d` again, if the import is ABORTING. `d` may
+  /// have merged into an enclosing subtree.
   private static boolean isGivenBack(Tree tree, Mds m, Dir d, Import entry) {
     return !(entry instanceof Import.Aborting)
         || (m.holds(d) && authorityOf(tree, m, d).equals(DirAuth.sole(entry.peer())));
@@ -65,7 +67,8 @@ final class PhaseInvariants {
     return pair == null || m.cache().get(d).exists(f -> f.dirAuth().equals(pair));
   }
 
-  /// The pair at the exporter; null in a phase that calls for none.
+  /// Returns the authority pair that the exporter `r` must have, or null if the phase requires no
+  /// particular pair.
   private static @Nullable DirAuth pairOf(Rank r, Export export) {
     return switch (export) {
       case Export.Locking _, Export.Freezable _, Export.Cancelling _ -> null;
@@ -76,7 +79,8 @@ final class PhaseInvariants {
     };
   }
 
-  /// The pair at the importer; null in a phase that calls for none.
+  /// Returns the authority pair that the importer `r` must have, or null if the phase requires no
+  /// particular pair.
   private static @Nullable DirAuth pairOf(Rank r, Import entry) {
     return switch (entry) {
       case Import.Discovering _, Import.Discovered _, Import.Prepping _, Import.Aborting _ -> null;

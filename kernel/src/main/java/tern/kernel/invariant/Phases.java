@@ -3,11 +3,11 @@ package tern.kernel.invariant;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Phases that more than one property groups in the same way.
+/// Groups of migration phases that several properties use.
 final class Phases {
   private Phases() {}
 
-  /// Whether the exporter has frozen the tree. TLA+: `Late`.
+  /// Whether the exporter has frozen the subtree. TLA+: `Late`.
   static boolean isLate(Export export) {
     return switch (export) {
       case Export.Locking _, Export.Freezable _, Export.Cancelling _ -> false;
@@ -20,8 +20,8 @@ final class Phases {
     };
   }
 
-  /// Whether the importer has marked the root and the bounds: it has more than an inode and does
-  /// not turn back. TLA+: `prepared`.
+  /// Whether the importer has flagged the subtree's root and bounds: the import is past DISCOVERED,
+  /// and not ABORTING. TLA+: `prepared`.
   static boolean isPrepared(Import entry) {
     return switch (entry) {
       case Import.Discovering _, Import.Discovered _, Import.Aborting _ -> false;

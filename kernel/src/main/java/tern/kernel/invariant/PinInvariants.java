@@ -17,7 +17,8 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 
-/// Nothing that a migration holds is left behind.
+/// The invariants that a migration leaks no auth pin, flag or session mark, and that its locks are
+/// exclusive.
 final class PinInvariants {
   private static final TreeSet<Dir> NONE = TreeSet.empty();
 
@@ -37,7 +38,8 @@ final class PinInvariants {
         });
   }
 
-  /// The pins that requests, locks, migrations and caps hold on each dirfrag that they hold any on.
+  /// Returns the number of auth pins that requests, locks, migrations and cap imports hold on each
+  /// dirfrag. Dirfrags without such a pin are absent.
   private static TreeMap<Dir, Integer> pinned(Tree tree, Mds m) {
     var requests = m.clientPins().iterator().concat(m.requests().keysIterator());
     var locks = m.locked().iterator().filter(lock -> lock._2).map(lock -> tree.parentOf(lock._1));
@@ -55,8 +57,8 @@ final class PinInvariants {
             .concat(roots));
   }
 
-  /// The dirfrags with a file to which caps come from a replica, each as often as they do. TLA+:
-  /// `Gathered`.
+  /// Returns the dirfrag of each pending journal entry that imports caps from a replica holder,
+  /// with repetitions. TLA+: `Gathered`.
   private static Iterator<Dir> gathered(Mds m) {
     return m.journal()
         .iterator()
@@ -92,7 +94,8 @@ final class PinInvariants {
         && m.sessionMap().importingCaps().equals(awaited(m));
   }
 
-  /// How many imports and journal entries wait with caps for the file in each dirfrag.
+  /// Returns, for each dirfrag, the number of imports and pending journal entries that carry caps
+  /// on its file.
   private static TreeMap<Dir, Integer> awaited(Mds m) {
     var taken =
         m.imports()
@@ -143,7 +146,7 @@ final class PinInvariants {
             .forAll(session -> session._2.importing() == marks(m, session._1));
   }
 
-  /// How many imports mark a client's session.
+  /// Returns the number of imports and pending journal entries that mark a client's session.
   private static int marks(Mds m, Client c) {
     return m.journal().count(e -> opens(e, c))
         + m.imports()
@@ -171,7 +174,7 @@ final class PinInvariants {
         .foldLeft(TreeSet.empty(), (dirs, entry) -> dirs.add(entry._1));
   }
 
-  /// The bounds of what is frozen for export.
+  /// Returns the bounds of the subtrees that are frozen for export.
   private static TreeSet<Dir> outer(Tree tree, Mds m) {
     return m.exports()
         .filterValues(Phases::isLate)
@@ -179,7 +182,7 @@ final class PinInvariants {
         .foldLeft(TreeSet.empty(), (all, d) -> all.addAll(bounds(tree, m, d)));
   }
 
-  /// The bounds of what is being imported.
+  /// Returns the bounds of the subtrees that are being imported.
   private static TreeSet<Dir> inner(TreeMap<Dir, Import> prepared) {
     return prepared
         .valuesIterator()

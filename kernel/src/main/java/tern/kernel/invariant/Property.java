@@ -3,27 +3,28 @@ package tern.kernel.invariant;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// One thing that is claimed of a model, under its name in the spec.
+/// An invariant, step property or reachability claim of the protocol.
 ///
 /// TLA+: a definition of `Properties` or `Reachability`.
 ///
-/// @param name the spec's name
-/// @param kind what is claimed
-/// @param sentence what it means; empty where the name says it all
-/// @param withoutIt what would go wrong if it did not hold; empty for [Kind#REACH]
-/// @param check how it is decided
+/// @param name the property's name in the spec
+/// @param kind the kind of claim
+/// @param sentence the property's meaning; empty if the name is self-explanatory
+/// @param withoutIt the harm that a violation would cause; empty for [Kind#REACH]
+/// @param check the test that decides the property
 public record Property(String name, Kind kind, String sentence, String withoutIt, Check check) {
-  /// What is claimed.
+  /// The kind of claim that a property makes.
   public enum Kind {
-    /// It holds in every state. TLA+: `...Inv`.
+    /// An invariant, which must hold in every state. TLA+: `...Inv`.
     INV,
-    /// It holds of every step. TLA+: `...Prop`.
+    /// A step property, which must hold for every transition. TLA+: `...Prop`.
     PROP,
-    /// It is found in some state. TLA+: `Reach...`.
+    /// A reachability claim, which must be true in some state. TLA+: `Reach...`.
     REACH
   }
 
-  /// Whether it holds in this state; for [Kind#PROP], whether a behaviour may start here.
+  /// Whether the property is true in this state; for [Kind#PROP], whether a behaviour may start in
+  /// this state.
   public boolean holds(Model model, Cluster cluster) {
     return switch (check) {
       case Check.OfRank(var test) when kind == Kind.REACH ->
@@ -46,7 +47,7 @@ public record Property(String name, Kind kind, String sentence, String withoutIt
     };
   }
 
-  /// Whether it allows a step; only [Kind#PROP] has something to say about that.
+  /// Whether the property allows a transition. Only a property of [Kind#PROP] can forbid one.
   public boolean allows(Model model, Cluster before, Cluster after) {
     return switch (check) {
       case Check.OfSteps<?> steps -> steps.allows(model, before, after);

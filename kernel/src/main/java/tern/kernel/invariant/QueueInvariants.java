@@ -5,7 +5,7 @@ import tern.kernel.Mds;
 import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
 
-/// What the exporter goes by is so, and it goes on.
+/// The invariants that an exporter's counters are exact, and that its export queue does not stall.
 final class QueueInvariants {
   private QueueInvariants() {}
 

@@ -17,12 +17,13 @@ import tern.kernel.cluster.Model;
 import tern.kernel.pinning.RemoteRequests;
 import tern.kernel.session.Rejoin;
 
-/// What holds whenever no migration is under way.
+/// The invariants of quiescent states, in which nothing is in progress or in flight.
 public final class QuietInvariants {
   private QuietInvariants() {}
 
-  /// Whether no migration is under way, nor the request of one, and no rank has failed or recovers:
-  /// what is under way to one that has failed never comes. TLA+: `Quiet`.
+  /// Whether the state is quiescent: no migration or request of an export is in progress, no
+  /// message is in flight, and no rank is failed or recovering. A failed rank is excluded because
+  /// messages to it never arrive. TLA+: `Quiet`.
   public static boolean isQuiet(Cluster cluster) {
     return cluster.isWhole()
         && cluster.mds().valuesIterator().forAll(QuietInvariants::isQuiet)
@@ -37,14 +38,15 @@ public final class QuietInvariants {
             .forAll(lines -> lines.forAll(line -> isSilent(cluster, line._1, line._2)));
   }
 
-  /// What a client says to a rank that has stopped nobody hears.
+  /// Whether a client's connection to rank `r` is empty, apart from messages to a stopped rank,
+  /// which are never handled.
   private static boolean isSilent(Cluster cluster, Rank r, Calls.Line line) {
     boolean stopped = cluster.mds().get(r).get().state() == MdsMap.State.STOPPED;
     return line.down().isEmpty() && (line.up().isEmpty() || stopped);
   }
 
-  /// Whether no migration is under way at a rank, as far as that can be seen there. One that has
-  /// aborted before it served is missing.
+  /// Whether one rank is quiescent: it has no migration, queued context or remote request. A rank
+  /// that is not serving is quiescent unless it has failed an assertion.
   public static boolean isQuiet(Mds m) {
     return !Up.isUp(m)
         ? m.assertion() == null
@@ -94,7 +96,7 @@ public final class QuietInvariants {
     return !merged.containsValue(false);
   }
 
-  /// Whether a rank that serves has no needless subtree root.
+  /// Whether a rank is not serving, or has merged every subtree that it can merge.
   static boolean hasMerged(Model model, Mds m) {
     var tree = model.rules().tree();
     return !Up.isUp(m)
@@ -135,7 +137,7 @@ public final class QuietInvariants {
     return !recovered.containsValue(false);
   }
 
-  /// Whether nothing of a recovery is left at a rank that serves.
+  /// Whether a rank is not serving, or has no state left over from a recovery.
   static boolean hasRecovered(Model model, Mds m) {
     var recovery = m.recovery();
     var sessions = m.sessionMap();

@@ -11,43 +11,44 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Replay.Standing;
 import tern.kernel.session.Session;
 
-/// What must be found: a model that never gets there proves nothing about it.
+/// The reachability claims. Each must be true in some state of some model, or else the invariants
+/// about that state hold vacuously.
 ///
 /// TLA+: module `Reachability`.
 final class ReachClaims {
   private ReachClaims() {}
 
-  /// A rank is at this phase of an export. TLA+: `Exports(state)`.
+  /// Returns a test of whether a rank has an export in this phase. TLA+: `Exports(state)`.
   static BiPredicate<Model, Mds> exports(Class<? extends Export> phase) {
     return (_, m) -> m.exports().valuesIterator().exists(phase::isInstance);
   }
 
-  /// An export waits for others to end. TLA+: `ReachExportQueued`.
+  /// Whether a rank has a queued export. TLA+: `ReachExportQueued`.
   static boolean isQueued(Model model, Mds m) {
     return !m.exportQueue().entries().isEmpty();
   }
 
-  /// A tree is exported in parts. TLA+: `ReachExportSplit`.
+  /// Whether a rank is exporting a subtree in parts. TLA+: `ReachExportSplit`.
   static boolean isSplit(Model model, Mds m) {
     return !m.exportQueue().splits().isEmpty();
   }
 
-  /// A rank is at this phase of an import. TLA+: `Imports(state)`.
+  /// Returns a test of whether a rank has an import in this phase. TLA+: `Imports(state)`.
   static BiPredicate<Model, Mds> imports(Class<? extends Import> phase) {
     return (_, m) -> m.imports().valuesIterator().exists(phase::isInstance);
   }
 
-  /// A rank that runs is in this state, as far as it knows. TLA+: `Runs_`.
+  /// Returns a test of whether a rank is running, and has this state in its own map. TLA+: `Runs_`.
   static BiPredicate<Model, Mds> runsIn(State state) {
     return (_, m) -> !m.halted() && m.state() == state;
   }
 
-  /// A rank serves again that has been gone. TLA+: `ReachRecovered`.
+  /// Whether a rank is active again after a failure or a stop. TLA+: `ReachRecovered`.
   static boolean isRecovered(Model model, Mds m) {
     return runsIn(State.ACTIVE).test(model, m) && m.incarnation() > 1;
   }
 
-  /// A rank does not know whether a tree is its own. TLA+: `ReachAmbiguousImport`.
+  /// Whether a rank has an import whose outcome it does not know. TLA+: `ReachAmbiguousImport`.
   static boolean isInDoubt(Model model, Mds m) {
     return !m.ambiguousImports().isEmpty();
   }
@@ -58,10 +59,11 @@ final class ReachClaims {
         && ranks.valuesIterator().exists(Held::ownsWhatWasAnothers);
   }
 
-  /// What a rank has in the end.
+  /// The view of a rank that `ReachHandover` needs.
   ///
-  /// @param idle whether no migration is under way at it
-  /// @param ownsWhatWasAnothers whether it owns for good what it did not at the start
+  /// @param idle whether the rank has no migration in progress
+  /// @param ownsWhatWasAnothers whether the rank durably owns a dirfrag that another rank owned
+  ///   initially
   record Held(boolean idle, boolean ownsWhatWasAnothers) {
     static Held of(Model model, Mds m) {
       return new Held(
@@ -74,7 +76,7 @@ final class ReachClaims {
     }
   }
 
-  /// A session is stale. TLA+: `ReachSessionStale`.
+  /// Whether a rank has a stale session. TLA+: `ReachSessionStale`.
   static boolean hasStaleSession(Model model, Mds m) {
     return m.sessionMap()
         .sessions()

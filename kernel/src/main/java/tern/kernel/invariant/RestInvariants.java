@@ -13,7 +13,7 @@ import tern.kernel.cluster.Model;
 import tern.kernel.importing.Import;
 import tern.kernel.stopping.Shutdown;
 
-/// What holds once the system has nothing left to do.
+/// The invariants of states in which no fair action is enabled: the protocol must not be stuck.
 public final class RestInvariants {
   private RestInvariants() {}
 
@@ -40,21 +40,24 @@ public final class RestInvariants {
     return !Up.isUp(m) || m.state() != State.STOPPING || Shutdown.mayGiveAway(model.rules(), m);
   }
 
-  /// Whether a rank has failed or has halted while it stopped: for good, if nothing is owed.
+  /// Whether a rank is failed, or has halted at the end of its stop. If no fair action is enabled,
+  /// that is permanent.
   private static boolean hasLost(Cluster cluster) {
     var map = cluster.monitor().map();
     return map.state().containsValue(State.FAILED)
         || (!map.isDegraded() && cluster.instances().containsValue(Instance.HALTED));
   }
 
-  /// Whether a rank exports nothing and waits for nothing but the word of who has failed.
+  /// Whether a rank has no export, and each of its imports only waits for a failed exporter's
+  /// resolve.
   private static boolean onlyWaits(Mds m) {
     return !Up.isUp(m)
         || (m.exports().isEmpty()
             && m.imports().keySet().forAll(m.ambiguousImports()::containsKey));
   }
 
-  /// Whether the data of a tree wait at a rank until a client connects. TLA+: `Injected`.
+  /// Whether `mds_inject_migrator_session_race` makes an import at this rank wait for a client to
+  /// connect. TLA+: `Injected`.
   public static boolean isInjected(Mds m) {
     return Up.isUp(m)
         && m.imports()
@@ -63,7 +66,7 @@ public final class RestInvariants {
                     && m.waiting().exists(w -> w.waits(Waiter.On.Connection, e._1)));
   }
 
-  /// Whether some event can happen that is not the environment's. TLA+: `Owes`.
+  /// Whether any weakly fair action is enabled. TLA+: `Owes`.
   public static boolean owes(Model model, Cluster cluster) {
     return Iterator.<Event>concat(
             cluster.mds().valuesIterator().flatMap(m -> owedAt(cluster, m)),
@@ -72,7 +75,8 @@ public final class RestInvariants {
         .exists(e -> cluster.isOwed(e) && happens(model, cluster, e));
   }
 
-  /// What may be owed at a rank.
+  /// Returns the candidates for a fair event at a rank. The caller checks which of them are fair
+  /// and enabled.
   private static Iterator<Event> owedAt(Cluster cluster, Mds m) {
     var r = m.rank();
     var mail =

@@ -1,5 +1,5 @@
-/// What must hold of a cluster and what must be found: the same names, order and sentences as in
-/// the spec.
+/// The invariants and reachability claims of the migration protocol, with the same names and
+/// sentences as in the spec.
 ///
 /// TLA+: modules `Properties` and `Reachability`.
 ///

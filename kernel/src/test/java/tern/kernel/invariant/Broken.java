@@ -28,15 +28,15 @@ import tern.kernel.pinning.Remote;
 import tern.kernel.queue.ExportQueue;
 import tern.kernel.session.SessionMap;
 
-/// A cluster in which something is not as it must be, a small edit away from the start of a model:
-/// rank 0 owns `/` and `/a`, rank 2 owns `/a/b`, rank 1 only knows `/`.
+/// A state that violates an invariant, made by a small edit to an initial state in which rank 0
+/// owns `/` and `/a`, rank 2 owns `/a/b`, and rank 1 caches only `/`.
 ///
-/// @param invariant the name of one that is violated
-/// @param how what is wrong
+/// @param invariant the name of the violated invariant
+/// @param how a description of the defect
 /// @param model the model
-/// @param cluster the cluster
+/// @param cluster the state
 record Broken(String invariant, String how, Model model, Cluster cluster) {
-  /// At a start without clients.
+  /// Creates a case in the model without clients.
   Broken(String invariant, String how, Cluster cluster) {
     this(invariant, how, MODEL, cluster);
   }
@@ -435,7 +435,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
     return new Broken(invariant, how, edit(START, r, edit));
   }
 
-  /// The same cluster with a rank's value changed.
+  /// Returns the state with `edit` applied to rank `r`.
   static Cluster edit(Cluster cluster, int r, UnaryOperator<Mds> edit) {
     var mds = cluster.mds();
     return new Cluster(
@@ -448,7 +448,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
         cluster.budget());
   }
 
-  /// A rank has failed, which all that live have seen, and for good.
+  /// Returns a state in which rank `r` has failed permanently, and all live ranks have seen that.
   static Cluster lost(int r) {
     var seen =
         START
@@ -464,7 +464,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
     return standing(edit(seen, r, m -> m.blank(MODEL.rules().firstMap())), MdsMap.State.FAILED);
   }
 
-  /// Rank 2 is in this state, as the monitor has it.
+  /// Returns the state with rank 2 in `state` in the monitor's map.
   private static Cluster standing(Cluster cluster, MdsMap.State state) {
     return new Cluster(
         cluster.mds(),

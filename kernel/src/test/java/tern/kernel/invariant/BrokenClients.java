@@ -19,8 +19,7 @@ import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 import tern.kernel.session.SessionMap;
 
-/// Clusters in which something is wrong with clients: rank 0 owns `/a`, in which a client holds a
-/// cap.
+/// States that violate the invariants on clients. Rank 0 owns `/a`, in which a client has a cap.
 final class BrokenClients {
   private static final Model MODEL = Model.of(Shapes.named("client"), Budget.NONE, TreeSet.empty());
   private static final Cluster START = Cluster.initial(MODEL);

@@ -18,7 +18,7 @@ import tern.kernel.session.Rejoin;
 import tern.kernel.session.Session;
 import tern.kernel.session.SessionMap;
 
-/// Clusters in which a migration or a recovery has left something behind.
+/// States that violate an invariant because a migration or a recovery has not cleaned up.
 final class BrokenLeftovers {
   private static final Client C1 = new Client("c1");
 

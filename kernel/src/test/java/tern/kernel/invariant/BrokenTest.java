@@ -20,7 +20,7 @@ import tern.kernel.cluster.Shapes;
 import tern.kernel.importing.Import;
 import tern.kernel.invariant.Property.Kind;
 
-/// Every invariant holds at the start, and every one can fail.
+/// Tests that every invariant holds in the initial states, and that every invariant can fail.
 final class BrokenTest {
   @TestFactory
   Stream<DynamicTest> everyInvariantHoldsAtTheStartOfEveryShape() {

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.invariant.Property.Kind;
 import tern.kernel.invariant.Texts.Said;
 
-/// The table, the comments on the methods and the spec say the same.
+/// Tests that each property has the same text in [Invariants], in its method's comment, and in the
+/// spec.
 final class InvariantsTest {
   @Test
   void whatMustHoldIsModuleProperties() {
@@ -71,7 +72,7 @@ final class InvariantsTest {
     return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
   }
 
-  /// One property a line, so that a failure shows which.
+  /// Formats one property on each line, so that a failure shows which property differs.
   private static String lines(Vector<Said> all) {
     return all.map(
             said -> said.name() + ": " + said.sentence() + " Without it: " + said.withoutIt())

@@ -17,7 +17,7 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.journal.Replay.Standing;
 
-/// Claims about who owns what by the durable journals, and how that may change.
+/// Tests the owners that the durable journals name, and the transitions that may change them.
 final class OwnershipTest {
   private static final Property PROP = Invariants.named("OwnershipProp");
 

@@ -9,7 +9,7 @@ import tern.kernel.Event;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Scene;
 
-/// A rank that comes back is found in every state that it goes through.
+/// Tests that the reachability claims recognise each state of a recovering rank.
 final class ReachClaimsTest {
   private static final Vector<String> STATES =
       Vector.of("ReachReplay", "ReachResolve", "ReachReconnect", "ReachRejoin", "ReachRecovered");

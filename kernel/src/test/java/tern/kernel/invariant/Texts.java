@@ -8,23 +8,23 @@ import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Finds in a source text each property's name and the comment above it.
+/// Extracts each property's name, and the comment above it, from a source text.
 ///
-/// @param definition where a property is defined, its name being group 1
-/// @param comment a comment, however many lines it has
-/// @param mark what stands around the text in a line of a comment
+/// @param definition matches a property's definition, with the name as group 1
+/// @param comment matches a comment of one or more lines
+/// @param mark matches the comment markers in a line
 record Texts(Pattern definition, Pattern comment, Pattern mark) {
-  /// A property's name and what the comment above it says; both empty where there is none.
+  /// A property's name and the two parts of its comment. A missing part is empty.
   record Said(String name, String sentence, String withoutIt) {}
 
-  /// `(* ... *)` above `NameInv ==`.
+  /// The patterns for the spec: `(* ... *)` above `NameInv ==`.
   static final Texts OF_SPEC =
       new Texts(
           Pattern.compile("^(\\w+(?:Inv|Prop)|Reach\\w+) ==", Pattern.MULTILINE),
           Pattern.compile("(?:^\\(\\*.*\\*\\)\\n)+", Pattern.MULTILINE),
           Pattern.compile("^\\(\\*|\\*\\)$", Pattern.MULTILINE));
 
-  /// `/// ...` above `static boolean nameInv(`.
+  /// The patterns for the kernel: `/// ...` above `static boolean nameInv(`.
   static final Texts OF_KERNEL =
       new Texts(
           Pattern.compile("^  static boolean (\\w+(?:Inv|Prop)|reach\\w+)\\(", Pattern.MULTILINE),
@@ -48,13 +48,13 @@ record Texts(Pattern definition, Pattern comment, Pattern mark) {
     return text.substring(text.indexOf("EXTENDS"));
   }
 
-  /// What a class of the kernel says, in order.
+  /// Returns the properties that a class of the kernel defines, in order.
   static Vector<Said> ofClass(Class<?> type) {
     var file = type.getName().replace('.', '/') + ".java";
     return OF_KERNEL.in(read(Path.of("kernel/src/main/java", file)));
   }
 
-  /// What the text says, in order; a comment belongs to the first property after it.
+  /// Returns the properties in a text, in order. A comment belongs to the first property after it.
   Vector<Said> in(String text) {
     var definitions = Vector.ofAll(definition.matcher(text).results().toList());
     var starts = definitions.map(MatchResult::end).prepend(0);

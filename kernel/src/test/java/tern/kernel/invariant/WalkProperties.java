@@ -18,7 +18,7 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
 
-/// What the properties say along random walks.
+/// Evaluates the properties along random walks through the state graph.
 final class WalkProperties {
   private static final Budget GENEROUS =
       new Budget(3, 2, 1, 1, 1, 1, 2, 1, 2, 2, 1, 1, 2, 1, 1, 1, 1, 1, 1, 1, 0);
@@ -33,7 +33,7 @@ final class WalkProperties {
     return Arbitraries.integers().between(0, 1 << 20).list().ofMinSize(20).ofMaxSize(80);
   }
 
-  /// The states of a walk that takes one of the enabled events each time.
+  /// Returns the states of a walk in which each choice picks one of the enabled events.
   private static Vector<Cluster> walk(Model model, List<Integer> choices) {
     var states = Vector.of(Cluster.initial(model));
     for (int choice : choices) {

@@ -3,20 +3,22 @@ package tern.checker.model;
 import java.util.Locale;
 import tern.kernel.invariant.Property;
 
-/// What a property means, also where the kernel leaves that to its name.
+/// Describes a property in a sentence, including the reachability claims for which the kernel has
+/// only a name.
 public final class PropertySentence {
   private static final String GOAL = "Reach";
 
   private PropertySentence() {}
 
-  /// The sentence of a property.
+  /// Returns the sentence that describes a property.
   public static String of(Property property) {
     return property.sentence().isEmpty()
         ? ofGoal(property.name().substring(GOAL.length()))
         : property.sentence();
   }
 
-  /// The sentence of a goal whose name says it all: `ExportLocking`, `Rejoin`.
+  /// Derives the sentence of a reachability claim from its name without `Reach`, such as
+  /// `ExportLocking` or `Rejoin`.
   private static String ofGoal(String name) {
     return switch (name) {
       case "ExportQueued" -> "An export waits in a queue.";

@@ -14,10 +14,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What modules define, as far as a configuration can name it: the operators that the root module
-/// has.
+/// The operators that a model's `.cfg` file can name: the definitions of a root module and of all
+/// modules that it extends.
 public final class SpecModules {
-  /// The root module, which has every property.
+  /// The name of the spec's root module, which defines or inherits every property.
   public static final String ROOT = "Liveness";
 
   private static final String SPEC = "Spec";
@@ -33,20 +33,21 @@ public final class SpecModules {
     this.root = root;
   }
 
-  /// Those of the spec in a directory; modules that are not there, such as the standard ones, have
-  /// nothing.
+  /// Reads the spec in a directory. A module that is not in the directory, such as a standard
+  /// module, contributes no operators.
   public static SpecModules in(Path directory) {
     return in(List.of(directory), ROOT);
   }
 
-  /// Those of another root module; the first directory that has a module counts.
+  /// Reads the module `root` and the modules that it extends, each from the first directory that
+  /// has it.
   static SpecModules in(List<Path> directories, String root) {
     var modules = new SpecModules(root);
     modules.add(directories, root);
     return modules;
   }
 
-  /// The name of the module in a file.
+  /// Returns the name of the module in a file: the file's name without `.tla`.
   static String name(Path file) {
     return file.getFileName().toString().replaceFirst("\\.tla$", "");
   }
@@ -68,17 +69,17 @@ public final class SpecModules {
     }
   }
 
-  /// All operators by name.
+  /// Returns all operators by name.
   SortedMap<String, TlaModule.Definition> operators() {
     return Collections.unmodifiableSortedMap(operators);
   }
 
-  /// The operator with this name, null if there is none.
+  /// Returns the operator with this name, or null if there is none.
   TlaModule.@Nullable Definition operator(String name) {
     return operators.get(name);
   }
 
-  /// The names of all operators without parameters.
+  /// Returns the names of all operators without parameters.
   SortedSet<String> names() {
     var names = new TreeSet<String>();
     for (Map.Entry<String, TlaModule.Definition> operator : operators.entrySet()) {
@@ -89,7 +90,7 @@ public final class SpecModules {
     return names;
   }
 
-  /// Whether an operator is another name of `original`, or defined in the same words.
+  /// Whether the operator `name` is `original`, is an alias of it, or has the same definition.
   boolean same(String name, String original) {
     var operator = operators.get(name);
     var other = operators.get(original);
@@ -100,8 +101,8 @@ public final class SpecModules {
                 || (other != null && operator.body().equals(other.body()))));
   }
 
-  /// Whether a formula has the steps of `Spec`: it is `Spec`, or `Spec` with fairness, which is
-  /// `WF_`, `SF_`, or any part of what makes up the fair specification.
+  /// Whether the formula `name` allows the same transitions as `Spec`: it is `Spec`, possibly
+  /// conjoined with `WF_` or `SF_` formulas or with conjuncts of `FairSpec`.
   boolean sameBehaviours(String name) {
     var operator = operators.get(name);
     if (same(name, SPEC) || operator == null || operator.parameters()) {

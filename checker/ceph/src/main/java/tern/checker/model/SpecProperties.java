@@ -7,21 +7,22 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
 
-/// What a model names to be checked that only TLC can check: operators of the spec that the kernel
-/// does not know. What the kernel knows by its name is checked in every model, named or not.
+/// The properties that a model's `.cfg` file names and that only TLC can check, because the kernel
+/// does not define them. The kernel's own properties are checked in every model, whether the file
+/// names them or not.
 ///
-/// @param behaviours those that the model names: liveness needs a fair specification
-/// @param all in the order of the file, invariants first
-/// @param module the module beside the model, if it defines some of them
+/// @param behaviours the specification that the file names; a liveness property needs a fair one
+/// @param all the properties in the order of the file, invariants first
+/// @param module the module beside the `.cfg` file, or null if it defines none of the properties
 public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable Path module) {
-  /// Nothing.
+  /// No properties, over the specification `Spec`.
   public static final SpecProperties NONE =
       new SpecProperties(new Behaviours.Specification("Spec"), List.of(), null);
 
-  /// A property.
+  /// A property that a `.cfg` file names.
   ///
-  /// @param invariant whether it is claimed of every state, and not of behaviours
-  /// @param place `file:line` of where it is named
+  /// @param invariant true for an invariant, false for a temporal property
+  /// @param place the position of the name, as `file:line`
   public record Named(String name, boolean invariant, String place) {}
 
   public SpecProperties {
@@ -32,12 +33,12 @@ public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable P
     return all.stream().anyMatch(property -> property.name().equals(name));
   }
 
-  /// The names as a list in a sentence.
+  /// Returns the names of the properties, separated by commas.
   public String names() {
     return all.stream().map(Named::name).collect(Collectors.joining(", "));
   }
 
-  /// A model that checks nothing but some of them.
+  /// Returns a copy of `model` that checks only the properties in `some`.
   public Config only(List<Named> some, Config model) {
     return model
         .over(behaviours)
