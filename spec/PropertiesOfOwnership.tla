@@ -14,8 +14,8 @@ LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 SingleOwnerInv ==
     \A d \in Dirs : Cardinality({r \in Up_ : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)}) <= 1
 
-(* At most one rank has both the auth bit of a dirfrag and the dirfrag     *)
-(* unfrozen, and so may change it.                                         *)
+(* At most one rank may change a dirfrag. A rank may do so if it has the   *)
+(* auth bit and has not frozen the dirfrag.                                *)
 (* Without it: two servers change one directory.                           *)
 SingleWriterInv ==
     \A d \in Dirs :

@@ -91,9 +91,9 @@ LOCAL Undeclared(m) ==
     m.incarnation > 1 /\ \E q \in Ranks \ {m.rank} : IsUp(m, q) /\ q \notin m.recovery.rejoinSent
 
 (* In a quiescent state, the replica map of a dirfrag's owner lists every  *)
-(* rank that holds a replica. It lists another rank only if that rank,     *)
-(* having restarted, did not have to declare its replicas because of a     *)
-(* clean stop.                                                             *)
+(* rank that holds a replica. It may list further ranks only after a rank  *)
+(* was stopped and started again, since replicas need not be declared      *)
+(* then.                                                                   *)
 (* Without it: a replica holder is not notified when the subtree migrates. *)
 ReplicaMapInv ==
     LET listed(r, d) == DOMAIN mds[r].cache[d].replicas \cap Up_

@@ -34,8 +34,8 @@ public final class Invariants {
               ranks(OwnershipInvariants::owned, OwnershipInvariants::singleOwnerInv)),
           inv(
               "SingleWriterInv",
-              "At most one rank has both the auth bit of a dirfrag and the dirfrag "
-                  + "unfrozen, and so may change it.",
+              "At most one rank may change a dirfrag. A rank may do so if it has the auth "
+                  + "bit and has not frozen the dirfrag.",
               "two servers change one directory.",
               ranks(OwnershipInvariants::writable, OwnershipInvariants::singleWriterInv)),
           inv(
@@ -149,8 +149,8 @@ public final class Invariants {
           inv(
               "ReplicaMapInv",
               "In a quiescent state, the replica map of a dirfrag's owner lists every rank "
-                  + "that holds a replica. It lists another rank only if that rank, having "
-                  + "restarted, did not have to declare its replicas because of a clean stop.",
+                  + "that holds a replica. It may list further ranks only after a rank was "
+                  + "stopped and started again, since replicas need not be declared then.",
               "a replica holder is not notified when the subtree migrates.",
               quiet(Holding::of, QuietInvariants::replicaMapInv)),
           inv(

@@ -24,8 +24,8 @@ final class OwnershipInvariants {
     return areDisjoint(owned);
   }
 
-  /// At most one rank has both the auth bit of a dirfrag and the dirfrag unfrozen, and so may
-  /// change it.
+  /// At most one rank may change a dirfrag. A rank may do so if it has the auth bit and has not
+  /// frozen the dirfrag.
   ///
   /// Without it: two servers change one directory.
   static boolean singleWriterInv(Model model, TreeMap<Rank, TreeSet<Dir>> writable) {

@@ -57,8 +57,8 @@ public final class QuietInvariants {
   }
 
   /// In a quiescent state, the replica map of a dirfrag's owner lists every rank that holds a
-  /// replica. It lists another rank only if that rank, having restarted, did not have to declare
-  /// its replicas because of a clean stop.
+  /// replica. It may list further ranks only after a rank was stopped and started again, since
+  /// replicas need not be declared then.
   ///
   /// Without it: a replica holder is not notified when the subtree migrates.
   static boolean replicaMapInv(Model model, TreeMap<Rank, Option<Holding>> ranks) {
