@@ -23,10 +23,10 @@ public final class ClientInvariants {
   ///
   /// Without it: a client writes with a cap that no rank knows, or cannot write.
   static boolean capsInv(
-      Model model, TreeMap<Rank, Issuer> ranks, TreeMap<Client, ClientState> clients) {
+      Model model, TreeMap<Rank, CapView> ranks, TreeMap<Client, ClientState> clients) {
     return clients.forAll(client ->
         !client._2.isMounted()
-            || ranks.exists(rank -> rank._2.tellsLater(client._1))
+            || ranks.exists(rank -> rank._2.isUnsettled(client._1))
             || model
                 .shape()
                 .clients()
@@ -37,7 +37,7 @@ public final class ClientInvariants {
   }
 
   private static boolean isIssuedOnce(
-      Model model, TreeMap<Rank, Issuer> ranks, Client c, ClientState k, Dir d) {
+      Model model, TreeMap<Rank, CapView> ranks, Client c, ClientState k, Dir d) {
     var others = model.shape().onReplica(d);
     var known = k.caps().getOrElse(d, TreeMap.empty());
     var issuers = ranks.filterValues(issuer -> issuer.issues(c, d));
@@ -51,7 +51,7 @@ public final class ClientInvariants {
             agrees(issuer._2, c, d, known.get(issuer._1).get(), others.contains(issuer._1)));
   }
 
-  private static boolean agrees(Issuer issuer, Client c, Dir d, Held known, boolean elsewhere) {
+  private static boolean agrees(CapView issuer, Client c, Dir d, Held known, boolean elsewhere) {
     var cap = issuer.caps().get(d).get().get(c).get();
     return issuer.held().contains(d)
         && (issuer.auth().contains(d) || elsewhere)
@@ -66,11 +66,11 @@ public final class ClientInvariants {
   ///
   /// Without it: the client does not renew the session, and is evicted after minutes.
   static boolean sessionsAgreeInv(
-      Model model, TreeMap<Rank, Opened> ranks, TreeMap<Client, ClientState> clients) {
+      Model model, TreeMap<Rank, SessionView> ranks, TreeMap<Client, ClientState> clients) {
     return clients.forAll(client ->
         !client._2.isMounted()
             || ranks.forAll(rank ->
-                !rank._2.unsaid().contains(client._1)
+                !rank._2.queued().contains(client._1)
                     && (!rank._2.clients().contains(client._1)
                         || client._2.sessions().get(rank._1).contains(Standing.OPEN))));
   }

@@ -75,7 +75,7 @@ public final class Invariants {
                   + "exporter fail after the export is durable: it does not wait for the "
                   + "exporter's last message.",
               "a request changes data that have already been sent.",
-              ranks(Frozen::of, PhaseInvariants::frozenUntouchedInv)),
+              ranks(FreezeView::of, PhaseInvariants::frozenUntouchedInv)),
           inv(
               "PinsAccountedInv",
               "Every auth pin on a dirfrag is held by a local or remote request, a lock, a "
@@ -152,18 +152,18 @@ public final class Invariants {
                   + "that holds a replica. It may list further ranks only after a rank was "
                   + "stopped and started again, since replicas need not be declared then.",
               "a replica holder is not notified when the subtree migrates.",
-              quiet(Holding::of, QuietInvariants::replicaMapInv)),
+              quiet(ReplicaView::of, QuietInvariants::replicaMapInv)),
           inv(
               "QuietViewInv",
               "In a quiescent state, every rank that caches a dirfrag knows its owner.",
               "requests are sent to the wrong server forever.",
-              quiet(Beliefs::of, QuietInvariants::quietViewInv)),
+              quiet(AuthorityView::of, QuietInvariants::quietViewInv)),
           inv(
               "QuietOwnerInv",
               "In a quiescent state, every dirfrag has an owner, and no dirfrag is frozen "
                   + "or freezing.",
               "nobody serves a directory.",
-              quiet(Calm::of, QuietInvariants::quietOwnerInv)),
+              quiet(OwnerView::of, QuietInvariants::quietOwnerInv)),
           inv(
               "CapsInv",
               "In a quiescent state, a mounted client and the owner of a directory agree "
@@ -173,7 +173,7 @@ public final class Invariants {
                   + "no cap if its cap moved to an incarnation that had already been replaced, "
                   + "or if a replica holder stops.",
               "a client writes with a cap that no rank knows, or cannot write.",
-              new Check.OfClients<>(Issuer::of, ClientInvariants::capsInv)),
+              new Check.OfClients<>(CapView::of, ClientInvariants::capsInv)),
           inv(
               "SessionsAgreeInv",
               "In a quiescent state, a session that is open at a rank is also open at its "
@@ -181,7 +181,7 @@ public final class Invariants {
                   + "import is being journaled for it, since its client cannot be evicted until "
                   + "then.",
               "the client does not renew the session, and is evicted after minutes.",
-              new Check.OfClients<>(Opened::of, ClientInvariants::sessionsAgreeInv)),
+              new Check.OfClients<>(SessionView::of, ClientInvariants::sessionsAgreeInv)),
           inv(
               "EvictionInv",
               "No live client is evicted.",

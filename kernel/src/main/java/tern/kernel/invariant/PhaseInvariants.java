@@ -96,9 +96,11 @@ final class PhaseInvariants {
   /// it does not wait for the exporter's last message.
   ///
   /// Without it: a request changes data that have already been sent.
-  static boolean frozenUntouchedInv(Model model, TreeMap<Rank, Frozen> ranks) {
+  static boolean frozenUntouchedInv(Model model, TreeMap<Rank, FreezeView> ranks) {
     return ranks.forAll(exporter ->
-        exporter._2.rightly()
-            && ranks.valuesIterator().forAll(other -> other.leavesAlone(exporter._2, exporter._1)));
+        exporter._2.rootsFrozen()
+            && ranks
+                .valuesIterator()
+                .forAll(other -> other.runsNoRequestIn(exporter._2, exporter._1)));
   }
 }

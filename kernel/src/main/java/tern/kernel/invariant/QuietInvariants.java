@@ -35,12 +35,12 @@ public final class QuietInvariants {
         && cluster
             .calls()
             .valuesIterator()
-            .forAll(lines -> lines.forAll(line -> isSilent(cluster, line._1, line._2)));
+            .forAll(lines -> lines.forAll(line -> isDrained(cluster, line._1, line._2)));
   }
 
   /// Whether a client's connection to rank `r` is empty, apart from messages to a stopped rank,
   /// which are never handled.
-  private static boolean isSilent(Cluster cluster, Rank r, Calls.Line line) {
+  private static boolean isDrained(Cluster cluster, Rank r, Calls.Line line) {
     boolean stopped = cluster.mds().get(r).get().state() == MdsMap.State.STOPPED;
     return line.down().isEmpty() && (line.up().isEmpty() || stopped);
   }
@@ -61,14 +61,14 @@ public final class QuietInvariants {
   /// replicas need not be declared then.
   ///
   /// Without it: a replica holder is not notified when the subtree migrates.
-  static boolean replicaMapInv(Model model, TreeMap<Rank, Option<Holding>> ranks) {
+  static boolean replicaMapInv(Model model, TreeMap<Rank, Option<ReplicaView>> ranks) {
     return ranks.forAll(owner ->
         owner._2.forAll(holding ->
             holding.replicas().forAll(known -> knowsHolders(ranks, owner._1, known._1, known._2))));
   }
 
   private static boolean knowsHolders(
-      TreeMap<Rank, Option<Holding>> ranks, Rank owner, Dir d, TreeSet<Rank> known) {
+      TreeMap<Rank, Option<ReplicaView>> ranks, Rank owner, Dir d, TreeSet<Rank> known) {
     return ranks.forAll(q ->
         q._2.forAll(holding -> {
           boolean holds = !q._1.equals(owner) && holding.holds().contains(d);
@@ -112,19 +112,20 @@ public final class QuietInvariants {
   /// In a quiescent state, every rank that caches a dirfrag knows its owner.
   ///
   /// Without it: requests are sent to the wrong server forever.
-  static boolean quietViewInv(Model model, TreeMap<Rank, Option<Beliefs>> ranks) {
+  static boolean quietViewInv(Model model, TreeMap<Rank, Option<AuthorityView>> ranks) {
     return ranks
         .valuesIterator()
-        .flatMap(beliefs -> beliefs)
-        .forAll(beliefs ->
-            beliefs.authorities().forAll(belief -> isRight(ranks, belief._2, belief._1)));
+        .flatMap(view -> view)
+        .forAll(view ->
+            view.authorities().forAll(authority -> isRight(ranks, authority._2, authority._1)));
   }
 
-  private static boolean isRight(TreeMap<Rank, Option<Beliefs>> ranks, DirAuth belief, Dir d) {
-    return !belief.isAmbiguous()
+  private static boolean isRight(
+      TreeMap<Rank, Option<AuthorityView>> ranks, DirAuth authority, Dir d) {
+    return !authority.isAmbiguous()
         && ranks
-            .get(belief.first())
-            .flatMap(beliefs -> beliefs)
+            .get(authority.first())
+            .flatMap(view -> view)
             .exists(owner -> owner.auth().contains(d));
   }
 
@@ -155,12 +156,12 @@ public final class QuietInvariants {
   /// In a quiescent state, every dirfrag has an owner, and no dirfrag is frozen or freezing.
   ///
   /// Without it: nobody serves a directory.
-  static boolean quietOwnerInv(Model model, TreeMap<Rank, Calm> ranks) {
+  static boolean quietOwnerInv(Model model, TreeMap<Rank, OwnerView> ranks) {
     var owned =
         ranks
             .valuesIterator()
-            .foldLeft(TreeSet.<Dir>empty(), (all, calm) -> all.addAll(calm.owned()));
+            .foldLeft(TreeSet.<Dir>empty(), (all, view) -> all.addAll(view.owned()));
     return owned.containsAll(model.rules().tree().parent().keySet())
-        && ranks.valuesIterator().forAll(calm -> !calm.freezes());
+        && ranks.valuesIterator().forAll(view -> !view.freezes());
   }
 }

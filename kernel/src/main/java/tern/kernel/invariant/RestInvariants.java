@@ -79,7 +79,7 @@ public final class RestInvariants {
   /// and enabled.
   private static Iterator<Event> owedAt(Cluster cluster, Mds m) {
     var r = m.rank();
-    var mail =
+    var deliveries =
         cluster
             .net()
             .iterator()
@@ -92,7 +92,7 @@ public final class RestInvariants {
                     .flatMap(head -> Enabled.deliveries(r, row._1, head)));
     return Iterator.concat(
         Enabled.protocol(m),
-        mail,
+        deliveries,
         Enabled.hearings(cluster, r),
         Enabled.blacklistings(m, cluster.blacklisted()),
         Enabled.maps(m, cluster.maps().get(r).get().size()),

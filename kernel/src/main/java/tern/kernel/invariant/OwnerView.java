@@ -9,9 +9,9 @@ import tern.kernel.cluster.Model;
 ///
 /// @param owned the dirfrags of which the rank considers itself the sole authority
 /// @param freezes whether any of its dirfrags is frozen or freezing
-record Calm(TreeSet<Dir> owned, boolean freezes) {
-  static Calm of(Model model, Mds m) {
-    return new Calm(
+record OwnerView(TreeSet<Dir> owned, boolean freezes) {
+  static OwnerView of(Model model, Mds m) {
+    return new OwnerView(
         OwnershipInvariants.owned(model, m),
         Up.isUp(m) && m.cache().valuesIterator().exists(dirfrag -> dirfrag.inFreeze()));
   }

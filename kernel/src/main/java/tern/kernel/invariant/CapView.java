@@ -17,34 +17,34 @@ import tern.kernel.session.Session;
 /// @param caps the caps that the rank has issued
 /// @param held the cached dirfrags in which the rank has issued caps
 /// @param auth the part of `held` whose auth bit the rank has
-/// @param later the clients whose session has queued messages or is being killed
-record Issuer(
+/// @param unsettled the clients whose session has queued messages or is being killed
+record CapView(
     boolean up,
     boolean active,
     TreeMap<Dir, TreeMap<Client, Cap>> caps,
     TreeSet<Dir> held,
     TreeSet<Dir> auth,
-    TreeSet<Client> later) {
-  static Issuer of(Model model, Mds m) {
+    TreeSet<Client> unsettled) {
+  static CapView of(Model model, Mds m) {
     var caps = m.sessionMap().caps();
     var held = TreeSet.ofAll(caps.keySet().filter(m::holds));
-    return new Issuer(
+    return new CapView(
         Up.isUp(m),
         !m.halted() && m.state() == MdsMap.State.ACTIVE,
         caps,
         held,
         held.filter(d -> m.dirfrag(d).auth()),
-        TreeSet.ofAll(m.sessionMap().sessions().filterValues(Issuer::isUnsettled).keySet()));
+        TreeSet.ofAll(m.sessionMap().sessions().filterValues(CapView::isPending).keySet()));
   }
 
-  private static boolean isUnsettled(Session session) {
+  private static boolean isPending(Session session) {
     return !session.outbox().isEmpty() || session.state() == Session.State.KILLING;
   }
 
   /// Whether the rank has queued messages for client `c`, or is killing its session. TLA+:
   /// `IsToldLater`.
-  boolean tellsLater(Client c) {
-    return up && later.contains(c);
+  boolean isUnsettled(Client c) {
+    return up && unsettled.contains(c);
   }
 
   /// Whether the rank is serving and has issued a cap to client `c` on the file in `d`.

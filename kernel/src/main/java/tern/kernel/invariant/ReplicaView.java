@@ -14,12 +14,12 @@ import tern.kernel.cluster.Model;
 /// @param holds the dirfrags in the rank's cache
 /// @param replicas for each dirfrag that the rank owns, the ranks in its replica map
 /// @param undeclared whether the rank restarted without having to declare its replicas
-record Holding(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean undeclared) {
-  static Option<Holding> of(Model model, Mds m) {
+record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean undeclared) {
+  static Option<ReplicaView> of(Model model, Mds m) {
     return Option.when(
         Up.isUp(m),
         () ->
-            new Holding(
+            new ReplicaView(
                 TreeSet.ofAll(m.cache().keySet()),
                 m.cache()
                     .filterValues(dirfrag -> dirfrag.auth())

@@ -15,31 +15,31 @@ import tern.kernel.exporting.Export;
 /// The view of a rank that `FrozenUntouchedInv` needs: the subtrees that the rank has frozen for
 /// export, and the dirfrags that requests have auth-pinned there.
 ///
-/// @param rightly whether the root of each such export is cached, and is the root of a completed
-///   freeze
+/// @param rootsFrozen whether the root of each such export is cached, and is the root of a
+///   completed freeze
 /// @param region the dirfrags of those subtrees
 /// @param handedOver the part of `region` whose export is durable and only waits for the bystanders
 /// @param pinned the dirfrags that client requests have auth-pinned
 /// @param failed the ranks that are failed in this rank's map
-record Frozen(
-    boolean rightly,
+record FreezeView(
+    boolean rootsFrozen,
     TreeSet<Dir> region,
     TreeSet<Dir> handedOver,
     TreeSet<Dir> pinned,
     TreeSet<Rank> failed) {
-  private static final Frozen NOTHING =
-      new Frozen(true, TreeSet.empty(), TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
+  private static final FreezeView NOTHING =
+      new FreezeView(true, TreeSet.empty(), TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
 
-  static Frozen of(Model model, Mds m) {
+  static FreezeView of(Model model, Mds m) {
     if (!Up.isUp(m)) {
       return NOTHING;
     }
     var late = m.exports().filterValues(Phases::isLate);
-    boolean rightly = late.keySet().forAll(d -> m.holds(d) && isFrozenRoot(m, d));
-    return new Frozen(
-        rightly,
-        rightly ? regions(model, m, late) : TreeSet.empty(),
-        rightly
+    boolean rootsFrozen = late.keySet().forAll(d -> m.holds(d) && isFrozenRoot(m, d));
+    return new FreezeView(
+        rootsFrozen,
+        rootsFrozen ? regions(model, m, late) : TreeSet.empty(),
+        rootsFrozen
             ? regions(model, m, late.filterValues(Export.Notifying.class::isInstance))
             : TreeSet.empty(),
         TreeSet.ofAll(m.clientPins()),
@@ -55,7 +55,7 @@ record Frozen(
 
   /// Whether no request at this rank works in a subtree that the exporter `r` has frozen. If `r` is
   /// failed in this rank's map, its durable exports are exempt: it can only finish them or halt.
-  boolean leavesAlone(Frozen exporter, Rank r) {
+  boolean runsNoRequestIn(FreezeView exporter, Rank r) {
     var frozen =
         failed.contains(r) ? exporter.region().diff(exporter.handedOver()) : exporter.region();
     return pinned.intersect(frozen).isEmpty();

@@ -14,13 +14,13 @@ import tern.kernel.cluster.Model;
 ///
 /// @param authorities the authority pair of each cached dirfrag
 /// @param auth the dirfrags whose auth bit the rank has
-record Beliefs(TreeMap<Dir, DirAuth> authorities, TreeSet<Dir> auth) {
-  static Option<Beliefs> of(Model model, Mds m) {
+record AuthorityView(TreeMap<Dir, DirAuth> authorities, TreeSet<Dir> auth) {
+  static Option<AuthorityView> of(Model model, Mds m) {
     var tree = model.rules().tree();
     return Option.when(
         Up.isUp(m),
         () ->
-            new Beliefs(
+            new AuthorityView(
                 m.cache().map((d, _) -> Tuple.of(d, Authority.authorityOf(tree, m, d))),
                 TreeSet.ofAll(m.cache().filterValues(dirfrag -> dirfrag.auth()).keySet())));
   }

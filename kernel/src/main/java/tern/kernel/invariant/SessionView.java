@@ -11,11 +11,11 @@ import tern.kernel.session.Session;
 ///
 /// @param clients the clients with an open session, unless an import is being journaled for the
 ///   session
-/// @param unsaid the part of `clients` for which messages are queued until the client connects
-record Opened(TreeSet<Client> clients, TreeSet<Client> unsaid) {
-  private static final Opened NONE = new Opened(TreeSet.empty(), TreeSet.empty());
+/// @param queued the part of `clients` for which messages are queued until the client connects
+record SessionView(TreeSet<Client> clients, TreeSet<Client> queued) {
+  private static final SessionView NONE = new SessionView(TreeSet.empty(), TreeSet.empty());
 
-  static Opened of(Model model, Mds m) {
+  static SessionView of(Model model, Mds m) {
     if (!Up.isUp(m)) {
       return NONE;
     }
@@ -23,7 +23,7 @@ record Opened(TreeSet<Client> clients, TreeSet<Client> unsaid) {
         m.sessionMap()
             .sessions()
             .filter((c, s) -> s.state() == Session.State.OPEN && !logsImportFor(m, c));
-    return new Opened(
+    return new SessionView(
         TreeSet.ofAll(open.keySet()),
         TreeSet.ofAll(open.filterValues(s -> !s.outbox().isEmpty()).keySet()));
   }
