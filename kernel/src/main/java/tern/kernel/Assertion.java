@@ -1,9 +1,10 @@
 package tern.kernel;
 
-/// What a rank or a client can die of; the names are the spec's.
+/// The assertions of Ceph that a rank or a client can fail in the model. The names are the same as
+/// in the spec.
 ///
 /// TLA+: the names in `Check`. Ceph: `ceph_assert` and `ceph_abort` in the function that each
-/// names.
+/// constant names.
 public enum Assertion {
   AcquireLocksRemotePin(
       "A request has a remote pin at a rank that is no longer the owner.", "Locker::acquire_locks"),
@@ -25,7 +26,7 @@ public enum Assertion {
   DisambiguateMyImportsOwner(
       "An import that another rank claims still belongs to this rank.",
       "MDCache::disambiguate_my_imports"),
-  /// What it said is checked by [#RejoinSendRejoinsFirst] and [#RejoinSendRejoinsSecond].
+  /// An assertion that [#RejoinSendRejoinsFirst] and [#RejoinSendRejoinsSecond] replace.
   ///
   /// @deprecated no rank fails it.
   @Deprecated
@@ -302,12 +303,12 @@ public enum Assertion {
     this.ceph = ceph;
   }
 
-  /// What is wrong, as a sentence.
+  /// Returns a sentence that describes the failure.
   public String sentence() {
     return sentence;
   }
 
-  /// The function of the seed that asserts it.
+  /// Returns the function of Ceph Nautilus that contains the assertion.
   public String ceph() {
     return ceph;
   }

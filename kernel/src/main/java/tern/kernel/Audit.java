@@ -6,13 +6,14 @@ import tern.kernel.cache.Tree;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// The migrator's check of its own entries against the subtree map.
+/// Checks that a rank's exports and imports in progress agree with its subtree map.
 ///
 /// TLA+: module `Audit`. Ceph: `Migrator::audit`.
 public final class Audit {
   private Audit() {}
 
-  /// Whether every entry agrees with the subtree map. TLA+: `Audit`.
+  /// Whether the phase of every export and import agrees with the rank's subtree map. TLA+:
+  /// `Audit`.
   public static boolean audit(Tree tree, Mds m) {
     return m.imports().forAll(entry -> auditImport(tree, m, entry._1, entry._2))
         && m.exports().forAll(entry -> auditExport(tree, m, entry._1, entry._2));

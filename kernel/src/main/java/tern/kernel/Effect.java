@@ -4,20 +4,23 @@ import io.vavr.collection.TreeMap;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// What a step owes to the world outside its node, in order.
+/// An action outside the rank that a step requires. The caller must perform a step's effects in
+/// order.
 public sealed interface Effect {
-  /// Appends a message to the channel to a rank. TLA+: `out`. Ceph: `MDSRank::send_message_mds`.
+  /// Appends a message to the channel to another rank. TLA+: `out`. Ceph:
+  /// `MDSRank::send_message_mds`.
   record Send(Rank to, Message message) implements Effect {}
 
-  /// Asks the monitor for a state. TLA+: `monitor.asked`. Ceph: `MDSRank::request_state`.
+  /// Asks the monitor to move this rank to another state. TLA+: `monitor.asked`. Ceph:
+  /// `MDSRank::request_state`.
   record Ask(MdsMap.State wanted) implements Effect {}
 
-  /// Says something to a client. TLA+: `calls`. Ceph: `MDSRank::send_message_client`.
+  /// Sends a message to a client. TLA+: `calls`. Ceph: `MDSRank::send_message_client`.
   record Say(Client to, Call call) implements Effect {}
 
-  /// Loses what is under way to this rank, messages, maps and what clients say; and the caps that
-  /// it has issued. TLA+: `LoseMail`, `LoseCalls`.
+  /// Discards everything in flight to a rank that has crashed: messages from ranks and clients, and
+  /// MDS maps. The caps that the rank had issued are lost too. TLA+: `LoseMail`, `LoseCalls`.
   ///
-  /// @param issued the numbers of the caps that it has issued, by clients
+  /// @param issued the ids of the caps that the rank had issued, by client and dirfrag
   record LoseMail(TreeMap<Client, TreeMap<Dir, Integer>> issued) implements Effect {}
 }

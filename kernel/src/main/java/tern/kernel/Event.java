@@ -2,20 +2,21 @@ package tern.kernel;
 
 import tern.kernel.session.Client;
 
-/// One thing that happens, with its parameters: one record a disjunct of `Next`, in the order of
-/// `Next`.
+/// An action of the protocol with its parameters. There is one record for each disjunct of the
+/// spec's `Next`, in the same order. In the records, `r` is the rank that the event concerns, `p`
+/// its peer, `c` a client, and `d` and `x` are dirfrags.
 ///
-/// TLA+: the action of the same name. Ceph: what each names.
+/// TLA+: the action of the same name. Ceph: the function that each record names.
 public sealed interface Event {
-  /// What happens at one rank.
+  /// An event that happens at one rank.
   sealed interface AtRank extends Event {
-    /// Where it happens.
+    /// Returns the rank at which the event happens.
     Rank r();
   }
 
-  /// What takes the message at the head of a channel.
+  /// An event that consumes the first message in the channel from one rank to another.
   sealed interface Delivery extends AtRank {
-    /// Who sent it.
+    /// Returns the rank that sent the message.
     Rank p();
   }
 
@@ -25,378 +26,422 @@ public sealed interface Event {
   /// An event in which a rank's oldest pending journal entry becomes durable.
   sealed interface Completes extends AtRank {}
 
-  /// What takes the head of what a client says.
+  /// An event in which a rank consumes the first message from a client.
   sealed interface Hearing extends AtRank {
-    /// Which client.
+    /// Returns the client that sent the message.
     Client c();
   }
 
-  /// What happens at a client.
+  /// An event that happens at one client.
   sealed interface AtClient extends Event {
-    /// Which client.
+    /// Returns the client at which the event happens.
     Client c();
   }
 
-  /// What takes the head of what a rank says to a client.
+  /// An event in which a client consumes the first message from a rank.
   sealed interface Listening extends AtClient {
-    /// Which rank.
+    /// Returns the rank that sent the message.
     Rank r();
   }
 
-  /// What takes maps that the monitor has published.
+  /// An event in which a rank receives an MDS map from the monitor.
   sealed interface Seeing extends AtRank {
-    /// Which of those before the rank it sees; those before that one are skipped.
+    /// Returns the position of the received map among the rank's pending maps, from 1. The rank
+    /// skips the earlier ones.
     int k();
   }
 
-  /// What happens at the monitor.
+  /// An event that happens at the monitor.
   sealed interface AtMonitor extends Event {}
 
-  /// What happens to a rank that fails. Its instance ends and the monitor's map says so, in either
-  /// order: the first of the two need never happen, the other one is owed then. TLA+: `Failing`.
+  /// An event in the failure of a rank. A failure has two halves, in either order: the daemon
+  /// halts, and the monitor marks the rank as failed. The first half is optional; the second must
+  /// then follow eventually. TLA+: `Failing`.
   sealed interface Failing extends Event {
-    /// Who fails.
+    /// Returns the rank that fails.
     Rank r();
   }
 
-  /// What need never happen; everything else the system owes. TLA+: `Environment`.
+  /// An optional event caused by the environment, such as a client request or a decision of the
+  /// balancer. No fairness applies to it, so it may never happen. TLA+: `Environment`.
   sealed interface Environment extends Event {}
 
-  /// An export looks at its locks, again after each wait. Ceph: `Migrator::dispatch_export_dir`.
+  /// An export tries again to acquire its locks, after a wait. Ceph:
+  /// `Migrator::dispatch_export_dir`.
   record DispatchExportDir(Rank r) implements RunsContext {}
 
-  /// The request of another rank's export wants pins here. Ceph: `Server::handle_slave_auth_pin`.
+  /// A rank receives an exporter's request for auth pins. Ceph: `Server::handle_slave_auth_pin`.
   record HandleExportAuthPin(Rank r, Rank p) implements Delivery {}
 
-  /// The request of an export has the pins that it wants at another rank, or not. Ceph:
+  /// An exporter receives the reply to its request for auth pins at another rank. Ceph:
   /// `Server::handle_slave_auth_pin_ack`.
   record HandleExportAuthPinAck(Rank r, Rank p) implements Delivery {}
 
-  /// The request of another rank's export has ended. Ceph: `Server::handle_slave_request`.
+  /// A rank learns that an exporter's request has ended, and drops the auth pins that it granted.
+  /// Ceph: `Server::handle_slave_request`.
   record HandleExportRequestFinish(Rank r, Rank p) implements Delivery {}
 
-  /// Somebody wants to hand a tree over. Ceph: `Migrator::handle_export_discover`.
+  /// The importer receives the first message of a migration, and looks up the subtree's inode.
+  /// Ceph: `Migrator::handle_export_discover`.
   record HandleExportDiscover(Rank r, Rank p) implements Delivery {}
 
-  /// The look-up of the inode has got further. Ceph: `Migrator::handle_export_discover`.
+  /// The importer continues its look-up of the subtree's inode. Ceph:
+  /// `Migrator::handle_export_discover`.
   record ResumeExportDiscover(Rank r) implements RunsContext {}
 
-  /// The importer has the inode, or declines. Ceph: `Migrator::handle_export_discover_ack`.
+  /// The exporter learns that the importer has the inode, or declines the import. Ceph:
+  /// `Migrator::handle_export_discover_ack`.
   record HandleExportDiscoverAck(Rank r, Rank p) implements Delivery {}
 
-  /// The last pin is gone, so the tree is frozen. Ceph: `Migrator::export_frozen`.
+  /// The exporter continues once the last auth pin is gone and the subtree is frozen. Ceph:
+  /// `Migrator::export_frozen`.
   record ExportFrozen(Rank r) implements RunsContext {}
 
-  /// The clients with caps below have acknowledged the flush. Ceph:
-  /// `Migrator::export_sessions_flushed`.
+  /// The exporter continues once all clients with caps in the subtree have acknowledged the flush.
+  /// Ceph: `Migrator::export_sessions_flushed`.
   record ExportSessionsFlushed(Rank r, Dir d) implements AtRank {}
 
-  /// The replicas down to the bounds have come. Ceph: `Migrator::handle_export_prep`.
+  /// The importer receives replicas of the dirfrags between the subtree's root and its bounds.
+  /// Ceph: `Migrator::handle_export_prep`.
   record HandleExportPrep(Rank r, Rank p) implements Delivery {}
 
-  /// The bounds that were asked for are open. Ceph: `Migrator::handle_export_prep`.
+  /// The importer continues once the bounds that it requested are in its cache. Ceph:
+  /// `Migrator::handle_export_prep`.
   record ResumeExportPrep(Rank r) implements RunsContext {}
 
-  /// The importer is ready, or turns back. Ceph: `Migrator::handle_export_prep_ack`.
+  /// The exporter learns that the importer is ready, or has given up. Ceph:
+  /// `Migrator::handle_export_prep_ack`.
   record HandleExportPrepAck(Rank r, Rank p) implements Delivery {}
 
-  /// A bystander hears who answers for a tree. Ceph: `Migrator::handle_export_notify`.
+  /// A bystander learns that the authority of a subtree changes. Ceph:
+  /// `Migrator::handle_export_notify`.
   record HandleExportNotify(Rank r, Rank p) implements Delivery {}
 
-  /// A bystander has heard. Ceph: `Migrator::handle_export_notify_ack`.
+  /// A rank receives a bystander's acknowledgement of a notification. Ceph:
+  /// `Migrator::handle_export_notify_ack`.
   record HandleExportNotifyAck(Rank r, Rank p) implements Delivery {}
 
-  /// Everybody is warned and the journal is safe. Ceph: `Migrator::export_go_synced`.
+  /// The exporter sends the subtree, once all bystanders are warned and its journal is flushed.
+  /// Ceph: `Migrator::export_go_synced`.
   record ExportGoSynced(Rank r) implements Completes {}
 
-  /// The tree has come. Ceph: `Migrator::handle_export_dir`.
+  /// The importer receives the subtree's data. Ceph: `Migrator::handle_export_dir`.
   record HandleExportDir(Rank r, Rank p) implements Delivery {}
 
-  /// A client has connected, for which the tree has waited. Ceph: `C_MDS_RetryMessage`.
+  /// The importer processes subtree data that it had put off until a client connected. Ceph:
+  /// `C_MDS_RetryMessage`.
   record RetryExportDir(Rank r) implements RunsContext {}
 
-  /// That the tree has come is durable. Ceph: `Migrator::import_logged_start`.
+  /// The importer's journal entry for the start of an import becomes durable. Ceph:
+  /// `Migrator::import_logged_start`.
   record ImportLoggedStart(Rank r) implements Completes {}
 
-  /// The importer has the tree in its journal. Ceph: `Migrator::handle_export_ack`.
+  /// The exporter learns that the importer has journalled the subtree. Ceph:
+  /// `Migrator::handle_export_ack`.
   record HandleExportAck(Rank r, Rank p) implements Delivery {}
 
-  /// That the tree is gone is durable. Ceph: `Migrator::export_logged_finish`.
+  /// The exporter's journal entry for the export becomes durable, which commits the migration.
+  /// Ceph: `Migrator::export_logged_finish`.
   record ExportLoggedFinish(Rank r) implements Completes {}
 
-  /// The exporter has let go. Ceph: `Migrator::handle_export_finish`.
+  /// The importer learns that the exporter has committed the migration. Ceph:
+  /// `Migrator::handle_export_finish`.
   record HandleExportFinish(Rank r, Rank p) implements Delivery {}
 
-  /// The end of an import is durable. Ceph: `MDLog::submit_entry`.
+  /// A journal entry that nothing waits for becomes durable: the end of an import, or a subtree
+  /// map. Ceph: `MDLog::submit_entry`.
   record JournalSafe(Rank r) implements Completes {}
 
-  /// A freeze makes no progress and somebody waits for it. Ceph:
+  /// The exporter cancels an export whose freeze makes no progress and blocks other work. Ceph:
   /// `Migrator::find_stale_export_freeze`.
   record FindStaleExportFreeze(Rank r, Dir d) implements AtRank {}
 
-  /// The exporter has turned back. Ceph: `Migrator::handle_export_cancel`.
+  /// The importer learns that the exporter has cancelled the export. Ceph:
+  /// `Migrator::handle_export_cancel`.
   record HandleExportCancel(Rank r, Rank p) implements Delivery {}
 
-  /// Somebody asks for replicas. Ceph: `MDCache::handle_discover`.
+  /// A rank receives a request for replicas. Ceph: `MDCache::handle_discover`.
   record HandleDiscover(Rank r, Rank p) implements Delivery {}
 
-  /// A request for replicas is looked at again. Ceph: `C_MDS_RetryMessage`.
+  /// A rank retries a request for replicas that it had put off. Ceph: `C_MDS_RetryMessage`.
   record RetryDiscover(Rank r) implements RunsContext {}
 
-  /// Replicas have come, or a hint. Ceph: `MDCache::handle_discover_reply`.
+  /// A rank receives the replicas that it requested, or a hint at which rank to ask. Ceph:
+  /// `MDCache::handle_discover_reply`.
   record HandleDiscoverReply(Rank r, Rank p) implements Delivery {}
 
-  /// A dirfrag has a single authority that can be asked. Ceph: `C_MDC_RetryDiscoverPath2`.
+  /// A rank requests replicas of a dirfrag that has a single authority again. Ceph:
+  /// `C_MDC_RetryDiscoverPath2`.
   record RetryDiscoverPath(Rank r) implements RunsContext {}
 
-  /// Somebody has dropped a replica. Ceph: `MDCache::handle_cache_expire`.
+  /// A rank learns that another rank has dropped a replica. Ceph: `MDCache::handle_cache_expire`.
   record HandleCacheExpire(Rank r, Rank p) implements Delivery {}
 
-  /// Another rank has made a snapshot. Ceph: `MDCache::handle_snap_update`.
+  /// A rank learns that another rank has made a snapshot. Ceph: `MDCache::handle_snap_update`.
   record HandleSnapUpdate(Rank r, Rank p) implements Delivery {}
 
-  /// A request of another rank wants a pin here. Ceph: `Server::handle_slave_auth_pin`.
+  /// A rank receives a request for an auth pin, on behalf of a client request at another rank.
+  /// Ceph: `Server::handle_slave_auth_pin`.
   record HandleSlaveAuthPin(Rank r, Rank p) implements Delivery {}
 
-  /// The tree has thawed that it waited for. Ceph: `C_MDS_RetryRequest`.
+  /// A rank retries another rank's request for an auth pin, after the subtree has unfrozen. Ceph:
+  /// `C_MDS_RetryRequest`.
   record RetrySlaveAuthPin(Rank r) implements RunsContext {}
 
-  /// A request that waited for a thaw with a pin goes on. Ceph: `C_MDS_RetryRequest`.
+  /// A client request that kept its auth pin continues, after the subtree that blocked it has
+  /// unfrozen. Ceph: `C_MDS_RetryRequest`.
   record RetryRequest(Rank r) implements RunsContext {}
 
-  /// A request gets the pin that it wanted at another rank. Ceph:
+  /// A client request receives the reply to its request for an auth pin at another rank. Ceph:
   /// `Server::handle_slave_auth_pin_ack`.
   record HandleSlaveAuthPinAck(Rank r, Rank p) implements Delivery {}
 
-  /// Another rank says what it owns, and of what it does not know. Ceph: `MDCache::handle_resolve`.
+  /// A rank receives a resolve message, which lists the sender's subtrees and ambiguous imports.
+  /// Ceph: `MDCache::handle_resolve`.
   record HandleResolve(Rank r, Rank p) implements Delivery {}
 
-  /// A rank that recovers asks who owns a file. Ceph: `MDCache::handle_open_ino`.
+  /// A rank receives a recovering rank's question about the authority of a file. Ceph:
+  /// `MDCache::handle_open_ino`.
   record HandleOpenIno(Rank r, Rank p) implements Delivery {}
 
-  /// A rank answers whether it owns a file. Ceph: `MDCache::handle_open_ino_reply`.
+  /// A recovering rank learns whether the sender is the authority of a file. Ceph:
+  /// `MDCache::handle_open_ino_reply`.
   record HandleOpenInoReply(Rank r, Rank p) implements Delivery {}
 
-  /// Another rank says what it holds. Ceph: `MDCache::handle_cache_rejoin`.
+  /// A rank receives a rejoin message, which lists the replicas that the sender holds. Ceph:
+  /// `MDCache::handle_cache_rejoin`.
   record HandleCacheRejoin(Rank r, Rank p) implements Delivery {}
 
-  /// An authority has heard what this rank holds. Ceph: `MDCache::handle_cache_rejoin_ack`.
+  /// A rank receives an authority's acknowledgement of its rejoin message. Ceph:
+  /// `MDCache::handle_cache_rejoin_ack`.
   record HandleCacheRejoinAck(Rank r, Rank p) implements Delivery {}
 
-  /// A message is lost since its sender is down, its receiver has stopped, or one of them is
-  /// another instance now. Ceph: `MDSRank::is_stale_message`.
+  /// A rank drops a stale message: the sender is down, the receiver has stopped, or one of them has
+  /// a new incarnation. Ceph: `MDSRank::is_stale_message`.
   record DropStale(Rank r, Rank p) implements Delivery {}
 
-  /// The `k`-th of the maps that the rank has not seen arrives; those before it are skipped. Ceph:
+  /// A rank receives the `k`-th of its pending MDS maps, and skips the earlier ones. Ceph:
   /// `MDSRank::handle_mds_map`.
   record HandleMdsMap(Rank r, int k) implements Seeing {}
 
-  /// An instance of a rank begins with the `k`-th of the maps before it. Ceph:
+  /// A new incarnation of a rank starts with the `k`-th of its pending MDS maps. Ceph:
   /// `MDSRank::boot_start`.
   record BootStart(Rank r, int k) implements Seeing {}
 
-  /// A stopping rank queues what it owns to send it home. Ceph: `MDCache::shutdown_pass`.
+  /// A stopping rank queues exports of all its subtrees. Ceph: `MDCache::shutdown_pass`.
   record ShutdownExport(Rank r) implements AtRank {}
 
-  /// A stopping rank drops a subtree root that nothing holds. Ceph: `MDCache::shutdown_pass`.
+  /// A stopping rank drops an unused replica of a subtree root. Ceph: `MDCache::shutdown_pass`.
   record ShutdownTrimDirfrag(Rank r, Dir d) implements AtRank {}
 
-  /// A stopping rank drops an inode that nothing holds. Ceph: `MDCache::shutdown_pass`.
+  /// A stopping rank drops an unused replica of an inode. Ceph: `MDCache::shutdown_pass`.
   record ShutdownTrimInode(Rank r, Dir d) implements AtRank {}
 
-  /// A stopping rank hands back a tree with nothing in it. Ceph: `MDCache::shutdown_pass`.
+  /// A stopping rank exports an empty subtree to the authority of its inode. Ceph:
+  /// `MDCache::shutdown_pass`.
   record ShutdownTrimEmptyImport(Rank r, Dir d) implements AtRank {}
 
-  /// A stopping rank without a subtree closes all sessions. Ceph: `MDCache::shutdown_pass`.
+  /// A stopping rank that has no subtree left closes all client sessions. Ceph:
+  /// `MDCache::shutdown_pass`.
   record ShutdownSessions(Rank r) implements AtRank {}
 
-  /// A stopping rank with nothing left asks to be let go. Ceph: `MDCache::shutdown_pass`.
+  /// A stopping rank whose cache is empty asks the monitor to mark it as stopped. Ceph:
+  /// `MDCache::shutdown_pass`.
   record ShutdownPass(Rank r) implements AtRank {}
 
-  /// The monitor lets a rank go. Ceph: `MDSMonitor`.
+  /// The monitor marks a rank as stopped. Ceph: `MDSMonitor`.
   record PublishStopped(Rank r) implements AtMonitor {}
 
-  /// A standby takes a rank over. Ceph: `MDSMonitor`.
+  /// The monitor assigns a failed rank to a standby daemon. Ceph: `MDSMonitor`.
   record PublishReplay(Rank r) implements AtMonitor {}
 
-  /// A rank that recovers gets the state that it asks for. Ceph: `MDSMonitor`.
+  /// The monitor moves a recovering or starting rank to the state that the rank asked for. Ceph:
+  /// `MDSMonitor`.
   record PublishWanted(Rank r) implements AtMonitor {}
 
-  /// The monitor makes a rank an export target of another. Ceph: `MDSMonitor`.
+  /// The monitor allows rank `r` to export to rank `p`. Ceph: `MDSMonitor`.
   record PublishTarget(Rank r, Rank p) implements AtMonitor {}
 
-  /// A request that held a pin ends. Ceph: `CDir::auth_unpin`.
+  /// A client request ends and drops its auth pin. Ceph: `CDir::auth_unpin`.
   record AuthUnpin(Rank r, Dir d) implements AtRank {}
 
-  /// A request that held a lock ends. Ceph: `Locker::drop_locks`.
+  /// A client request ends and drops its lock. Ceph: `Locker::drop_locks`.
   record ReleaseLock(Rank r, Dir d) implements AtRank {}
 
-  /// The dentry that an inode hangs on is committed. Ceph: `CDir::WAIT_CREATED`.
+  /// The dentry of a new directory is committed, so that the directory can be exported. Ceph:
+  /// `CDir::WAIT_CREATED`.
   record DirCommitted(Rank r, Dir d) implements AtRank {}
 
-  /// A client opens a session, or has got all that a flush asks for. Ceph:
-  /// `Server::handle_client_session`.
+  /// A rank receives a client's request to open or close its session, or its acknowledgement of a
+  /// flush. Ceph: `Server::handle_client_session`.
   record HandleClientSession(Rank r, Client c) implements Hearing {}
 
-  /// A client has a new connection. Ceph: `MDSDaemon::ms_handle_accept`.
+  /// A rank accepts a new connection from a client. Ceph: `MDSDaemon::ms_handle_accept`.
   record HandleAccept(Rank r, Client c) implements Hearing {}
 
-  /// A client's lease is over. Ceph: `Server::find_idle_sessions`.
+  /// A rank marks a session as stale because the client's lease has expired. Ceph:
+  /// `Server::find_idle_sessions`.
   record FindIdleSessions(Rank r, Client c) implements AtRank {}
 
-  /// A session to which nobody comes back ends. Ceph: `Server::kill_session`.
+  /// A rank ends a stale session. Ceph: `Server::kill_session`.
   record KillSession(Rank r, Client c) implements AtRank {}
 
   /// A rank learns that a client is blacklisted. Ceph: `Server::apply_blacklist`.
   record ApplyBlacklist(Rank r, Client c) implements AtRank {}
 
-  /// That a session opens or ends is durable. Ceph: `Server::_session_logged`.
+  /// The journal entry that opens or ends a session becomes durable. Ceph:
+  /// `Server::_session_logged`.
   record SessionLogged(Rank r) implements Completes {}
 
-  /// The authority wants the caps that this rank has on a replica. Ceph:
-  /// `Migrator::handle_gather_caps`.
+  /// A rank receives the authority's request to hand over the caps that it has issued on a replica.
+  /// Ceph: `Migrator::handle_gather_caps`.
   record HandleGatherCaps(Rank r, Rank p) implements Delivery {}
 
-  /// Who holds a replica hands its caps over. Ceph: `Migrator::handle_export_caps`.
+  /// The authority receives the caps that another rank had issued on a replica. Ceph:
+  /// `Migrator::handle_export_caps`.
   record HandleExportCaps(Rank r, Rank p) implements Delivery {}
 
-  /// The sessions are open of the clients whose caps have come from a replica. Ceph:
+  /// The journal entry becomes durable that opens sessions for caps received from a replica. Ceph:
   /// `Migrator::logged_import_caps`.
   record LoggedImportCaps(Rank r) implements Completes {}
 
-  /// The sessions are open of the clients whose caps have come with rejoins. Ceph:
-  /// `MDCache::rejoin_open_sessions_finish`.
+  /// The journal entry becomes durable that opens sessions for caps received in rejoin messages.
+  /// Ceph: `MDCache::rejoin_open_sessions_finish`.
   record RejoinOpenSessionsFinish(Rank r) implements Completes {}
 
-  /// The authority has caps that it cannot tell the clients of. Ceph:
-  /// `Migrator::handle_export_caps_ack`.
+  /// A rank learns which clients the authority could not notify about the caps that it took over.
+  /// Ceph: `Migrator::handle_export_caps_ack`.
   record HandleExportCapsAck(Rank r, Rank p) implements Delivery {}
 
-  /// A client gives a cap back. Ceph: `Locker::_do_cap_release`.
+  /// A rank receives a client's release of a cap. Ceph: `Locker::_do_cap_release`.
   record HandleCapRelease(Rank r, Client c) implements Hearing {}
 
-  /// The tree has thawed in which a client gives a cap back. Ceph: `C_Locker_RetryCapRelease`.
+  /// A rank retries a client's release of a cap, after the subtree has unfrozen. Ceph:
+  /// `C_Locker_RetryCapRelease`.
   record RetryCapRelease(Rank r) implements RunsContext {}
 
-  /// A client is back after a failure. Ceph: `Server::handle_client_reconnect`.
+  /// A rank that has restarted receives a client's reconnect message. Ceph:
+  /// `Server::handle_client_reconnect`.
   record HandleClientReconnect(Rank r, Client c) implements Hearing {}
 
-  /// The time is over in which a client would have been back after a failure. Ceph:
-  /// `Server::reconnect_tick`.
+  /// A recovering rank stops waiting for a client to reconnect. Ceph: `Server::reconnect_tick`.
   record ReconnectTick(Rank r, Client c) implements Hearing {}
 
-  /// A client hears of its session. Ceph: `Client::handle_client_session`.
+  /// A client receives a message about its session. Ceph: `Client::handle_client_session`.
   record ClientHandleSession(Client c, Rank r) implements Listening {}
 
-  /// A client hears of a cap. Ceph: `Client::handle_caps`.
+  /// A client receives a message about a cap. Ceph: `Client::handle_caps`.
   record ClientHandleCaps(Client c, Rank r) implements Listening {}
 
-  /// A client hears that another instance of a rank waits for it. Ceph: `Client::send_reconnect`.
+  /// A client learns that a rank has a new incarnation, and reconnects. Ceph:
+  /// `Client::send_reconnect`.
   record ClientReconnect(Client c, Rank r) implements Listening {}
 
-  /// What is said to a client that is gone is lost. Ceph: `Messenger`.
+  /// A message to a client that has disappeared is lost. Ceph: `Messenger`.
   record DropCall(Client c, Rank r) implements Listening {}
 
-  /// The balancer wants a tree handed over. Ceph: `Migrator::export_dir`.
+  /// The balancer asks rank `r` to export subtree `d` to rank `p`. Ceph: `Migrator::export_dir`.
   record ExportDir(Rank r, Dir d, Rank p) implements AtRank, Environment {}
 
-  /// The balancer wants a tree handed over as soon as there is room. Ceph:
-  /// `Migrator::export_dir_nicely`.
+  /// The balancer adds an export to a rank's export queue. Ceph: `Migrator::export_dir_nicely`.
   record ExportDirNicely(Rank r, Dir d, Rank p) implements AtRank, Environment {}
 
-  /// What has been queued is forgotten. Ceph: `Migrator::clear_export_queue`.
+  /// A rank discards its queued exports. Ceph: `Migrator::clear_export_queue`.
   record ClearExportQueue(Rank r) implements AtRank, Environment {}
 
-  /// A tree of size `n` is too large from now on. Ceph: `Migrator::handle_conf_change`.
+  /// The administrator sets the size limit of an export to `n`. Ceph:
+  /// `Migrator::handle_conf_change`.
   record HandleConfChange(Rank r, int n) implements AtRank, Environment {}
 
-  /// A request pins something in a dirfrag. Ceph: `CDir::auth_pin`.
+  /// A client request takes an auth pin in a dirfrag. Ceph: `CDir::auth_pin`.
   record AuthPin(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A request pins something in a dirfrag and wants a pin at another rank, too. Ceph:
+  /// A client request takes an auth pin in `d`, and asks another rank for one in `x`. Ceph:
   /// `Locker::acquire_locks`.
   record BeginRequest(Rank r, Dir d, Dir x) implements AtRank, Environment {}
 
-  /// A request with a pin meets a frozen tree, and waits with what it has. Ceph:
-  /// `Server::validate_dentry_dir`.
+  /// A client request with an auth pin in `d` finds `x` frozen, and waits without dropping the pin.
+  /// Ceph: `Server::validate_dentry_dir`.
   record WaitWithPin(Rank r, Dir d, Dir x) implements AtRank, Environment {}
 
-  /// Requests remove the last that is in a dirfrag. Ceph: `CDir::unlink_inode`.
+  /// Client requests remove the last entry of a dirfrag. Ceph: `CDir::unlink_inode`.
   record EmptyDir(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A request takes a lock that a migration would need. Ceph: `Locker::acquire_locks`.
+  /// A client request takes a lock that a migration would need. Ceph: `Locker::acquire_locks`.
   record TakeLock(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// The object store refuses a write. Ceph: `MDCache::force_readonly`.
+  /// A rank becomes read-only because the object store refused a write. Ceph:
+  /// `MDCache::force_readonly`.
   record ForceReadonly(Rank r) implements AtRank, Environment {}
 
-  /// A freeze keeps another rank's request waiting. Ceph:
+  /// A request from another rank starts to wait for a subtree that is freezing. Ceph:
   /// `Migrator::export_freeze_inc_num_waiters`.
   record RemoteWaiter(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A subtree root that nothing needs goes. Ceph: `MDCache::trim`.
+  /// A rank drops an unused replica of a subtree root. Ceph: `MDCache::trim`.
   record TrimDirfrag(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// An inode that nothing needs goes. Ceph: `MDCache::trim`.
+  /// A rank drops an unused replica of an inode. Ceph: `MDCache::trim`.
   record TrimInode(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A tree with nothing in it is handed back. Ceph: `MDCache::trim`,
+  /// A rank exports an empty subtree to the authority of its inode. Ceph: `MDCache::trim`,
   /// `Migrator::export_empty_import`.
   record TrimEmptyImport(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A segment of the journal begins, with what the subtree map says. Ceph: `MDLog::start_segment`.
+  /// A rank starts a journal segment by writing its subtree map. Ceph: `MDLog::start_segment`.
   record StartSegment(Rank r) implements AtRank, Environment {}
 
   /// The monitor tells a rank to stop. Ceph: `MDSMonitor`.
   record PublishStopping(Rank r) implements AtMonitor, Environment {}
 
-  /// The number of a rank that has stopped is used again. Ceph: `MDSMonitor`.
+  /// The monitor starts a rank that had stopped. Ceph: `MDSMonitor`.
   record PublishStarting(Rank r) implements AtMonitor, Environment {}
 
-  /// The monitor publishes a map that changes nothing here. Ceph: `MDSMonitor`.
+  /// The monitor publishes an MDS map in which only the epoch changes. Ceph: `MDSMonitor`.
   record PublishEpoch() implements AtMonitor, Environment {}
 
-  /// A client opens a session by itself. Ceph: `Client::_open_mds_session`.
+  /// A client opens a session on its own initiative. Ceph: `Client::_open_mds_session`.
   record ClientConnect(Client c, Rank r) implements AtClient, Environment {}
 
-  /// A client goes away without a word.
+  /// A client disappears without closing its sessions.
   record ClientGone(Client c) implements AtClient, Environment {}
 
   /// A client asks to close all its sessions. Ceph: `Client::_close_sessions`.
   record ClientUnmount(Client c) implements AtClient, Environment {}
 
-  /// A client is barred from the cluster. Ceph: `MDSRank::evict_client`.
+  /// A client is blacklisted, which bars it from the cluster. Ceph: `MDSRank::evict_client`.
   record BlacklistClient(Client c) implements AtClient, Environment {}
 
-  /// A client's connection breaks and loses a flush. Ceph: `ms_handle_reset`.
+  /// A client's connection is reset, and a flush message is lost. Ceph: `ms_handle_reset`.
   record ResetSession(Client c, Rank r) implements Listening, Environment {}
 
-  /// A quota has changed: who holds a replica is to hand over its caps. Ceph:
-  /// `MDCache::broadcast_quota_to_client`.
+  /// After a change of quota, the authority asks all holders of a replica to hand over their caps.
+  /// Ceph: `MDCache::broadcast_quota_to_client`.
   record GatherCaps(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A snapshot of a directory is durable, and all ranks are told. Ceph:
+  /// A rank announces a new, durable snapshot of a directory to all other ranks. Ceph:
   /// `MDCache::send_snap_update`.
   record SendSnapUpdate(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// The instance of a rank ends, and all that only it knew. Ceph: `MDSDaemon::respawn`.
+  /// A rank's daemon crashes and loses everything that is not in its journal. Ceph:
+  /// `MDSDaemon::respawn`.
   record Halt(Rank r) implements AtRank, Failing {}
 
-  /// The monitor's map says that a rank has failed. Ceph: `MDSMonitor`.
+  /// The monitor marks a rank as failed. Ceph: `MDSMonitor`.
   record PublishFailed(Rank r) implements AtMonitor, Failing {}
 
-  /// What a rank that has halted had submitted last turns out to be durable. Ceph: `MDLog`.
+  /// The oldest pending journal entry of a crashed rank turns out to be durable. Ceph: `MDLog`.
   record SurviveJournal(Rank r) implements AtRank, Failing {}
 
-  /// A rank that was laggy looks again at a message that it put aside. Ceph:
+  /// A rank that was laggy processes a message that it had put off. Ceph:
   /// `MDSRank::_advance_queues`.
   record AdvanceQueues(Rank r, Rank p) implements Delivery {}
 
-  /// The path of a tree leads elsewhere since its exporter has cancelled, and the importer does not
-  /// know yet. Ceph: `Migrator::handle_export_discover`.
+  /// The importer's look-up fails because the directory was renamed after the exporter cancelled,
+  /// and the cancel is still in flight. Ceph: `Migrator::handle_export_discover`.
   record FailExportDiscover(Rank r, Rank p) implements Delivery {}
 
-  /// An importer answers a cancelled export of a dirfrag that has been split since. Ceph:
-  /// `MDCache::dispatch_fragment_dir`.
+  /// The exporter receives an acknowledgement for a cancelled export whose dirfrag has since been
+  /// split. Ceph: `MDCache::dispatch_fragment_dir`.
   record HandleAckAfterSplit(Rank r, Rank p) implements Delivery {}
 }

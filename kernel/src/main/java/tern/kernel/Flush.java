@@ -1,8 +1,12 @@
 package tern.kernel;
 
-/// A flush that clients with caps below a dirfrag owe to one attempt to export it.
+/// A flush of the sessions of the clients with caps in a subtree, on which one export attempt
+/// waits.
 ///
 /// TLA+: a member of `flushes`. Ceph: `Server::flush_client_sessions`.
+///
+/// @param dir the root of the subtree
+/// @param tid the id of the export attempt
 public record Flush(Dir dir, int tid) implements Comparable<Flush> {
   @Override
   public int compareTo(Flush other) {

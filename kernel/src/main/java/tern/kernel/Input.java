@@ -2,29 +2,31 @@ package tern.kernel;
 
 import tern.kernel.session.Call;
 
-/// What a rank is given from outside with an event: never another rank's value.
+/// The data from outside a rank that comes with an event, such as a message. It never includes
+/// another rank's state.
 public sealed interface Input {
-  /// Nothing.
+  /// The absence of input.
   Input NOTHING = new Nothing();
 
-  /// Nothing; also an empty channel, or too few maps.
+  /// No input. This also stands for an empty channel, or a pending map that does not exist.
   record Nothing() implements Input {}
 
-  /// The message at the head of the channel. TLA+: `Head(net[p][r])`.
+  /// The first message in the event's channel. TLA+: `Head(net[p][r])`.
   record Mail(Message message) implements Input {}
 
-  /// The map that the event names. TLA+: `maps[r][k]`.
+  /// The MDS map that the event selects. TLA+: `maps[r][k]`.
   record Published(MdsMap map) implements Input {}
 
-  /// What is said on the connection with a client. TLA+: `Head(calls[c][r].up)`.
+  /// The first message from the event's client. TLA+: `Head(calls[c][r].up)`.
   record Said(Call call) implements Input {}
 
-  /// Whether a client is gone. TLA+: `clients[c].gone`.
+  /// Whether the client's lease has expired because the client has disappeared. TLA+:
+  /// `clients[c].gone`.
   record Lease(boolean over) implements Input {}
 
-  /// A client is blacklisted. TLA+: `IsBlacklisted(clients[c])`.
+  /// The fact that the event's client is blacklisted. TLA+: `IsBlacklisted(clients[c])`.
   record Blacklisted() implements Input {}
 
-  /// What the monitor's current map says of the rank. TLA+: `monitor.map.state[r]`.
+  /// The rank's state in the monitor's current map. TLA+: `monitor.map.state[r]`.
   record Standing(MdsMap.State state) implements Input {}
 }

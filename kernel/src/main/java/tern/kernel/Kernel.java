@@ -38,11 +38,12 @@ import tern.kernel.session.Sessions;
 import tern.kernel.stopping.Maps;
 import tern.kernel.stopping.Shutdown;
 
-/// The protocol at one rank: a table of contents in the order of `Next`.
+/// The protocol at one rank. It dispatches each event to its handler, in the order of the spec's
+/// `Next`.
 public final class Kernel {
   private Kernel() {}
 
-  /// What an event does at a rank with this value, given what comes with it from outside. TLA+:
+  /// Applies an event and its input to the state of one rank, and returns the outcome. TLA+:
   /// `Next`. Ceph: `Migrator::dispatch`.
   public static Transition step(Rules rules, Mds mds, Event.AtRank event, Input input) {
     var turn = Turn.of(rules, mds);

@@ -2,8 +2,8 @@ package tern.kernel;
 
 import io.vavr.collection.TreeSet;
 
-/// A place in the midst of a step where the migrator can be made to die: a part of what the step
-/// owes is done, and no more. The numbers are Ceph's.
+/// A point in the middle of a step at which a rank can be made to crash. Only the effects before
+/// that point take place. The points have the same numbers as in Ceph.
 ///
 /// TLA+: `ExportKillPoints`, `ImportKillPoints`. Ceph: `mds_kill_export_at`, `mds_kill_import_at`.
 public enum KillPoint {
@@ -102,11 +102,11 @@ public enum KillPoint {
       "The exporter is gone, and the bystanders are notified of the abort.",
       "handle_mds_failure_or_stop, import_notify_abort");
 
-  /// Who comes to it.
+  /// The side of a migration on which a kill point lies.
   public enum Role {
-    /// Who hands a tree over.
+    /// The rank that gives up the subtree.
     EXPORTER("exporter"),
-    /// Who takes it.
+    /// The rank that receives the subtree.
     IMPORTER("importer");
 
     private final String word;
@@ -115,7 +115,7 @@ public enum KillPoint {
       this.word = word;
     }
 
-    /// Its name.
+    /// Returns the role's name in lower case.
     public String word() {
       return word;
     }
@@ -133,32 +133,33 @@ public enum KillPoint {
     this.ceph = ceph;
   }
 
-  /// Who comes to it.
+  /// Returns the side of the migration on which this kill point lies.
   public Role role() {
     return role;
   }
 
-  /// Its number among those of its role, from 1.
+  /// Returns the number of this kill point among those of its role, from 1.
   public int number() {
     return number;
   }
 
-  /// What has happened there and what has not.
+  /// Returns a sentence that describes how far the migration has got at this point.
   public String sentence() {
     return sentence;
   }
 
-  /// The functions of the seed that have it.
+  /// Returns the functions of Ceph Nautilus that contain this kill point.
   public String ceph() {
     return ceph;
   }
 
-  /// The points of a role, by number.
+  /// Returns the kill points of a role, ordered by number.
   public static TreeSet<KillPoint> of(Role role) {
     return TreeSet.of(values()).filter(point -> point.role == role);
   }
 
-  /// The point with a number, or none for 0. TLA+: `Armed`.
+  /// Returns a set with the role's kill point of this number, or the empty set for 0. TLA+:
+  /// `Armed`.
   public static TreeSet<KillPoint> at(Role role, int number) {
     var points = of(role);
     if (number < 0 || number > points.size()) {

@@ -1,6 +1,6 @@
 package tern.kernel;
 
-/// An expire that has been put aside until its container has stopped moving.
+/// A cache expire message that a rank has put off until the migration of its subtree ends.
 ///
 /// TLA+: an element of `delayedExpires[d]`. Ceph: `MDCache::delayed_expire`.
 public record Late(Rank from, Message.MCacheExpire message) {}

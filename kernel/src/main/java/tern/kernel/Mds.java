@@ -20,45 +20,47 @@ import tern.kernel.queue.ExportQueue;
 import tern.kernel.recovery.Recovery;
 import tern.kernel.session.SessionMap;
 
-/// What one rank knows.
+/// The complete state of one rank, that is, of one metadata server (MDS).
 ///
 /// TLA+: `mds[r]`. Ceph: `MDSRank`, `MDCache`, `Migrator`.
 ///
-/// @param rank the rank itself
-/// @param incarnation which instance of it runs, or has run last
-/// @param map the map that it has seen last
-/// @param cache the dirfrags that it holds
-/// @param inodes the inodes that it holds, by their dirfrag, with the migrator's pins
-/// @param exports the trees that it hands over
-/// @param exportQueue what it goes by in what to hand over next
-/// @param imports the trees that it takes
-/// @param ambiguousImports imports whose exporter is gone before the end, and those that replay
-///   leaves in doubt, with their bounds
-/// @param recovery where it stands in settling who owns and who holds what
-/// @param contexts what is queued to run
-/// @param draining whether the queue runs before anything else happens
-/// @param waiting what waits for something first
-/// @param journal the submitted entries that are not durable yet
-/// @param durable what replay of the durable journal says
-/// @param durableImports the roots of the imports that it leaves in doubt
-/// @param durableError the assertion that it reaches, or null; the spec's ""
-/// @param delayedExpires expires put aside, by their container
-/// @param flushes the flushes that clients owe
-/// @param clientPins the dirfrags that a client's request holds a pin on
-/// @param locked the inodes of which a request holds a lock, and whether with a pin
+/// @param rank the rank's number
+/// @param incarnation the number of the daemon that holds the rank, or held it last
+/// @param map the latest MDS map that the rank has received
+/// @param cache the cached dirfrags
+/// @param inodes the cached directory inodes, by the name of their dirfrag, with the migrator's
+///   pins
+/// @param exports the exports in progress, by subtree root
+/// @param exportQueue the queued exports, and the counters that throttle them
+/// @param imports the imports in progress, by subtree root
+/// @param ambiguousImports the imports whose outcome is unknown, with their bounds: the exporter
+///   failed before the end, or replay found no end
+/// @param recovery the progress of resolve and rejoin
+/// @param contexts the continuations that are ready to run
+/// @param draining whether `contexts` must run to the end before the rank does anything else
+/// @param waiting the continuations that wait for a condition
+/// @param journal the submitted journal entries that are not durable yet
+/// @param durable the dirfrags that the rank would own after a replay of its durable journal
+/// @param durableImports the roots of the imports that such a replay would leave ambiguous
+/// @param durableError the assertion that such a replay would fail, or null (the spec's "")
+/// @param delayedExpires the cache expire messages that were put off, by subtree root
+/// @param flushes the session flushes for which `ExportSessionsFlushed` is still to happen
+/// @param clientPins the dirfrags in which a client request holds an auth pin
+/// @param locked the inodes that a client request has locked, and whether it also holds an auth pin
 /// @param uncommitted the dirfrags whose inode has no committed dentry yet
-/// @param lastTid the number of its last attempt to export
-/// @param importing how often imports have marked the sessions of clients, which cannot be closed
-///   then; one count for all of them. Ceph: `Session::importing_count`
-/// @param sessionMap what it knows of its clients
-/// @param askedToStop whether it has asked the monitor to let it go
-/// @param readonly whether a write of it has been refused, so that it changes nothing any more
-/// @param requests the dirfrags that a request holds a pin on which waits for one at another rank,
-///   and which rank that is; or, if it is this one, for the thaw of another tree
-/// @param remoteRequests its own exports' requests that outlive them, and what those of other ranks
-///   have pinned here
-/// @param halted whether no instance of it runs
-/// @param assertion the assertion that it has died of, or null; the spec's ""
+/// @param lastTid the id of the rank's latest export attempt
+/// @param importing how many imports have marked client sessions, which keeps those from being
+///   closed; one count for all sessions. Ceph: `Session::importing_count`
+/// @param sessionMap the sessions and caps of the rank's clients
+/// @param askedToStop whether the rank has asked the monitor to mark it as stopped
+/// @param readonly whether the rank is read-only because a write was refused
+/// @param requests the dirfrags in which a waiting client request holds an auth pin. Each maps to
+///   the rank that was asked for a second pin, or to this rank if the request waits for another
+///   subtree to unfreeze
+/// @param remoteRequests the requests that outlive this rank's exports, and the auth pins granted
+///   to other ranks' exports
+/// @param halted whether the rank's daemon has crashed and no other has started
+/// @param assertion the assertion that the rank has failed, or null (the spec's "")
 public record Mds(
     Rank rank,
     int incarnation,
@@ -92,10 +94,10 @@ public record Mds(
     boolean halted,
     @With @Nullable Assertion assertion) {
 
-  /// A rank whose instance has ended, from its journal alone: `BootStart` begins the next one. The
-  /// limit on the size of an export is the largest that the rules allow.
+  /// Restores a halted rank from its journal alone; `BootStart` then starts its next incarnation.
+  /// The size limit of an export is set to the largest that the rules allow.
   ///
-  /// @param incarnation the instance that has run last
+  /// @param incarnation the incarnation that ran last
   /// @param entries the durable entries, beginning with [tern.kernel.journal.Segments#head]
   public static Mds recovered(Rules rules, Rank rank, int incarnation, Vector<Entry> entries) {
     var empty = empty(rank, incarnation, rules.firstMap(), rules.limits().last(), true);
@@ -119,95 +121,94 @@ public record Mds(
     return next.error() == null ? replayed.withSessionMap(sessionMap.replay(entry)) : replayed;
   }
 
-  /// Whether it holds a dirfrag. TLA+: `d \in Held(m)`.
+  /// Whether the dirfrag is in the cache. TLA+: `d \in Held(m)`.
   public boolean holds(Dir d) {
     return cache.containsKey(d);
   }
 
-  /// A dirfrag that it holds. TLA+: `m.cache[d]`.
+  /// Returns a dirfrag, which must be in the cache. TLA+: `m.cache[d]`.
   public Dirfrag dirfrag(Dir d) {
     return cache.get(d).getOrElseThrow(() -> absent("dirfrag", d));
   }
 
-  /// The migrator's pins on an inode that it holds. TLA+: `m.inodes[d]`.
+  /// Returns the migrator's pins on an inode, which must be in the cache. TLA+: `m.inodes[d]`.
   public TreeSet<Pin> pins(Dir d) {
     return inodes.get(d).getOrElseThrow(() -> absent("inode", d));
   }
 
-  /// An export that there is. TLA+: `m.exports[d]`.
+  /// Returns the export of subtree `d`, which must be in progress. TLA+: `m.exports[d]`.
   public Export exportOf(Dir d) {
     return exports.get(d).getOrElseThrow(() -> absent("export", d));
   }
 
-  /// An import that there is. TLA+: `m.imports[d]`.
+  /// Returns the import of subtree `d`, which must be in progress. TLA+: `m.imports[d]`.
   public Import importOf(Dir d) {
     return imports.get(d).getOrElseThrow(() -> absent("import", d));
   }
 
-  /// Whether it has closed its journal, since it has asked to be let go. TLA+: `IsCapped`. Ceph:
-  /// `MDLog::cap`.
+  /// Whether the rank has closed its journal because it has asked to be marked as stopped. TLA+:
+  /// `IsCapped`. Ceph: `MDLog::cap`.
   public boolean isCapped() {
     return askedToStop && state() == MdsMap.State.STOPPING;
   }
 
-  /// Its state in its map. TLA+: `State(m)`.
+  /// Returns the rank's state in its own MDS map. TLA+: `State(m)`.
   public MdsMap.State state() {
     return map.stateOf(rank);
   }
 
-  /// What replay of the durable journal comes to.
+  /// Returns the result of replaying the rank's durable journal.
   public Durable durably() {
     return new Durable(durable, durableImports, durableError);
   }
 
-  /// Whether something waits for this at a dirfrag. TLA+: `Waits`.
+  /// Whether some continuation waits for the condition `on` at dirfrag `d`. TLA+: `Waits`.
   public boolean waits(Waiter.On on, Dir d) {
     return waiting.exists(w -> w.waits(on, d));
   }
 
-  /// The same with a dirfrag changed. TLA+: `[m EXCEPT !.cache[d] = ...]`.
+  /// Returns a copy with one cached dirfrag changed. TLA+: `[m EXCEPT !.cache[d] = ...]`.
   public Mds withDirfrag(Dir d, UnaryOperator<Dirfrag> change) {
     return withCache(cache.put(d, change.apply(dirfrag(d))));
   }
 
-  /// The same with an export entered or changed.
+  /// Returns a copy with the export of `d` added or replaced.
   public Mds withExport(Dir d, Export export) {
     return withExports(exports.put(d, export));
   }
 
-  /// The same with an import entered or changed.
+  /// Returns a copy with the import of `d` added or replaced.
   public Mds withImport(Dir d, Import entry) {
     return withImports(imports.put(d, entry));
   }
 
-  /// The same with a pin on an inode that it holds.
+  /// Returns a copy with a pin added to a cached inode.
   public Mds pin(Dir d, Pin pin) {
     return withInodes(inodes.put(d, pins(d).add(pin)));
   }
 
-  /// The same without a pin on an inode that it holds.
+  /// Returns a copy with a pin removed from a cached inode.
   public Mds unpin(Dir d, Pin pin) {
     return withInodes(inodes.put(d, pins(d).remove(pin)));
   }
 
-  /// The same with another `durable`, `durableImports` and `durableError`.
+  /// Returns a copy with `durable`, `durableImports` and `durableError` taken from `next`.
   public Mds withDurably(Durable next) {
     return withDurable(next.standing())
         .withDurableImports(next.imports())
         .withDurableError(next.error());
   }
 
-  /// What is left when the instance ends: its journal, without the syncs that only the instance
-  /// waited for, that it has got rid of all that it had, and what is configured. All else is as if
-  /// it had never been. TLA+: `Halted`.
+  /// Returns the rank's state after a crash. Only the journal (without its pending syncs),
+  /// `askedToStop` and the configuration survive. TLA+: `Halted`.
   ///
-  /// @param firstMap the map that an instance begins with
+  /// @param firstMap the MDS map to keep until the next incarnation starts
   public Mds blank(MdsMap firstMap) {
     return instance(incarnation, firstMap, journal.reject(Entry.ExportGo.class::isInstance), true);
   }
 
-  /// The same rank with an instance that begins with a map and with nothing else but what is
-  /// durable.
+  /// Returns the state of a new incarnation, which has only the given MDS map and the durable
+  /// journal.
   public Mds begun(MdsMap firstMap) {
     return instance(firstMap.incarnationOf(rank), firstMap, Vector.empty(), false);
   }

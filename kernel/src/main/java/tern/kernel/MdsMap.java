@@ -6,13 +6,13 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import lombok.With;
 
-/// What the monitor says about the ranks.
+/// An MDS map: the monitor's published view of all ranks.
 ///
 /// TLA+: `monitor.map`, `mds[r].map`. Ceph: `MDSMap`.
 ///
-/// @param epoch the number of this map
+/// @param epoch the version number of this map
 /// @param state the state of each rank
-/// @param incarnation which instance of each rank it speaks of
+/// @param incarnation the current incarnation of each rank
 /// @param targets the ranks to which each rank may export
 @With(PRIVATE)
 public record MdsMap(
@@ -20,29 +20,30 @@ public record MdsMap(
     TreeMap<Rank, State> state,
     TreeMap<Rank, Integer> incarnation,
     TreeMap<Rank, TreeSet<Rank>> targets) {
-  /// The state of a rank, in the order in which one that starts or recovers goes through them; its
-  /// text is the spec's. Ceph: `MDSMap::DaemonState`.
+  /// The state of a rank. The constants are in the order in which a starting or recovering rank
+  /// passes through them, and `toString` returns the spec's name. Ceph: `MDSMap::DaemonState`.
   public enum State {
-    /// Its number had stopped and is used again; it does not serve yet. Ceph: `STATE_STARTING`.
+    /// The rank had stopped and is starting again; it does not serve clients yet. Ceph:
+    /// `STATE_STARTING`.
     STARTING,
-    /// It reads what the one before it has left. Ceph: `STATE_REPLAY`.
+    /// The rank replays the journal of its previous incarnation. Ceph: `STATE_REPLAY`.
     REPLAY,
-    /// It settles with the others who owns what. Ceph: `STATE_RESOLVE`.
+    /// The rank agrees with the others on the authority of each subtree. Ceph: `STATE_RESOLVE`.
     RESOLVE,
-    /// It hears its clients. Ceph: `STATE_RECONNECT`.
+    /// The rank waits for its clients to reconnect. Ceph: `STATE_RECONNECT`.
     RECONNECT,
-    /// It settles with the others who holds what. Ceph: `STATE_REJOIN`.
+    /// The rank exchanges lists of replicas with the others. Ceph: `STATE_REJOIN`.
     REJOIN,
-    /// It serves. Ceph: `STATE_ACTIVE`.
+    /// The rank serves clients. Ceph: `STATE_ACTIVE`.
     ACTIVE,
-    /// It gets rid of what it has. Ceph: `STATE_STOPPING`.
+    /// The rank exports its subtrees in order to stop. Ceph: `STATE_STOPPING`.
     STOPPING,
-    /// It is gone. Ceph: `STATE_STOPPED`.
+    /// The rank has left the cluster in an orderly way. Ceph: `STATE_STOPPED`.
     STOPPED,
-    /// It is down, and nobody has taken it over. Ceph: `MDSMap::is_failed`.
+    /// The rank is down, and no standby daemon has taken it over. Ceph: `MDSMap::is_failed`.
     FAILED;
 
-    /// Whether an instance is on its way to serve. TLA+: `Recovering`.
+    /// Whether this is one of the states of recovery, from replay to rejoin. TLA+: `Recovering`.
     public boolean isRecovering() {
       return switch (this) {
         case REPLAY, RESOLVE, RECONNECT, REJOIN -> true;
@@ -50,7 +51,8 @@ public record MdsMap(
       };
     }
 
-    /// Whether an instance, which is up, has got as far as this.
+    /// Whether this state is `other` or a later one. The result is meaningful only for a rank that
+    /// is up.
     public boolean isAtLeast(State other) {
       return compareTo(other) >= 0;
     }
@@ -71,18 +73,18 @@ public record MdsMap(
     }
   }
 
-  /// The state of a rank in this map.
+  /// Returns the state of a rank in this map.
   public State stateOf(Rank r) {
     return state.get(r).get();
   }
 
-  /// Which instance of a rank this map speaks of.
+  /// Returns the incarnation of a rank in this map.
   public int incarnationOf(Rank r) {
     return incarnation.get(r).get();
   }
 
-  /// Whether a rank gets mail, which nobody who is no rank does. TLA+: `IsUp`. Ceph:
-  /// `MDSRank::send_message_mds`.
+  /// Whether a rank is up, so that messages can be sent to it. False for [Rank#NONE] and
+  /// [Rank#UNKNOWN]. TLA+: `IsUp`. Ceph: `MDSRank::send_message_mds`.
   public boolean isUp(Rank r) {
     return r.isSomebody() && isUp(stateOf(r));
   }
@@ -94,31 +96,30 @@ public record MdsMap(
     };
   }
 
-  /// The ranks that are up.
+  /// Returns the ranks that are up.
   public TreeSet<Rank> up() {
     return TreeSet.ofAll(state.keySet().filter(this::isUp));
   }
 
-  /// The ranks that are not up.
+  /// Returns the ranks that have stopped or failed.
   public TreeSet<Rank> down() {
     return state.foldLeft(
         TreeSet.empty(), (down, rank) -> isUp(rank._2) ? down : down.add(rank._1));
   }
 
-  /// Whether some rank is down without having stopped, or recovers. TLA+: `Degraded`. Ceph:
-  /// `MDSMap::is_degraded`.
+  /// Whether some rank has failed or is recovering. TLA+: `Degraded`. Ceph: `MDSMap::is_degraded`.
   public boolean isDegraded() {
     return state.exists(rank -> rank._2 == State.FAILED || rank._2.isRecovering());
   }
 
-  /// Whether all that are to settle who owns what can do so. TLA+: `Resolving`. Ceph:
-  /// `MDSMap::is_resolving`.
+  /// Whether resolve can proceed: some rank is in resolve, and none is failed or still in replay.
+  /// TLA+: `Resolving`. Ceph: `MDSMap::is_resolving`.
   public boolean isResolving() {
     return has(State.RESOLVE) && !has(State.FAILED) && !has(State.REPLAY);
   }
 
-  /// Whether all that are to settle who holds what can do so. TLA+: `Rejoining`. Ceph:
-  /// `MDSMap::is_rejoining`.
+  /// Whether rejoin can proceed: some rank is in rejoin, and none is failed or in an earlier state
+  /// of recovery. TLA+: `Rejoining`. Ceph: `MDSMap::is_rejoining`.
   public boolean isRejoining() {
     return has(State.REJOIN)
         && !has(State.FAILED)
@@ -131,39 +132,40 @@ public record MdsMap(
     return state.valuesIterator().contains(one);
   }
 
-  /// Whether a rank takes part in migrations. Ceph:
+  /// Whether a rank is active or stopping, the states in which it takes part in migrations. Ceph:
   /// `MDSMap::is_clientreplay_or_active_or_stopping`.
   public boolean isActiveOrStopping(Rank r) {
     return stateOf(r) == State.ACTIVE || stateOf(r) == State.STOPPING;
   }
 
-  /// Whether a rank of a migration is to be told how it goes on: one that recovers learns it from a
-  /// resolve. TLA+: `Serves`. Ceph: `MDSRank::is_cluster_degraded`.
+  /// Whether a rank is sent the messages of a migration: it is active or stopping, or the cluster
+  /// is not degraded. A recovering rank learns the outcome during resolve instead. TLA+: `Serves`.
+  /// Ceph: `MDSRank::is_cluster_degraded`.
   public boolean serves(Rank r) {
     return isActiveOrStopping(r) || !isDegraded();
   }
 
-  /// The ranks that may take exports of a rank.
+  /// Returns the ranks to which `r` may export.
   public TreeSet<Rank> targetsOf(Rank r) {
     return targets.get(r).get();
   }
 
-  /// The map after this one.
+  /// Returns a copy with the next epoch.
   public MdsMap nextEpoch() {
     return withEpoch(epoch + 1);
   }
 
-  /// This map with another state of a rank.
+  /// Returns a copy in which a rank is in another state.
   public MdsMap withState(Rank r, State next) {
     return withState(state.put(r, next));
   }
 
-  /// This map with another instance of a rank, in this state.
+  /// Returns a copy in which a rank has a new incarnation, in the given state.
   public MdsMap withInstance(Rank r, State next) {
     return withState(r, next).withIncarnation(incarnation.put(r, incarnationOf(r) + 1));
   }
 
-  /// This map with one more export target of a rank.
+  /// Returns a copy in which `r` may also export to `target`.
   public MdsMap withTarget(Rank r, Rank target) {
     return withTargets(targets.put(r, targetsOf(r).add(target)));
   }

@@ -6,28 +6,33 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 
-/// What one rank says to another. The epoch is that of the sender's map, which the receiver must
-/// have seen; 0 in an answer on the question's own connection. It is from one instance to one
-/// instance. Who writes a message leaves all three to whoever sends it.
+/// A message from one rank to another. Each message carries the incarnations of its sender and
+/// receiver, and the epoch of the sender's MDS map, which the receiver must have reached. A reply
+/// on the request's own connection has epoch 0. Handlers leave these three fields at 0, and
+/// [Step#send] fills them in.
 ///
-/// TLA+: a record of `net`, the type's name being its `type`. Ceph: the messages of the same names.
+/// In a migration's messages, `dir` is the root of the subtree and `tid` identifies the export
+/// attempt.
+///
+/// TLA+: a record of `net`, whose `type` is the name of the Java type. Ceph: the messages of the
+/// same names.
 public sealed interface Message {
-  /// The epoch of the sender's map, or 0.
+  /// Returns the epoch of the sender's MDS map, or 0 if the receiver need not have that map.
   int epoch();
 
-  /// The sender's incarnation.
+  /// Returns the sender's incarnation.
   int sender();
 
-  /// The incarnation that it is for.
+  /// Returns the incarnation of the receiver that the message is addressed to.
   int receiver();
 
-  /// The same message as it is sent.
+  /// Returns a copy with the epoch and the incarnations filled in, ready to send.
   Message stamped(int epoch, int sender, int receiver);
 
-  /// Exporter to importer: look for the inode of `dir`.
+  /// The exporter's request that the importer look up the inode of `dir`.
   record MExportDirDiscover(int epoch, int sender, int receiver, Dir dir, int tid)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirDiscover(Dir dir, int tid) {
       this(0, 0, 0, dir, tid);
     }
@@ -38,10 +43,11 @@ public sealed interface Message {
     }
   }
 
-  /// Importer to exporter: the inode is here and pinned, or not.
+  /// The importer's reply to [MExportDirDiscover]: it has cached and pinned the inode, or it
+  /// declines.
   record MExportDirDiscoverAck(
       int epoch, int sender, int receiver, Dir dir, int tid, boolean success) implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirDiscoverAck(Dir dir, int tid, boolean success) {
       this(0, 0, 0, dir, tid, success);
     }
@@ -52,7 +58,8 @@ public sealed interface Message {
     }
   }
 
-  /// Exporter to importer: open the bounds; `trace` has the nonces of the replicas that come along.
+  /// The exporter's request that the importer cache the subtree's bounds. `trace` holds the nonces
+  /// of the replicas that come with the message.
   record MExportDirPrep(
       int epoch,
       int sender,
@@ -64,7 +71,7 @@ public sealed interface Message {
       int nonce,
       TreeMap<Dir, Integer> trace)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirPrep(
         Dir dir,
         int tid,
@@ -82,10 +89,10 @@ public sealed interface Message {
     }
   }
 
-  /// Importer to exporter: the bounds are open, or not.
+  /// The importer's reply to [MExportDirPrep]: it is ready for the subtree, or has given up.
   record MExportDirPrepAck(int epoch, int sender, int receiver, Dir dir, int tid, boolean success)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirPrepAck(Dir dir, int tid, boolean success) {
       this(0, 0, 0, dir, tid, success);
     }
@@ -96,7 +103,7 @@ public sealed interface Message {
     }
   }
 
-  /// To a bystander: who answers for `dir` changes from one pair to another.
+  /// A notification to a bystander that the authority of `dir` changes from `oldAuth` to `newAuth`.
   record MExportDirNotify(
       int epoch,
       int sender,
@@ -108,7 +115,7 @@ public sealed interface Message {
       DirAuth newAuth,
       TreeSet<Dir> bounds)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirNotify(
         Dir dir, int tid, boolean wantsAck, DirAuth oldAuth, DirAuth newAuth, TreeSet<Dir> bounds) {
       this(0, 0, 0, dir, tid, wantsAck, oldAuth, newAuth, bounds);
@@ -121,10 +128,10 @@ public sealed interface Message {
     }
   }
 
-  /// Bystander to exporter: heard.
+  /// A bystander's acknowledgement of [MExportDirNotify].
   record MExportDirNotifyAck(int epoch, int sender, int receiver, Dir dir, int tid, DirAuth newAuth)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirNotifyAck(Dir dir, int tid, DirAuth newAuth) {
       this(0, 0, 0, dir, tid, newAuth);
     }
@@ -135,8 +142,8 @@ public sealed interface Message {
     }
   }
 
-  /// Exporter to importer: the tree, with who holds a replica of what, where nothing is in it, and
-  /// which client has which cap.
+  /// The subtree's data, from exporter to importer: the replica map of each dirfrag, the empty
+  /// dirfrags, and the clients' caps.
   record MExportDir(
       int epoch,
       int sender,
@@ -148,7 +155,7 @@ public sealed interface Message {
       TreeSet<Dir> empty,
       TreeMap<Dir, TreeMap<Client, Cap.Exported>> caps)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDir(
         Dir dir,
         int tid,
@@ -165,7 +172,8 @@ public sealed interface Message {
     }
   }
 
-  /// Importer to exporter: the tree is in my journal, and these are its caps here.
+  /// The importer's confirmation that it has journalled the subtree, with the caps that it has
+  /// created.
   record MExportDirAck(
       int epoch,
       int sender,
@@ -174,7 +182,7 @@ public sealed interface Message {
       int tid,
       TreeMap<Dir, TreeMap<Client, Cap.Imported>> imported)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirAck(Dir dir, int tid, TreeMap<Dir, TreeMap<Client, Cap.Imported>> imported) {
       this(0, 0, 0, dir, tid, imported);
     }
@@ -185,10 +193,11 @@ public sealed interface Message {
     }
   }
 
-  /// Exporter to importer: I have let go; `last` once the bystanders know.
+  /// The exporter's confirmation that it has committed the export. `last` is true once all
+  /// bystanders know the new authority.
   record MExportDirFinish(int epoch, int sender, int receiver, Dir dir, int tid, boolean last)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirFinish(Dir dir, int tid, boolean last) {
       this(0, 0, 0, dir, tid, last);
     }
@@ -199,10 +208,10 @@ public sealed interface Message {
     }
   }
 
-  /// Exporter to importer: forget it.
+  /// The exporter's notice to the importer that the export is cancelled.
   record MExportDirCancel(int epoch, int sender, int receiver, Dir dir, int tid)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportDirCancel(Dir dir, int tid) {
       this(0, 0, 0, dir, tid);
     }
@@ -213,10 +222,10 @@ public sealed interface Message {
     }
   }
 
-  /// To an authority: replicate to me from `base` toward `want`, or `base` itself.
+  /// A request to an authority for replicas of the path from `base` to `want`, or of `base` itself.
   record MDiscover(int epoch, int sender, int receiver, Dir base, boolean wantsBaseDir, Dir want)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MDiscover(Dir base, boolean wantsBaseDir, Dir want) {
       this(0, 0, 0, base, wantsBaseDir, want);
     }
@@ -227,7 +236,7 @@ public sealed interface Message {
     }
   }
 
-  /// From an authority: replicas with their nonces, or a hint at who has them.
+  /// The reply to [MDiscover]: replicas with their nonces, or a hint at which rank to ask.
   record MDiscoverReply(
       int epoch,
       int sender,
@@ -240,7 +249,7 @@ public sealed interface Message {
       Rank hint,
       boolean error)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MDiscoverReply(
         Dir base,
         boolean wantsBaseDir,
@@ -259,10 +268,10 @@ public sealed interface Message {
     }
   }
 
-  /// To an authority: my replica of `dir`, with this nonce, is gone.
+  /// A notice to the authority that the sender has dropped its replica of `dir` with this nonce.
   record MCacheExpire(int epoch, int sender, int receiver, Dir container, Dir dir, int nonce)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MCacheExpire(Dir container, Dir dir, int nonce) {
       this(0, 0, 0, container, dir, nonce);
     }
@@ -273,11 +282,11 @@ public sealed interface Message {
     }
   }
 
-  /// To an authority: a request that works in `dir` needs a pin in `want`. Ceph: `MMDSSlaveRequest`
-  /// with `OP_AUTHPIN`.
+  /// A request to an authority for an auth pin in `want`, on behalf of a client request that works
+  /// in `dir`. Ceph: `MMDSSlaveRequest` with `OP_AUTHPIN`.
   record MMDSSlaveAuthPin(int epoch, int sender, int receiver, Dir dir, Dir want)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSSlaveAuthPin(Dir dir, Dir want) {
       this(0, 0, 0, dir, want);
     }
@@ -288,11 +297,11 @@ public sealed interface Message {
     }
   }
 
-  /// From an authority: the request has it, or must look elsewhere. Ceph: `MMDSSlaveRequest` with
-  /// `OP_AUTHPINACK`.
+  /// The reply to [MMDSSlaveAuthPin]: the pin is granted, or the client request must ask another
+  /// rank. Ceph: `MMDSSlaveRequest` with `OP_AUTHPINACK`.
   record MMDSSlaveAuthPinAck(int epoch, int sender, int receiver, Dir dir, Dir want)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSSlaveAuthPinAck(Dir dir, Dir want) {
       this(0, 0, 0, dir, want);
     }
@@ -303,12 +312,12 @@ public sealed interface Message {
     }
   }
 
-  /// Exporter to an authority: my request needs pins on these inodes, by their dirfrags, at once.
-  /// Ceph: `MMDSSlaveRequest` with `OP_AUTHPIN`, marked `nonblock`.
+  /// An exporter's request to an authority for auth pins on the inodes of `wants`, to be granted or
+  /// refused without waiting. Ceph: `MMDSSlaveRequest` with `OP_AUTHPIN`, marked `nonblock`.
   record MMDSExportAuthPin(
       int epoch, int sender, int receiver, Dir dir, int tid, TreeSet<Dir> wants)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSExportAuthPin(Dir dir, int tid, TreeSet<Dir> wants) {
       this(0, 0, 0, dir, tid, wants);
     }
@@ -319,8 +328,8 @@ public sealed interface Message {
     }
   }
 
-  /// From an authority: this is what your request has pinned here now; it is refused more if it
-  /// would have to wait, or if this rank is read-only. Ceph: `MMDSSlaveRequest` with
+  /// The reply to [MMDSExportAuthPin], with the inodes that the request has pinned at the sender.
+  /// The sender refuses if it would have to wait or is read-only. Ceph: `MMDSSlaveRequest` with
   /// `OP_AUTHPINACK`.
   record MMDSExportAuthPinAck(
       int epoch,
@@ -332,7 +341,7 @@ public sealed interface Message {
       boolean wouldblock,
       boolean readonly)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSExportAuthPinAck(
         Dir dir, int tid, TreeSet<Dir> pinned, boolean wouldblock, boolean readonly) {
       this(0, 0, 0, dir, tid, pinned, wouldblock, readonly);
@@ -345,10 +354,11 @@ public sealed interface Message {
     }
   }
 
-  /// Exporter to who has answered: my request has ended. Ceph: `MMDSSlaveRequest` with `OP_FINISH`.
+  /// An exporter's notice that its request has ended, to each rank that replied to
+  /// [MMDSExportAuthPin]. Ceph: `MMDSSlaveRequest` with `OP_FINISH`.
   record MMDSExportRequestFinish(int epoch, int sender, int receiver, Dir dir, int tid)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSExportRequestFinish(Dir dir, int tid) {
       this(0, 0, 0, dir, tid);
     }
@@ -359,9 +369,9 @@ public sealed interface Message {
     }
   }
 
-  /// The authority of an inode to all ranks: `dir` has a new snapshot.
+  /// An announcement to all ranks, from the authority of the inode, that `dir` has a new snapshot.
   record MMDSSnapUpdate(int epoch, int sender, int receiver, Dir dir) implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSSnapUpdate(Dir dir) {
       this(0, 0, 0, dir);
     }
@@ -372,9 +382,9 @@ public sealed interface Message {
     }
   }
 
-  /// Authority to who holds a replica: hand over the caps on the file in `dir`.
+  /// An authority's request that the holder of a replica hand over its caps on the file in `dir`.
   record MGatherCaps(int epoch, int sender, int receiver, Dir dir) implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MGatherCaps(Dir dir) {
       this(0, 0, 0, dir);
     }
@@ -385,11 +395,11 @@ public sealed interface Message {
     }
   }
 
-  /// Who holds a replica to the authority: take the caps on the file in `dir`.
+  /// The caps on the file in `dir`, handed from the holder of a replica to the authority.
   record MExportCaps(
       int epoch, int sender, int receiver, Dir dir, TreeMap<Client, Cap.Exported> caps)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportCaps(Dir dir, TreeMap<Client, Cap.Exported> caps) {
       this(0, 0, 0, dir, caps);
     }
@@ -400,8 +410,8 @@ public sealed interface Message {
     }
   }
 
-  /// Authority to who holds a replica: tell these clients who has their caps, which had the numbers
-  /// `capIds`.
+  /// The reply to [MExportCaps], which asks the holder of the replica to send these clients to the
+  /// authority. `capIds` are the ids that their caps had at the holder.
   record MExportCapsAck(
       int epoch,
       int sender,
@@ -410,7 +420,7 @@ public sealed interface Message {
       TreeMap<Client, Cap.Imported> imported,
       TreeMap<Client, Integer> capIds)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MExportCapsAck(
         Dir dir, TreeMap<Client, Cap.Imported> imported, TreeMap<Client, Integer> capIds) {
       this(0, 0, 0, dir, imported, capIds);
@@ -422,8 +432,8 @@ public sealed interface Message {
     }
   }
 
-  /// From or to a rank that recovers: these trees are mine down to their bounds, and of these I do
-  /// not know.
+  /// A resolve message, from or to a recovering rank. It lists the sender's subtrees and its
+  /// ambiguous imports, each with its bounds.
   record MMDSResolve(
       int epoch,
       int sender,
@@ -431,7 +441,7 @@ public sealed interface Message {
       TreeMap<Dir, TreeSet<Dir>> subtrees,
       TreeMap<Dir, TreeSet<Dir>> ambiguousImports)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSResolve(
         TreeMap<Dir, TreeSet<Dir>> subtrees, TreeMap<Dir, TreeSet<Dir>> ambiguousImports) {
       this(0, 0, 0, subtrees, ambiguousImports);
@@ -443,8 +453,8 @@ public sealed interface Message {
     }
   }
 
-  /// To an authority, which recovers or asked for it: I hold replicas of these; a `strong` one
-  /// knows their nonces.
+  /// A rejoin message, which lists the sender's replicas of the receiver's dirfrags. A `strong` one
+  /// comes from a surviving rank and includes the nonces.
   record MMDSCacheRejoin(
       int epoch,
       int sender,
@@ -453,13 +463,13 @@ public sealed interface Message {
       TreeMap<Dir, Integer> dirs,
       TreeMap<Dir, TreeMap<Client, Integer>> caps)
       implements Message {
-    /// Of ranks without clients.
+    /// Creates a message that carries no caps.
     public MMDSCacheRejoin(
         int epoch, int sender, int receiver, boolean strong, TreeMap<Dir, Integer> dirs) {
       this(epoch, sender, receiver, strong, dirs, TreeMap.empty());
     }
 
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSCacheRejoin(
         boolean strong, TreeMap<Dir, Integer> dirs, TreeMap<Dir, TreeMap<Client, Integer>> caps) {
       this(0, 0, 0, strong, dirs, caps);
@@ -471,7 +481,7 @@ public sealed interface Message {
     }
   }
 
-  /// From an authority: your replicas have these nonces.
+  /// An authority's reply to [MMDSCacheRejoin], with the nonces of the receiver's replicas.
   record MMDSCacheRejoinAck(
       int epoch,
       int sender,
@@ -479,12 +489,12 @@ public sealed interface Message {
       TreeMap<Dir, Integer> dirs,
       TreeMap<Dir, TreeMap<Client, Cap.Imported>> imported)
       implements Message {
-    /// Of ranks without clients.
+    /// Creates a message that carries no caps.
     public MMDSCacheRejoinAck(int epoch, int sender, int receiver, TreeMap<Dir, Integer> dirs) {
       this(epoch, sender, receiver, dirs, TreeMap.empty());
     }
 
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSCacheRejoinAck(
         TreeMap<Dir, Integer> dirs, TreeMap<Dir, TreeMap<Client, Cap.Imported>> imported) {
       this(0, 0, 0, dirs, imported);
@@ -496,9 +506,9 @@ public sealed interface Message {
     }
   }
 
-  /// From a rank that recovers: who owns the file in `dir`?
+  /// A recovering rank's question whether the receiver is the authority of the file in `dir`.
   record MMDSOpenIno(int epoch, int sender, int receiver, Dir dir) implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSOpenIno(Dir dir) {
       this(0, 0, 0, dir);
     }
@@ -509,10 +519,11 @@ public sealed interface Message {
     }
   }
 
-  /// The answer: the sender does if `found`; else `hint` names the authority, or no rank.
+  /// The reply to [MMDSOpenIno]. If `found`, the sender is the authority; otherwise `hint` names
+  /// the authority or is [Rank#NONE].
   record MMDSOpenInoReply(int epoch, int sender, int receiver, Dir dir, boolean found, Rank hint)
       implements Message {
-    /// Before it is sent.
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSOpenInoReply(Dir dir, boolean found, Rank hint) {
       this(0, 0, 0, dir, found, hint);
     }

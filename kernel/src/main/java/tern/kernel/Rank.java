@@ -1,29 +1,30 @@
 package tern.kernel;
 
-/// A metadata server's number, or one of the two words that stand for nobody.
+/// The number of a metadata server, or one of the placeholders [#NONE] and [#UNKNOWN].
 ///
 /// TLA+: a number; `NoRank`, `Unknown`. Ceph: `mds_rank_t`.
 ///
-/// @param number 0 and up for a rank, below that for nobody
+/// @param number 0 or more for a real rank, negative for a placeholder
 public record Rank(int number) implements Comparable<Rank> {
-  /// Nobody in particular; in a warning set, the client sessions. TLA+: `NoRank`. Ceph:
-  /// `MDS_RANK_NONE`.
+  /// A placeholder for no rank. In an export's `warningAckWaiting` it stands for the flush of
+  /// client sessions. TLA+: `NoRank`. Ceph: `MDS_RANK_NONE`.
   public static final Rank NONE = new Rank(-1);
 
-  /// Nobody, as the second of a pair. TLA+: `Unknown`. Ceph: `CDIR_AUTH_UNKNOWN`.
+  /// A placeholder for an unknown rank, and for the unused second half of an authority pair. TLA+:
+  /// `Unknown`. Ceph: `CDIR_AUTH_UNKNOWN`.
   public static final Rank UNKNOWN = new Rank(-2);
 
   /// The rank that owns the root inode. TLA+: `RootRank`.
   public static final Rank ROOT = new Rank(0);
 
-  /// A number that stands for a rank or for nobody.
+  /// Checks that the number is that of a rank or a placeholder.
   public Rank {
     if (number < -2) {
       throw new IllegalArgumentException("no such rank: " + number);
     }
   }
 
-  /// Whether this is a rank and not one of the words for nobody.
+  /// Whether this is a real rank rather than a placeholder.
   public boolean isSomebody() {
     return number >= 0;
   }

@@ -6,7 +6,7 @@ import lombok.With;
 import tern.kernel.cache.Tree;
 import tern.kernel.session.Client;
 
-/// The constants of a model that a step of a rank needs.
+/// The constants of a model that a rank needs in order to take a step.
 ///
 /// TLA+: `Tree`, `FirstMap`, `Limits`, `Armed`, `Repairs`.
 ///
@@ -14,13 +14,13 @@ import tern.kernel.session.Client;
 /// @param exports the migrations that the balancer may ask for
 /// @param caps the dirfrags with inodes on which some client holds a cap
 /// @param clients the clients
-/// @param sizes the size of each dirfrag, without what is nested in it
-/// @param limits what the size from which a tree is too large can be set to
-/// @param requests what requests may need a pin at another rank
-/// @param settings what the administrator has set
-/// @param firstMap the map that an instance begins with
-/// @param kills where a rank dies that comes by
-/// @param repairs the repairs in force
+/// @param sizes the size of each dirfrag, excluding its descendants
+/// @param limits the values that the size limit of an export can take
+/// @param requests the client requests that may need a second auth pin
+/// @param settings the configuration
+/// @param firstMap the MDS map of the initial state
+/// @param kills the kill points at which a rank crashes
+/// @param repairs the enabled repairs
 public record Rules(
     @With Tree tree,
     @With TreeSet<Wish> exports,
@@ -33,7 +33,7 @@ public record Rules(
     MdsMap firstMap,
     TreeSet<KillPoint> kills,
     @With TreeSet<Repair> repairs) {
-  /// A migration that the balancer may ask for. TLA+: `<<from, dir, to>>` of `Tree.exports`.
+  /// An export that the balancer may ask for. TLA+: `<<from, dir, to>>` of `Tree.exports`.
   public record Wish(Rank from, Dir dir, Rank to) implements Comparable<Wish> {
     @Override
     public int compareTo(Wish other) {
@@ -43,8 +43,8 @@ public record Rules(
     }
   }
 
-  /// A request at a rank that works in one dirfrag and needs a pin in another. TLA+: `<<r, d, x>>`
-  /// of `Tree.requests`.
+  /// A client request at a rank that works in dirfrag `dir` and also needs an auth pin in `want`.
+  /// TLA+: `<<r, d, x>>` of `Tree.requests`.
   public record Request(Rank at, Dir dir, Dir want) implements Comparable<Request> {
     @Override
     public int compareTo(Request other) {
@@ -54,26 +54,26 @@ public record Rules(
     }
   }
 
-  /// Whether a freeze can be stale. TLA+: `FreezesGoStale`.
+  /// Whether a freeze that makes no progress can time out. TLA+: `FreezesGoStale`.
   public boolean freezesGoStale() {
     return settings.staleFreezes() || repairs(Repair.LimitFreezeTimeout);
   }
 
-  /// Whether a lock of an inode gets the caps back that it revokes, if only by an eviction. TLA+:
-  /// `RevocationEnds`.
+  /// Whether a lock on the inode of `d` eventually gets back the caps that it revokes, if necessary
+  /// by evicting the client. TLA+: `RevocationEnds`.
   public boolean revocationEnds(Dir d) {
     return !settings.unanswered().contains(d) || repairs(Repair.EvictUnresponsive);
   }
 
-  /// The rank that a dirfrag is to be at, by the pin of it or of the nearest around it that has
-  /// one, or [Rank#NONE]. TLA+: `ExportPin`. Ceph: `CInode::get_export_pin`.
+  /// Returns the rank to which the administrator has pinned `d` or its nearest pinned ancestor, or
+  /// [Rank#NONE]. TLA+: `ExportPin`. Ceph: `CInode::get_export_pin`.
   public Rank exportPin(Dir d) {
     return d.equals(Dir.NONE) || settings.exportPins().isEmpty()
         ? Rank.NONE
         : settings.exportPins().get(d).getOrElse(() -> exportPin(tree.parentOf(d)));
   }
 
-  /// Whether a repair is in force.
+  /// Whether a repair is enabled.
   public boolean repairs(Repair repair) {
     return repairs.contains(repair);
   }

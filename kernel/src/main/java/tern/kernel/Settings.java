@@ -4,22 +4,24 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import lombok.With;
 
-/// What the administrator has set.
+/// The configuration of a model: Ceph options, and optional behaviour of the environment.
 ///
 /// TLA+: `Tree.settings`.
 ///
-/// @param exportPins the directories that are to be at a certain rank, with what is in them
-/// @param thrashExports whether an export that begins makes a subtree of its own first. Ceph:
+/// @param exportPins the directories that are pinned to a rank, together with their descendants
+/// @param thrashExports whether an export first makes its directory a subtree of its own. Ceph:
 ///   `mds_thrash_exports`
-/// @param staleFreezes whether a freeze can be stale. Ceph: `mds_freeze_tree_timeout`
-/// @param injectSessionRace whether the data of a tree wait until a client connects. Ceph:
-///   `mds_inject_migrator_session_race`
-/// @param laggy whether the monitor can leave a rank unanswered for so long that it puts messages
-///   aside. Ceph: `Beacon::is_laggy`
-/// @param renames whether clients rename and remove directories, and these split and merge, where
-///   no export locks them. Ceph: `Server::handle_client_rename`, `MDCache::dispatch_fragment_dir`
-/// @param unanswered the directories on whose inode a client has a cap that it does not return when
-///   a lock revokes it, though it renews its session. Ceph: `Locker::get_late_revoking_clients`
+/// @param staleFreezes whether a freeze that makes no progress can time out. Ceph:
+///   `mds_freeze_tree_timeout`
+/// @param injectSessionRace whether the importer puts off a subtree's data until a client connects.
+///   Ceph: `mds_inject_migrator_session_race`
+/// @param laggy whether a rank can be out of touch with the monitor for so long that it puts off
+///   messages. Ceph: `Beacon::is_laggy`
+/// @param renames whether directories that no export has locked can be renamed, removed, split or
+///   merged. Ceph: `Server::handle_client_rename`, `MDCache::dispatch_fragment_dir`
+/// @param unanswered the directories on whose inode a client holds a cap that it never returns when
+///   a lock revokes it, although it keeps renewing its session. Ceph:
+///   `Locker::get_late_revoking_clients`
 @With
 public record Settings(
     TreeMap<Dir, Rank> exportPins,
@@ -29,11 +31,11 @@ public record Settings(
     boolean laggy,
     boolean renames,
     TreeSet<Dir> unanswered) {
-  /// Nothing is set. TLA+: `NoSettings`.
+  /// The default configuration. TLA+: `NoSettings`.
   public static final Settings NONE =
       new Settings(TreeMap.empty(), false, true, false, false, false);
 
-  /// Those in which clients answer every revocation.
+  /// Creates settings in which clients answer every revocation.
   public Settings(
       TreeMap<Dir, Rank> exportPins,
       boolean thrashExports,
@@ -51,7 +53,7 @@ public record Settings(
         TreeSet.empty());
   }
 
-  /// Those in which no directory changes.
+  /// Creates settings without renames and unanswered revocations.
   public Settings(
       TreeMap<Dir, Rank> exportPins,
       boolean thrashExports,
@@ -61,7 +63,7 @@ public record Settings(
     this(exportPins, thrashExports, staleFreezes, injectSessionRace, laggy, false);
   }
 
-  /// Those in which no rank is laggy.
+  /// Creates settings without laggy ranks, renames and unanswered revocations.
   public Settings(
       TreeMap<Dir, Rank> exportPins,
       boolean thrashExports,

@@ -14,18 +14,20 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.cache.Tree;
 import tern.kernel.journal.Entry;
 
-/// What a step does at one rank so far. Whatever comes after an assertion does not happen: every
-/// operation here is without effect then, and `mds` means nothing any more. After a kill point they
-/// are without effect, too, but what has been sent and written stands.
+/// A step of one rank in progress: the state and effects so far. Each operation returns a new
+/// value.
+///
+/// Once an assertion has failed, further operations do nothing and `mds` is meaningless. After an
+/// armed kill point they also do nothing, but earlier messages and journal writes stand.
 ///
 /// TLA+: the `t` of every operator: `[mds, out, ask, died, killed, running]`.
 ///
-/// @param rules the constants
-/// @param mds the rank's value
-/// @param effects what it owes, in order; the spec's `out`
-/// @param died the assertion it has reached, or null; the spec's ""
-/// @param killed whether it has come to a kill point that is armed
-/// @param running whether it is at its queue of exports
+/// @param rules the model's constants
+/// @param mds the rank's state so far
+/// @param effects the effects so far, in order (the spec's `out`)
+/// @param died the assertion that has failed, or null (the spec's "")
+/// @param killed whether the step has reached an armed kill point
+/// @param running whether the step is already working through the export queue
 public record Step(
     Rules rules,
     @With(PRIVATE) Mds mds,
@@ -34,32 +36,32 @@ public record Step(
     @With(PRIVATE) boolean killed,
     @With boolean running) {
 
-  /// Nothing has happened yet. TLA+: `Begin`.
+  /// Starts a step from the given state, with no effects. TLA+: `Begin`.
   public static Step begin(Rules rules, Mds m) {
     return new Step(rules, m, Vector.empty(), null, false, false);
   }
 
-  /// The directory tree.
+  /// Returns the model's directory tree.
   public Tree tree() {
     return rules.tree();
   }
 
-  /// Nothing happens any more. TLA+: `Over`.
+  /// Whether the step has ended early, by a failed assertion or at a kill point. TLA+: `Over`.
   private boolean isOver() {
     return died != null || killed;
   }
 
-  /// Whether something may happen still.
+  /// Whether the step has neither failed an assertion nor reached an armed kill point.
   public boolean goesOn() {
     return !isOver();
   }
 
-  /// Goes on unless it has died. TLA+: `Then`.
+  /// Applies `next`, unless the step has ended early. TLA+: `Then`.
   public Step then(UnaryOperator<Step> next) {
     return isOver() ? this : next.apply(this);
   }
 
-  /// Goes on through dirfrags in the order of their names, from the root down. TLA+: `FoldDown`.
+  /// Applies `next` to each dirfrag in name order, so that parents come first. TLA+: `FoldDown`.
   public Step foldDown(TreeSet<Dir> dirs, BiFunction<Step, Dir, Step> next) {
     var step = this;
     for (var d : dirs) {
@@ -68,36 +70,38 @@ public record Step(
     return step;
   }
 
-  /// Dies unless the condition holds. TLA+: `Check`.
+  /// Fails the named assertion unless the condition holds. TLA+: `Check`.
   public Step check(boolean condition, Assertion name) {
     return isOver() || condition ? this : die(name);
   }
 
-  /// Dies unless the condition holds of what has happened so far. TLA+: `Check`, too.
+  /// Fails the named assertion unless the condition holds for the step so far. The condition is not
+  /// evaluated if the step has ended early. TLA+: `Check`.
   public Step check(Predicate<Step> condition, Assertion name) {
     return isOver() || condition.test(this) ? this : die(name);
   }
 
-  /// Dies. TLA+: `Check(t, FALSE, name)`.
+  /// Fails the named assertion. TLA+: `Check(t, FALSE, name)`.
   public Step die(Assertion name) {
     return isOver() ? this : withDied(name);
   }
 
-  /// Comes to a kill point, which is the end if it is armed; the instance that takes this one's
-  /// place passes. TLA+: `KillAt`.
+  /// Crashes the rank if this kill point is armed. Only a rank's first incarnation is affected.
+  /// TLA+: `KillAt`.
   public Step killAt(KillPoint point) {
     return rules.kills().contains(point) && !isOver() && mds.incarnation() == 1
         ? withKilled(true)
         : this;
   }
 
-  /// Changes the rank's value. TLA+: `[t EXCEPT !.mds = ...]`.
+  /// Changes the rank's state. TLA+: `[t EXCEPT !.mds = ...]`.
   public Step with(UnaryOperator<Mds> change) {
     return isOver() ? this : withMds(change.apply(mds));
   }
 
-  /// Sends under the epoch of this rank's map to the instance that it speaks of, unless the
-  /// receiver is not up. TLA+: `Send`. Ceph: `MDSRank::send_message_mds`.
+  /// Sends a message, stamped with the epoch and the receiver's incarnation from this rank's MDS
+  /// map. Does nothing if that map has the receiver down. TLA+: `Send`. Ceph:
+  /// `MDSRank::send_message_mds`.
   public Step send(Rank to, Message message) {
     var map = mds.map();
     return map.isUp(to)
@@ -107,45 +111,50 @@ public record Step(
         : this;
   }
 
-  /// Sends to each of some ranks. TLA+: `SendAll`.
+  /// Sends a message to each of the given ranks. TLA+: `SendAll`.
   public Step sendAll(TreeSet<Rank> ranks, Message message) {
     return ranks.foldLeft(this, (step, to) -> step.send(to, message));
   }
 
-  /// Answers on the connection that a question came on: the sender's map is not pushed first, and
-  /// nothing is suppressed. TLA+: `Reply`. Ceph: `MDSRank::send_message`.
+  /// Sends a reply on the connection that the request came on. Unlike [#send], it does not require
+  /// the receiver to have this rank's MDS map, and it also sends to a rank that is down. TLA+:
+  /// `Reply`. Ceph: `MDSRank::send_message`.
   ///
-  /// @param instance who has asked: the sender of the question
+  /// @param instance the incarnation that sent the request
   public Step reply(Rank to, int instance, Message message) {
     return owe(new Effect.Send(to, message.stamped(0, mds.incarnation(), instance)));
   }
 
-  /// Owes an effect.
+  /// Appends an effect.
   public Step owe(Effect effect) {
     return isOver() ? this : withEffects(effects.append(effect));
   }
 
-  /// Queues contexts. TLA+: `Queue`. Ceph: `MDSRank::queue_waiters`.
+  /// Appends continuations to the rank's queue. TLA+: `Queue`. Ceph: `MDSRank::queue_waiters`.
   public Step queue(Seq<? extends Context> contexts) {
     return with(m -> m.withContexts(m.contexts().appendAll(contexts)));
   }
 
-  /// Lets a context wait until this has happened at each of the dirfrags. TLA+: `WaitFor`.
+  /// Makes a continuation wait until the condition `on` has occurred at each of the dirfrags. TLA+:
+  /// `WaitFor`.
   public Step waitFor(Waiter.On on, TreeSet<Dir> dirs, Context context) {
     return with(m -> m.withWaiting(m.waiting().append(new Waiter(on, dirs, context))));
   }
 
-  /// What was waited for has happened at a dirfrag. TLA+: `Wake`.
+  /// Signals that the condition `on` has occurred at `d`, and queues the continuations that have
+  /// nothing left to wait for. TLA+: `Wake`.
   public Step wake(Waiter.On on, Dir d) {
     return strike(w -> w.waits(on, d) ? TreeSet.of(d) : TreeSet.empty());
   }
 
-  /// What was waited for has happened everywhere. TLA+: `WakeAll`.
+  /// Queues all continuations that wait for the condition `on`, at whichever dirfrag. TLA+:
+  /// `WakeAll`.
   public Step wakeAll(Waiter.On on) {
     return strike(w -> w.on() == on ? w.dirs() : TreeSet.empty());
   }
 
-  /// Queues what waits in a dirfrag for anything but a map or a state. TLA+: `TakeWaiting`. Ceph:
+  /// Wakes the continuations that wait in a dirfrag, except those that wait for an MDS map, for the
+  /// rank to become active, or for a client to connect. TLA+: `TakeWaiting`. Ceph:
   /// `CDir::take_waiting`.
   public Step takeWaiting(Dir d) {
     return strike(w ->
@@ -156,18 +165,19 @@ public record Step(
         });
   }
 
-  /// What waits in a dirfrag waits for its thaw instead. TLA+: `DeferToUnfreeze`. Ceph:
-  /// `Migrator::decode_import_dir`.
+  /// Makes the continuations that wait in `d` for a dentry or a single authority wait for `d` to
+  /// unfreeze instead. TLA+: `DeferToUnfreeze`. Ceph: `Migrator::decode_import_dir`.
   public Step deferToUnfreeze(Dir d) {
     return with(m -> m.withWaiting(m.waiting().map(w -> deferred(w, d))));
   }
 
-  /// An entry has become durable. TLA+: `Replay`.
+  /// Records that a journal entry has become durable. TLA+: `Replay`.
   public Step replay(Entry entry) {
     return with(m -> m.replay(tree(), entry));
   }
 
-  /// Submits an entry to the journal. TLA+: `Submit`. Ceph: `MDLog::submit_entry`.
+  /// Submits an entry to the journal, and fails an assertion if the journal is closed. TLA+:
+  /// `Submit`. Ceph: `MDLog::submit_entry`.
   public Step submit(Entry entry) {
     return check(!mds.isCapped(), Assertion.SubmitEntryCapped)
         .with(m -> m.withJournal(m.journal().append(entry)));
@@ -183,7 +193,8 @@ public record Step(
     };
   }
 
-  /// Strikes `met` from what each still waits for; who waits for nothing is queued. TLA+: `Strike`.
+  /// Removes the dirfrags that `met` returns from each waiter, and queues the waiters that have
+  /// none left. TLA+: `Strike`.
   private Step strike(Function<Waiter, TreeSet<Dir>> met) {
     if (mds.waiting().isEmpty()) {
       return this;
@@ -196,8 +207,8 @@ public record Step(
     });
   }
 
-  /// The dirfrag at which one waits: a dentry, an inode and its locks are in the parent. TLA+:
-  /// `Site`.
+  /// Returns the dirfrag in which a waiter is stored: the parent of `d` for a dentry, an inode or
+  /// its lock, and otherwise `d`. TLA+: `Site`.
   private Dir site(Waiter.On on, Dir d) {
     return switch (on) {
       case Dentry, Dir, Lock -> tree().parentOf(d);

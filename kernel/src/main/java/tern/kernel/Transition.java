@@ -2,16 +2,17 @@ package tern.kernel;
 
 import io.vavr.collection.Vector;
 
-/// What an event does at one rank.
+/// The outcome of an event at one rank.
 public sealed interface Transition {
-  /// The guards held: `next` replaces the rank's value and the effects are owed, in order. Of a
-  /// rank that was killed in the midst of the step, they are what it had come to.
+  /// The event happened: `next` replaces the rank's state, and the caller must perform the effects
+  /// in order. If the rank crashed at a kill point, they include only the effects before that
+  /// point.
   record Taken(Mds next, Vector<Effect> effects) implements Transition {}
 
-  /// A guard did not hold, so nothing happens. TLA+: `~ENABLED`; the text is the conjunct that
-  /// failed.
+  /// The event cannot happen in this state. `guard` quotes the conjunct of the spec that is false.
+  /// TLA+: `~ENABLED`.
   record Disabled(String guard) implements Transition {}
 
-  /// The rank reached an assertion: it keeps the value that it had, with the assertion set.
+  /// The rank failed an assertion. It keeps its previous state, with the assertion recorded.
   record Died(Assertion assertion) implements Transition {}
 }

@@ -8,56 +8,60 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// Who may act when: the guards of an event at one rank, then what it does.
+/// Checks the guards of an event at one rank, and runs the event's handler if they all hold.
 ///
-/// A message that finds or leaves contexts queued is followed by all of them before its rank does
-/// anything else; once begun, the queue is run to its end. TLA+: module `Network`. Ceph:
+/// If continuations are queued after a message has been handled, the rank runs them all before it
+/// does anything else. Once begun, the queue always runs to its end. TLA+: module `Network`. Ceph:
 /// `MDSRank::ms_dispatch`, `MDSRank::ProgressThread`.
 ///
-/// @param rules the constants
-/// @param mds the rank's value
+/// @param rules the model's constants
+/// @param mds the rank's state
 /// @param failed the first guard that did not hold, or null
 public record Turn(Rules rules, Mds mds, @Nullable String failed) {
-  /// What a handler of messages does.
+  /// A handler for one type of message from another rank.
   @FunctionalInterface
   public interface Handler<M extends Message> {
-    /// The step that a message from a rank makes.
+    /// Continues the step `t` by handling a message.
     Step handle(Step t, Rank from, M message);
   }
 
-  /// Before any guard. `Alive` also speaks of the other ranks, so the cluster sees to that.
+  /// Returns a turn with no guards yet. The caller checks that no other rank has failed an
+  /// assertion, which the spec's `Alive` also requires.
   public static Turn of(Rules rules, Mds m) {
     return new Turn(rules, m, null);
   }
 
-  /// Adds a guard, looked at only if those before it held; the text is the spec's conjunct.
+  /// Adds a guard, which is evaluated only if the earlier ones held. `conjunct` is its text in the
+  /// spec.
   public Turn when(String conjunct, Predicate<Mds> holds) {
     return failed != null || holds.test(mds) ? this : new Turn(rules, mds, conjunct);
   }
 
-  /// An instance of the rank runs, and it has not stopped. TLA+: `Runs`.
+  /// Adds the guards that the rank has not failed an assertion, crashed or stopped. TLA+: `Runs`.
   public Turn runs() {
     return when("Alive", m -> m.assertion() == null)
         .when("~mds[r].halted", m -> !m.halted())
         .when("State(mds[r]) # \"stopped\"", m -> m.state() != MdsMap.State.STOPPED);
   }
 
-  /// And no context has to run first. TLA+: `Idle`.
+  /// Adds the guards of [#runs], and that no queued continuation has to run first. TLA+: `Idle`.
   public Turn idle() {
     return runs().when("~mds[r].draining", m -> !m.draining());
   }
 
-  /// And its clients are served: it is active or stops. TLA+: `ServesClients`.
+  /// Adds the guards of [#idle], and that the rank is active or stopping. TLA+: `ServesClients`.
   public Turn serving() {
     return idle().when("State(mds[r]) \\in Serving", m -> m.map().isActiveOrStopping(m.rank()));
   }
 
-  /// Neither a message nor a context. TLA+: `Act`.
+  /// Runs a step that consumes neither a message nor a continuation, if the rank is idle. TLA+:
+  /// `Act`.
   public Transition act(UnaryOperator<Step> effect) {
     return idle().apply(effect);
   }
 
-  /// The message at the head of a channel, if this rank may take it. TLA+: `Offered`, `Receive`.
+  /// Handles the first message in a channel, if it has the given type and the rank may receive it.
+  /// TLA+: `Offered`, `Receive`.
   public <M extends Message> Transition receive(
       Event.Delivery e, Input input, Class<M> type, Handler<M> handler) {
     var turn =
@@ -80,14 +84,14 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
             .with(m -> m.withDraining(!m.contexts().isEmpty())));
   }
 
-  /// What does something with what a client says.
+  /// A handler for one message from a client.
   @FunctionalInterface
   public interface Ear {
-    /// The step that it makes.
+    /// Continues the step `t` by handling a client's message.
     Step hear(Step t, Client from, Call.FromClient call);
   }
 
-  /// The head of what a client says, if this rank serves. TLA+: `ReceiveCall`.
+  /// Handles the first message from a client, if the rank's state allows it. TLA+: `ReceiveCall`.
   public Transition hear(Event.Hearing e, Input input, Ear ear) {
     return idle()
         .when("State(mds[r]) \\in states", m -> hears(e, m))
@@ -111,7 +115,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
     };
   }
 
-  /// One that recovers hears no more than who is back.
+  /// Whether the rank's state allows it to handle this event. A recovering rank handles only
+  /// reconnects and their time-outs.
   private static boolean hears(Event.Hearing e, Mds m) {
     return switch (e) {
       case Event.HandleClientSession _, Event.HandleAccept _, Event.HandleCapRelease _ ->
@@ -123,7 +128,7 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
     };
   }
 
-  /// The context at the head of the queue. TLA+: `RunContext`.
+  /// Runs the first continuation in the rank's queue, if it has the given type. TLA+: `RunContext`.
   public <C extends Context> Transition runContext(
       Class<C> kind, BiFunction<Step, C, Step> handler) {
     var turn =
@@ -138,12 +143,13 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
             .with(m -> m.withDraining(!m.contexts().isEmpty())));
   }
 
-  /// The journal entry at the head has become durable: its completion. TLA+: `Complete`.
+  /// Runs the completion of the oldest pending journal entry, if it has the given type. TLA+:
+  /// `Complete`.
   public <E extends Entry> Transition complete(Class<E> kind, BiFunction<Step, E, Step> handler) {
     return complete(kind::isInstance, (t, entry) -> handler.apply(t, kind.cast(entry)));
   }
 
-  /// The same for entries of more than one kind.
+  /// Runs the completion of the oldest pending journal entry, if it passes the test `kind`.
   public Transition complete(Predicate<Entry> kind, BiFunction<Step, Entry, Step> handler) {
     return when("mds[r].journal # <<>>", m -> !m.journal().isEmpty())
         .when("Head(mds[r].journal).kind \\in kinds", m -> kind.test(m.journal().head()))
@@ -152,7 +158,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
                 t.with(m -> m.withJournal(m.journal().tail())), t.mds().journal().head()));
   }
 
-  /// A message is lost. TLA+: `DropStale`. Ceph: `MDSRank::is_stale_message`.
+  /// Drops the first message from rank `p`, if it is stale. TLA+: `DropStale`. Ceph:
+  /// `MDSRank::is_stale_message`.
   public Transition dropStale(Rank p, Input input) {
     return when("Alive", m -> m.assertion() == null)
         .when("net[p][r] # <<>>", _ -> input instanceof Input.Mail)
@@ -160,9 +167,9 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
         .apply(t -> t);
   }
 
-  /// Whether a message is for an instance before this one, or from one that is gone in this rank's
-  /// map; or this rank has stopped. One that is for the next instance waits for it, and one that is
-  /// from a newer one than the map knows waits for the map. TLA+: `Stale`.
+  /// Whether a message is stale: it is addressed to an earlier incarnation, its sender is down or
+  /// replaced in this rank's MDS map, or this rank has stopped. A message to the next incarnation,
+  /// or from one that the map does not have yet, stays in the channel. TLA+: `Stale`.
   private static boolean isStale(Mds m, Rank p, Message head) {
     if (m.halted() || head.receiver() > m.incarnation()) {
       return false;
@@ -176,7 +183,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
     return instance < map.incarnationOf(p) || (instance == map.incarnationOf(p) && !map.isUp(p));
   }
 
-  /// Whatever the rank is doing. TLA+: `Apply`.
+  /// Runs a step if the guards added so far hold, without requiring the rank to be idle. TLA+:
+  /// `Apply`.
   public Transition apply(UnaryOperator<Step> effect) {
     if (failed != null) {
       return new Transition.Disabled(failed);

@@ -3,19 +3,19 @@ package tern.kernel;
 import io.vavr.collection.TreeSet;
 import lombok.With;
 
-/// A context that waits for something to happen at each of some dirfrags.
+/// A continuation that waits until a condition has occurred at each of some dirfrags.
 ///
 /// TLA+: a record of `waiting`. Ceph: `MDSCacheObject::add_waiter`, gathers.
 ///
-/// @param on what is waited for
-/// @param dirs where it has not happened yet
-/// @param context what goes on then
+/// @param on the condition
+/// @param dirs the dirfrags at which the condition has not occurred yet
+/// @param context the continuation to queue when `dirs` is empty
 public record Waiter(On on, @With TreeSet<Dir> dirs, Context context) {
-  /// What can be waited for; the names are the spec's.
+  /// The conditions that a continuation can wait for, named as in the spec.
   public enum On {
-    /// The tree is frozen. Ceph: `CDir::WAIT_FROZEN`.
+    /// The subtree is frozen. Ceph: `CDir::WAIT_FROZEN`.
     Frozen,
-    /// The tree has thawed. Ceph: `CDir::WAIT_UNFREEZE`.
+    /// The subtree has unfrozen. Ceph: `CDir::WAIT_UNFREEZE`.
     Unfreeze,
     /// The subtree has one authority again. Ceph: `CDir::WAIT_SINGLEAUTH`.
     SingleAuth,
@@ -25,7 +25,7 @@ public record Waiter(On on, @With TreeSet<Dir> dirs, Context context) {
     Dir,
     /// The inode's lock is free. Ceph: `SimpleLock::WAIT_STABLE`.
     Lock,
-    /// The next map. Ceph: `MDSRank::wait_for_mdsmap`.
+    /// The rank has received another MDS map. Ceph: `MDSRank::wait_for_mdsmap`.
     Map,
     /// The inode's dentry is committed. Ceph: `CDir::WAIT_CREATED`.
     Created,
@@ -35,7 +35,7 @@ public record Waiter(On on, @With TreeSet<Dir> dirs, Context context) {
     Connection
   }
 
-  /// Whether it waits for this at this dirfrag.
+  /// Whether this waiter still waits for the condition `what` at dirfrag `d`.
   public boolean waits(On what, tern.kernel.Dir d) {
     return on == what && dirs.contains(d);
   }

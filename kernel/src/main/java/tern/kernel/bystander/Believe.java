@@ -9,13 +9,14 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Step;
 
-/// Bystander, who answers for a tree: one rank → two → the other.
+/// The bystander's side of a migration. Its record of the subtree's authority changes from the
+/// exporter, to both ranks, to the importer.
 public final class Believe {
   private Believe() {}
 
-  /// Changes what this rank believes of a tree if it believed what the sender says it did, and
-  /// answers in any case if an answer is wanted. TLA+: `HandleExportNotify`. Ceph:
-  /// `Migrator::handle_export_notify`.
+  /// Updates this rank's record of a subtree's authority, if the record matches the message's
+  /// `oldAuth`. Acknowledges either way if the sender asks for that. TLA+: `HandleExportNotify`.
+  /// Ceph: `Migrator::handle_export_notify`.
   public static Step handleExportNotify(Step t, Rank from, Message.MExportDirNotify message) {
     if (!t.mds().map().isActiveOrStopping(t.mds().rank())) {
       return t;

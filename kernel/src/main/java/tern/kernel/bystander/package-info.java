@@ -1,4 +1,4 @@
-/// A rank that holds a replica of a tree which two others hand over.
+/// The bystander: a rank that holds a replica of a subtree that migrates between two other ranks.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

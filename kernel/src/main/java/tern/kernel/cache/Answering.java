@@ -15,28 +15,28 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
-/// How an authority answers who asks for replicas.
+/// The authority's side of a request for replicas.
 ///
 /// TLA+: module `Discovery`. Ceph: `MDCache`.
 public final class Answering {
-  /// What the authority can say.
+  /// The possible answers to a request for replicas.
   private sealed interface Answer {
-    /// These dirfrags and inodes, from the base on toward what is wanted.
+    /// The dirfrags and inodes to replicate, from the request's base towards its target.
     record Done(TreeSet<Dir> dirs, TreeSet<Dir> inodes) implements Answer {}
 
-    /// Nothing yet: the base is frozen.
+    /// The request must wait because its base is frozen.
     record Wait() implements Answer {}
 
-    /// Nothing: the base is not this rank's.
+    /// This rank is not the authority of the request's base, and can only name another rank.
     record Hint() implements Answer {}
   }
 
   private Answering() {}
 
-  /// Replicates to the asker what is owned here and not frozen; waits for the thaw if that is
-  /// nothing yet; names the owner it believes in if it owns nothing of it. A rank that recovers
-  /// waits until it serves, or does not listen yet. TLA+: `HandleDiscover`. Ceph:
-  /// `MDCache::handle_discover`.
+  /// Replicates the part of the requested path that this rank owns and that is not frozen. If the
+  /// base is frozen, waits until it unfreezes; if the base is another rank's, replies with a hint.
+  /// A rank in rejoin waits until it is active, and one in an earlier state ignores the request.
+  /// TLA+: `HandleDiscover`. Ceph: `MDCache::handle_discover`.
   public static Step handleDiscover(Step t, Rank from, Message.MDiscover message) {
     return switch (t.mds().state()) {
       case STARTING, REPLAY, RESOLVE, RECONNECT -> t;
@@ -66,15 +66,15 @@ public final class Answering {
     };
   }
 
-  /// The tree has thawed or this rank serves, so the request that waited is looked at again, if the
-  /// asker is still up. TLA+: `RetryDiscover`. Ceph: `C_MDS_RetryMessage`.
+  /// Retries a request for replicas that had to wait, unless its sender is down or has restarted.
+  /// TLA+: `RetryDiscover`. Ceph: `C_MDS_RetryMessage`.
   public static Step retryDiscover(Step t, Context.RetryDiscover c) {
     var map = t.mds().map();
     boolean up = map.isUp(c.from()) && map.incarnationOf(c.from()) == c.message().sender();
     return up ? handleDiscover(t, c.from(), c.message()) : t;
   }
 
-  /// Goes from the base toward what is wanted as long as this rank owns what it meets and that is
+  /// Walks from the request's base towards its target, as long as each dirfrag is this rank's and
   /// not frozen. TLA+: `Answer`.
   private static Answer answer(Step t, Message.MDiscover message) {
     var m = t.mds();

@@ -12,14 +12,14 @@ import tern.kernel.Step;
 import tern.kernel.Waiter;
 import tern.kernel.cache.Dirfrag.Flag;
 
-/// The subtree map of one rank: who owns what, as far as it knows. A subtree root carries a pair;
-/// every other dirfrag inherits.
+/// Operations on a rank's subtree map, its record of which rank is the authority of each dirfrag. A
+/// subtree root has an authority pair ([DirAuth]); every other dirfrag inherits its parent's.
 ///
 /// TLA+: module `Authority`. Ceph: `MDCache`.
 public final class Authority {
   private Authority() {}
 
-  /// The root of the subtree that a dirfrag is in. TLA+: `SubtreeRoot`. Ceph:
+  /// Returns the root of the subtree that contains a dirfrag. TLA+: `SubtreeRoot`. Ceph:
   /// `MDCache::get_subtree_root`.
   public static Dir subtreeRoot(Tree tree, Mds m, Dir d) {
     var root = d;
@@ -29,47 +29,51 @@ public final class Authority {
     return root;
   }
 
-  /// Who answers for a dirfrag. TLA+: `AuthorityOf`. Ceph: `CDir::authority`.
+  /// Returns the authority of a dirfrag, as this rank knows it. TLA+: `AuthorityOf`. Ceph:
+  /// `CDir::authority`.
   public static DirAuth authorityOf(Tree tree, Mds m, Dir d) {
     return m.dirfrag(subtreeRoot(tree, m, d)).dirAuth();
   }
 
-  /// Who answers for a dirfrag's inode. TLA+: `InodeAuthority`. Ceph: `CInode::authority`.
+  /// Returns the authority of a dirfrag's inode, which is that of the parent dirfrag. TLA+:
+  /// `InodeAuthority`. Ceph: `CInode::authority`.
   public static DirAuth inodeAuthority(Tree tree, Mds m, Dir d) {
     return d.equals(Dir.ROOT) ? DirAuth.sole(Rank.ROOT) : authorityOf(tree, m, tree.parentOf(d));
   }
 
-  /// The auth bit of a dirfrag's inode: that of the dirfrag which holds it. TLA+: `IsInodeAuth`.
+  /// Whether this rank has the auth bit of a dirfrag's inode, which is that of the parent dirfrag.
+  /// TLA+: `IsInodeAuth`.
   public static boolean isInodeAuth(Tree tree, Mds m, Dir d) {
     return d.equals(Dir.ROOT)
         ? m.rank().equals(Rank.ROOT)
         : m.cache().get(tree.parentOf(d)).exists(Dirfrag::auth);
   }
 
-  /// The nearest subtree roots below a dirfrag, which need not be a root itself. TLA+: `Bounds`.
-  /// Ceph: `MDCache::get_subtree_bounds`.
+  /// Returns the bounds of `d`: the nearest subtree roots below it. `d` need not be a subtree root
+  /// itself. TLA+: `Bounds`. Ceph: `MDCache::get_subtree_bounds`.
   public static TreeSet<Dir> bounds(Tree tree, Mds m, Dir d) {
     return Walk.bounds(tree, m, d);
   }
 
-  /// A dirfrag and what inherits from it. TLA+: `Region`.
+  /// Returns `d` and all cached dirfrags that inherit their authority through it. TLA+: `Region`.
   public static TreeSet<Dir> region(Tree tree, Mds m, Dir d) {
     return Walk.inheriting(tree, m, d, _ -> true).names().add(d);
   }
 
-  /// The same of a dirfrag that is held, with what the cache has of each, in the order of their
-  /// names: a large region is not worth a set.
+  /// Returns the dirfrags of [#region] with their cache entries, ordered by name. `d` must be in
+  /// the cache.
   public static List<Tuple2<Dir, Dirfrag>> dirfrags(Tree tree, Mds m, Dir d) {
     return Region.of(tree, m, d).entries();
   }
 
-  /// Changes many dirfrags alike. Most are like the one before, and share its result.
+  /// Applies one change to each of the given cache entries. Equal neighbours in the list share one
+  /// result.
   public static Mds changeAll(
       Mds m, List<Tuple2<Dir, Dirfrag>> dirfrags, UnaryOperator<Dirfrag> change) {
     return FastPaths.changeAll(m, new Region(dirfrags), change);
   }
 
-  /// Changes the pair of a dirfrag. TLA+: `SetDirAuth`. Ceph: `CDir::set_dir_auth`.
+  /// Sets the authority pair of a dirfrag. TLA+: `SetDirAuth`. Ceph: `CDir::set_dir_auth`.
   public static Step setDirAuth(Step t, Dir d, DirAuth auth) {
     return t.then(x -> setDirAuthNow(x, d, auth));
   }
@@ -91,14 +95,15 @@ public final class Authority {
         : set;
   }
 
-  /// Makes a dirfrag a subtree root with this pair. It takes over the bounds below it; nothing
-  /// merges. TLA+: `AdjustSubtreeAuth`. Ceph: `MDCache::adjust_subtree_auth`.
+  /// Makes a dirfrag a subtree root with the given authority. The nearest subtree roots below it
+  /// become its bounds, and no subtrees merge. TLA+: `AdjustSubtreeAuth`. Ceph:
+  /// `MDCache::adjust_subtree_auth`.
   public static Step adjustSubtreeAuth(Step t, Dir d, DirAuth auth) {
     return setDirAuth(t, d, auth);
   }
 
-  /// Lets a subtree merge into its parent's, if it can. TLA+: `TryMergeAt`. Ceph:
-  /// `MDCache::try_subtree_merge_at`.
+  /// Merges a subtree into its parent's, if both have the same single authority and no flag keeps
+  /// them apart. TLA+: `TryMergeAt`. Ceph: `MDCache::try_subtree_merge_at`.
   private static Step tryMergeAt(Step t, Dir d) {
     var own = t.mds().dirfrag(d);
     if (own.dirAuth().isAmbiguous() || staysApart(own) || d.equals(Dir.ROOT)) {
@@ -109,16 +114,16 @@ public final class Authority {
         : t;
   }
 
-  /// Lets a subtree merge with its parent's, then the bounds that it had with it. TLA+:
+  /// Tries to merge a subtree into its parent's, and then each of its former bounds. TLA+:
   /// `TrySubtreeMerge`. Ceph: `MDCache::try_subtree_merge`.
   public static Step trySubtreeMerge(Step t, Dir d) {
     return t.check(x -> x.mds().dirfrag(d).isSubtreeRoot(), Assertion.TrySubtreeMergeRoot)
         .then(x -> tryMergeAt(x, d).foldDown(bounds(x.tree(), x.mds(), d), Authority::tryMergeAt));
   }
 
-  /// Makes a dirfrag a subtree root with this pair and exactly these bounds. A bound that was no
-  /// root keeps the old authority; any other root between is swallowed, which takes a merge and so
-  /// an unambiguous pair. TLA+: `AdjustBoundedSubtreeAuth`. Ceph:
+  /// Makes a dirfrag a subtree root with the given authority and exactly the given bounds. A bound
+  /// that was not a subtree root keeps its old authority. Any other subtree root in between is
+  /// merged, which requires an unambiguous authority. TLA+: `AdjustBoundedSubtreeAuth`. Ceph:
   /// `MDCache::adjust_bounded_subtree_auth`.
   public static Step adjustBoundedSubtreeAuth(Step t, Dir d, TreeSet<Dir> bounds, DirAuth auth) {
     return t.then(x -> adjustBounded(x, d, bounds, auth));
@@ -139,8 +144,8 @@ public final class Authority {
         .foldDown(extra, (x, y) -> setDirAuth(adjustSubtreeAuth(x, y, auth), y, DirAuth.INHERIT));
   }
 
-  /// Dies unless the bounds of a subtree are these. TLA+: `VerifySubtreeBounds`. Ceph:
-  /// `MDCache::verify_subtree_bounds`.
+  /// Fails an assertion unless the subtree has exactly the given bounds. TLA+:
+  /// `VerifySubtreeBounds`. Ceph: `MDCache::verify_subtree_bounds`.
   public static Step verifySubtreeBounds(Step t, Dir d, TreeSet<Dir> bounds) {
     return t.check(x -> bounds(x.tree(), x.mds(), d).equals(bounds), Assertion.VerifySubtreeBounds);
   }

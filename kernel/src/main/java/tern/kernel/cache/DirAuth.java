@@ -2,31 +2,32 @@ package tern.kernel.cache;
 
 import tern.kernel.Rank;
 
-/// Who answers for a dirfrag: one rank, two ranks while it is handed over, or whoever the parent
-/// says.
+/// The authority pair of a dirfrag: one rank, two ranks during a migration, or [#INHERIT].
 ///
 /// TLA+: the pair `<<first, second>>`. Ceph: `mds_authority_t`.
 ///
 /// @param first the authority, or [Rank#NONE] to inherit
-/// @param second the other one while there are two, or [Rank#UNKNOWN]
+/// @param second the other rank while the authority is ambiguous, or [Rank#UNKNOWN]
 public record DirAuth(Rank first, Rank second) {
-  /// Not a subtree root: as the parent says. TLA+: `Inherit`. Ceph: `CDIR_AUTH_DEFAULT`.
+  /// The pair of a dirfrag that is not a subtree root and inherits its parent's authority. TLA+:
+  /// `Inherit`. Ceph: `CDIR_AUTH_DEFAULT`.
   public static final DirAuth INHERIT = new DirAuth(Rank.NONE, Rank.UNKNOWN);
 
-  /// A subtree root of which nobody knows whose it is. TLA+: `Undef`. Ceph: `CDIR_AUTH_UNDEF`.
+  /// The pair of a subtree root whose authority is unknown. TLA+: `Undef`. Ceph: `CDIR_AUTH_UNDEF`.
   public static final DirAuth UNDEF = new DirAuth(Rank.UNKNOWN, Rank.UNKNOWN);
 
-  /// A single authority. TLA+: `Sole`.
+  /// Returns the pair that names `r` as the only authority. TLA+: `Sole`.
   public static DirAuth sole(Rank r) {
     return new DirAuth(r, Rank.UNKNOWN);
   }
 
-  /// Whether two ranks answer. TLA+: `IsAmbiguous`. Ceph: `CDir::is_ambiguous_dir_auth`.
+  /// Whether the pair has a second rank, as it does during a migration. TLA+: `IsAmbiguous`. Ceph:
+  /// `CDir::is_ambiguous_dir_auth`.
   public boolean isAmbiguous() {
     return !second.equals(Rank.UNKNOWN);
   }
 
-  /// Whether a rank is one of the two.
+  /// Whether `r` is the first or the second rank of the pair.
   public boolean names(Rank r) {
     return first.equals(r) || second.equals(r);
   }

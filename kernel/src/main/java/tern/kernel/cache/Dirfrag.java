@@ -8,18 +8,18 @@ import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// One dirfrag in one rank's cache.
+/// A directory fragment (dirfrag) in one rank's cache.
 ///
 /// TLA+: `mds[r].cache[d]`. Ceph: `CDir`.
 ///
-/// @param dirAuth who answers for it, or [DirAuth#INHERIT]
-/// @param auth the auth bit
-/// @param replicas who holds a replica, with its nonce, where this rank has the auth bit
-/// @param nonce the nonce of this replica, where it has not
-/// @param authPins pins on it and on what is directly in it
-/// @param freeze the root of the freeze it takes part in, or [Dir#NONE]
+/// @param dirAuth the authority if it is a subtree root, and otherwise [DirAuth#INHERIT]
+/// @param auth the auth bit: whether this is the authoritative copy rather than a replica
+/// @param replicas the ranks that hold a replica, each with its nonce; empty in a replica
+/// @param nonce the number that distinguishes this replica from earlier ones at the same rank
+/// @param authPins the number of auth pins on the dirfrag and its entries
+/// @param freeze the root of the freezing or frozen subtree that contains it, or [Dir#NONE]
 /// @param frozen whether that freeze is complete
-/// @param state the migrator's flags, and whether it is empty
+/// @param state the migrator's flags, and whether the dirfrag is empty
 public record Dirfrag(
     @With DirAuth dirAuth,
     boolean auth,
@@ -30,7 +30,7 @@ public record Dirfrag(
     boolean frozen,
     @With(PRIVATE) TreeSet<Flag> state) {
 
-  /// A state bit of the migrator, Ceph: the `CDir::STATE_` of the same name; or that it is empty.
+  /// A state bit of a dirfrag. Ceph: the `CDir::STATE_` of the same name; `EMPTY` has none.
   public enum Flag {
     /// The root of an export.
     EXPORTING,
@@ -40,65 +40,66 @@ public record Dirfrag(
     IMPORTING,
     /// A bound of an import.
     IMPORTBOUND,
-    /// A subtree that does not merge with what is around it.
+    /// The root of a subtree that must not merge into its parent's.
     AUXSUBTREE,
-    /// This rank has the auth bit, and nothing is in it. Ceph: `CDir::get_num_head_items`.
+    /// An authoritative dirfrag without entries. Ceph: `CDir::get_num_head_items`.
     EMPTY
   }
 
-  /// One that this rank owns. TLA+: `AuthDirfrag`.
+  /// Creates an authoritative dirfrag. TLA+: `AuthDirfrag`.
   public static Dirfrag auth(DirAuth dirAuth, TreeMap<Rank, Integer> replicas) {
     return new Dirfrag(dirAuth, true, replicas, 0, 0, Dir.NONE, false, TreeSet.empty());
   }
 
-  /// One that another rank owns. TLA+: `ReplicaDirfrag`.
+  /// Creates a replica of another rank's dirfrag. TLA+: `ReplicaDirfrag`.
   public static Dirfrag replica(DirAuth dirAuth, int nonce) {
     return new Dirfrag(dirAuth, false, TreeMap.empty(), nonce, 0, Dir.NONE, false, TreeSet.empty());
   }
 
-  /// Whether it carries a pair of its own. TLA+: `IsSubtreeRoot`. Ceph: `CDir::is_subtree_root`.
+  /// Whether this dirfrag has an authority pair of its own. TLA+: `IsSubtreeRoot`. Ceph:
+  /// `CDir::is_subtree_root`.
   public boolean isSubtreeRoot() {
     return !dirAuth.equals(DirAuth.INHERIT);
   }
 
-  /// Whether nothing is in it, as far as this rank is to know. TLA+: `IsEmpty`. Ceph:
-  /// `CDir::get_num_head_items`.
+  /// Whether this dirfrag is known to have no entries, which only its authority tracks. TLA+:
+  /// `IsEmpty`. Ceph: `CDir::get_num_head_items`.
   public boolean isEmpty() {
     return state.contains(Flag.EMPTY);
   }
 
-  /// Whether it takes part in a freeze, complete or not.
+  /// Whether this dirfrag is freezing or frozen.
   public boolean inFreeze() {
     return !freeze.equals(Dir.NONE);
   }
 
-  /// The same with the auth bit set or cleared, and what goes with it.
+  /// Returns a copy with another auth bit, replica map and nonce.
   public Dirfrag withAuth(boolean next, TreeMap<Rank, Integer> nextReplicas, int nextNonce) {
     return new Dirfrag(dirAuth, next, nextReplicas, nextNonce, authPins, freeze, frozen, state);
   }
 
-  /// A replica of what was this rank's own: who holds others, and what is in it, is for the new
-  /// owner to know.
+  /// Returns this dirfrag as a replica, after it has passed to another rank. The replica map and
+  /// the `EMPTY` flag are dropped, since only the authority keeps them.
   public Dirfrag handedOver(int nextNonce) {
     return withAuth(false, TreeMap.empty(), nextNonce).unflag(Flag.EMPTY);
   }
 
-  /// The same with more or, for a negative number, fewer auth pins.
+  /// Returns a copy with `more` auth pins added, or removed if `more` is negative.
   public Dirfrag addAuthPins(int more) {
     return withAuthPins(authPins + more);
   }
 
-  /// The same in a freeze, or in none.
+  /// Returns a copy that belongs to the freeze of `root`, or to no freeze for [Dir#NONE].
   public Dirfrag withFreeze(Dir root, boolean complete) {
     return new Dirfrag(dirAuth, auth, replicas, nonce, authPins, root, complete, state);
   }
 
-  /// The same with a flag. TLA+: `Flag`.
+  /// Returns a copy with a flag set. TLA+: `Flag`.
   public Dirfrag flag(Flag flag) {
     return withState(state.add(flag));
   }
 
-  /// The same without a flag. TLA+: `Unflag`.
+  /// Returns a copy with a flag cleared. TLA+: `Unflag`.
   public Dirfrag unflag(Flag flag) {
     return state.contains(flag) ? withState(state.remove(flag)) : this;
   }

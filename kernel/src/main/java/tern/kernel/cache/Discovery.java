@@ -15,23 +15,25 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
-/// How a rank learns of inodes and dirfrags that others own: it asks the authority, who adds it to
-/// a replica map and answers. This is the asker's side, and what both sides do to their caches.
+/// Fetches replicas of other ranks' inodes and dirfrags. A rank asks the authority, which records
+/// it in a replica map and replies. This class has the requesting side, and the cache updates of
+/// both sides.
 ///
 /// TLA+: module `Discovery`. Ceph: `MDCache`.
 public final class Discovery {
   private Discovery() {}
 
-  /// Gives a rank a replica with a fresh nonce. TLA+: `ReplicateDir`. Ceph:
-  /// `MDCache::encode_replica_dir`.
+  /// Records in a dirfrag's replica map that a rank gets a replica, with a new nonce. TLA+:
+  /// `ReplicateDir`. Ceph: `MDCache::encode_replica_dir`.
   public static Step replicateDir(Step t, Dir d, Rank to) {
     return t.with(m ->
         m.withDirfrag(
             d, f -> f.withReplicas(f.replicas().put(to, f.replicas().getOrElse(to, 0) + 1))));
   }
 
-  /// Adds a replica, or takes over its new nonce. A dirfrag that its inode's authority does not own
-  /// is a subtree root here at once. TLA+: `AddReplicaDir`. Ceph: `MDCache::add_replica_dir`.
+  /// Caches a replica of a dirfrag, or updates its nonce. A new replica becomes a subtree root
+  /// unless its sender is also the only authority of its inode. TLA+: `AddReplicaDir`. Ceph:
+  /// `MDCache::add_replica_dir`.
   public static Step addReplicaDir(Step t, Dir d, int nonce, Rank from) {
     return t.then(x -> x.mds().holds(d) ? renew(x, d, nonce) : add(x, d, nonce, from));
   }
@@ -47,27 +49,28 @@ public final class Discovery {
     return t.with(m -> m.withCache(m.cache().put(d, replica))).wake(On.Dir, d);
   }
 
-  /// Adds an inode. TLA+: `AddReplicaInode`. Ceph: `MDCache::add_replica_inode`.
+  /// Caches a replica of an inode, and wakes the continuations that wait for it. TLA+:
+  /// `AddReplicaInode`. Ceph: `MDCache::add_replica_inode`.
   public static Step addReplicaInode(Step t, Dir d) {
     return t.with(
             m -> m.inodes().containsKey(d) ? m : m.withInodes(m.inodes().put(d, TreeSet.empty())))
         .wake(On.Dentry, d);
   }
 
-  /// The dirfrag below which the first inode on the way to one that is not here is missing. TLA+:
-  /// `Gap`.
+  /// Returns the parent of the first uncached inode on the path to `d`. TLA+: `Gap`.
   private static Dir gap(Tree tree, Mds m, Dir d) {
     return tree.parentOf(tree.path(d).find(x -> !m.inodes().containsKey(x)).get());
   }
 
-  /// Who can say more of the way to an inode that is not here. TLA+: `GapAuthority`.
+  /// Returns the authority to ask for the first missing part of the path to an uncached inode.
+  /// TLA+: `GapAuthority`.
   public static DirAuth gapAuthority(Tree tree, Mds m, Dir d) {
     var gap = gap(tree, m, d);
     return m.holds(gap) ? authorityOf(tree, m, gap) : inodeAuthority(tree, m, gap);
   }
 
-  /// Asks for what is missing on the way to an inode that is not here, and lets the context wait.
-  /// TLA+: `PathTraverse`. Ceph: `MDCache::path_traverse`.
+  /// Requests the missing part of the path to an uncached inode, and makes the continuation wait
+  /// for it. TLA+: `PathTraverse`. Ceph: `MDCache::path_traverse`.
   public static Step pathTraverse(Step t, Dir d, Context context) {
     var m = t.mds();
     var gap = gap(t.tree(), m, d);
@@ -77,7 +80,8 @@ public final class Discovery {
         : discoverPathFromInode(t, gap, d, context);
   }
 
-  /// From a dirfrag that is held. TLA+: `DiscoverPathFromDir`. Ceph: `MDCache::discover_path`.
+  /// Requests the path to `want`, starting from the cached dirfrag `d`. TLA+:
+  /// `DiscoverPathFromDir`. Ceph: `MDCache::discover_path`.
   private static Step discoverPathFromDir(Step t, Dir d, Dir want, Context context) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, d);
@@ -90,8 +94,8 @@ public final class Discovery {
     return asked.waitFor(On.Dentry, TreeSet.of(next), context);
   }
 
-  /// From an inode whose dirfrag is missing. TLA+: `DiscoverPathFromInode`. Ceph:
-  /// `MDCache::discover_path`.
+  /// Requests the path to `want`, starting from the cached inode of the uncached dirfrag `d`. TLA+:
+  /// `DiscoverPathFromInode`. Ceph: `MDCache::discover_path`.
   private static Step discoverPathFromInode(Step t, Dir d, Dir want, Context context) {
     var m = t.mds();
     var auth = inodeAuthority(t.tree(), m, d);
@@ -103,7 +107,7 @@ public final class Discovery {
     return asked.waitFor(On.Dir, TreeSet.of(d), context);
   }
 
-  /// Asks for dirfrags whose inodes are here; the context runs when all have come. TLA+:
+  /// Requests dirfrags whose inodes are cached. The continuation runs when all have arrived. TLA+:
   /// `OpenRemoteDirfrags`. Ceph: `MDCache::open_remote_dirfrag`.
   public static Step openRemoteDirfrags(Step t, TreeSet<Dir> dirs, Context context) {
     return t.foldDown(dirs, Discovery::openRemoteDirfrag).waitFor(On.Dir, dirs, context);
@@ -121,9 +125,9 @@ public final class Discovery {
     return t.send(to, new Message.MDiscover(d, true, Dir.NONE));
   }
 
-  /// Adds the replicas that came from the top down and queues who waited for them. With nothing but
-  /// a hint it asks again: there, or the authority it believes in. TLA+: `HandleDiscoverReply`.
-  /// Ceph: `MDCache::handle_discover_reply`.
+  /// Caches the received replicas from the top down, and wakes the continuations that waited for
+  /// them. After a hint or an error it asks again: the hinted rank, or the authority in its own
+  /// subtree map. TLA+: `HandleDiscoverReply`. Ceph: `MDCache::handle_discover_reply`.
   public static Step handleDiscoverReply(Step t, Rank from, Message.MDiscoverReply message) {
     var m = t.mds();
     var base = message.base();
@@ -149,8 +153,8 @@ public final class Discovery {
     return message.dirs().get(d).fold(() -> inode, nonce -> addReplicaDir(inode, d, nonce, from));
   }
 
-  /// The answer names another rank, or nobody. TLA+: `AskForDirAgain`. Ceph:
-  /// `MDCache::discover_dir_frag`.
+  /// Requests a dirfrag again after a reply that contained only a hint or an error. TLA+:
+  /// `AskForDirAgain`. Ceph: `MDCache::discover_dir_frag`.
   private static Step askForDirAgain(Step t, Dir d, Rank hint) {
     var m = t.mds();
     if (!m.waits(On.Dir, d)) {
@@ -175,7 +179,8 @@ public final class Discovery {
         : askForPath(t, d, next);
   }
 
-  /// Asks without a waiter of its own. TLA+: `AskForPath`. Ceph: `MDCache::discover_path`.
+  /// Requests a path for which a continuation is already waiting. TLA+: `AskForPath`. Ceph:
+  /// `MDCache::discover_path`.
   private static Step askForPath(Step t, Dir d, Dir want) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, d);
@@ -187,8 +192,8 @@ public final class Discovery {
         : t.send(auth.first(), new Message.MDiscover(d, false, want));
   }
 
-  /// The dirfrag has a single authority again: asks it. TLA+: `RetryDiscoverPath`. Ceph:
-  /// `C_MDC_RetryDiscoverPath2`.
+  /// Repeats a request for a path once the dirfrag has a single authority again. TLA+:
+  /// `RetryDiscoverPath`. Ceph: `C_MDC_RetryDiscoverPath2`.
   public static Step retryDiscoverPath(Step t, Context.RetryDiscoverPath c) {
     return t.mds().holds(c.dir()) ? askForPath(t, c.dir(), c.want()) : t;
   }

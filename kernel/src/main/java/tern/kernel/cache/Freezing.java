@@ -8,24 +8,25 @@ import tern.kernel.Step;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
-/// Auth pins, freezing a tree, and unfreezing it.
+/// Auth pins, and the freezing and unfreezing of subtrees. A subtree is freezing until its last
+/// auth pin is dropped, and frozen from then on.
 ///
 /// TLA+: module `Freezing`. Ceph: `CDir`.
 public final class Freezing {
   private Freezing() {}
 
-  /// Whether a dirfrag is in a complete freeze. TLA+: `IsFrozen`. Ceph: `CDir::is_frozen`.
+  /// Whether a dirfrag is in a frozen subtree. TLA+: `IsFrozen`. Ceph: `CDir::is_frozen`.
   public static boolean isFrozen(Mds m, Dir d) {
     return m.dirfrag(d).inFreeze() && m.dirfrag(d).frozen();
   }
 
-  /// Whether a dirfrag is in a freeze that is not complete. TLA+: `IsFreezing`. Ceph:
-  /// `CDir::is_freezing`.
+  /// Whether a dirfrag is in a subtree that is freezing but not yet frozen. TLA+: `IsFreezing`.
+  /// Ceph: `CDir::is_freezing`.
   public static boolean isFreezing(Mds m, Dir d) {
     return m.dirfrag(d).inFreeze() && !m.dirfrag(d).frozen();
   }
 
-  /// Whether a dirfrag is the root of a complete freeze. TLA+: `IsFrozenRoot`. Ceph:
+  /// Whether a dirfrag is the root of a frozen subtree. TLA+: `IsFrozenRoot`. Ceph:
   /// `CDir::is_frozen_tree_root`.
   public static boolean isFrozenRoot(Mds m, Dir d) {
     return m.dirfrag(d).freeze().equals(d) && m.dirfrag(d).frozen();
@@ -36,23 +37,24 @@ public final class Freezing {
     return !d.equals(Dir.ROOT) && isFrozen(m, tree.parentOf(d));
   }
 
-  /// Whether a request may pin; the migrator does not ask. TLA+: `CanAuthPin`. Ceph:
-  /// `CDir::can_auth_pin`.
+  /// Whether a request may take an auth pin on a dirfrag. The migrator takes its own pins without
+  /// this check. TLA+: `CanAuthPin`. Ceph: `CDir::can_auth_pin`.
   public static boolean canAuthPin(Mds m, Dir d) {
     return m.dirfrag(d).auth() && !m.dirfrag(d).inFreeze();
   }
 
-  /// The dirfrag at which a waiter for the thaw of a dirfrag stands. TLA+: `FreezeRoot`.
+  /// Returns the root of the freeze that contains `d`, where continuations wait for it to unfreeze.
+  /// TLA+: `FreezeRoot`.
   public static Dir freezeRoot(Mds m, Dir d) {
     return m.dirfrag(d).freeze();
   }
 
-  /// Pins a dirfrag. TLA+: `AuthPinOn`. Ceph: `CDir::auth_pin`.
+  /// Adds an auth pin to a dirfrag. TLA+: `AuthPinOn`. Ceph: `CDir::auth_pin`.
   public static Step authPinOn(Step t, Dir d) {
     return t.with(m -> m.withDirfrag(d, f -> f.addAuthPins(1)));
   }
 
-  /// Drops a pin, which may complete a freeze. TLA+: `AuthUnpinOn`. Ceph: `CDir::auth_unpin`.
+  /// Drops an auth pin, which may complete a freeze. TLA+: `AuthUnpinOn`. Ceph: `CDir::auth_unpin`.
   public static Step authUnpinOn(Step t, Dir d) {
     return t.check(x -> x.mds().dirfrag(d).authPins() > 0, Assertion.AuthUnpinUnpinned)
         .then(x ->
@@ -61,18 +63,18 @@ public final class Freezing {
                 x.mds().dirfrag(d).freeze()));
   }
 
-  /// Pins each of some dirfrags. TLA+: `AuthPinAll`.
+  /// Adds an auth pin to each of the given dirfrags. TLA+: `AuthPinAll`.
   public static Step authPinAll(Step t, TreeSet<Dir> dirs) {
     return t.foldDown(dirs, Freezing::authPinOn);
   }
 
-  /// Drops a pin of each of some dirfrags. TLA+: `AuthUnpinAll`.
+  /// Drops an auth pin from each of the given dirfrags. TLA+: `AuthUnpinAll`.
   public static Step authUnpinAll(Step t, TreeSet<Dir> dirs) {
     return t.foldDown(dirs, Freezing::authUnpinOn);
   }
 
-  /// Pins a tree itself and waits for the other pins to go. TLA+: `FreezeTree`. Ceph:
-  /// `CDir::freeze_tree`.
+  /// Starts to freeze a subtree. The freeze holds one auth pin of its own, and completes when all
+  /// others are gone. TLA+: `FreezeTree`. Ceph: `CDir::freeze_tree`.
   public static Step freezeTree(Step t, Dir d) {
     return authPinOn(t.check(x -> !x.mds().dirfrag(d).inFreeze(), Assertion.FreezeTreeTwice), d)
         .then(x -> {
@@ -81,8 +83,8 @@ public final class Freezing {
         });
   }
 
-  /// Freezes the importer's side at once, where nothing is pinned. TLA+: `FreezeReplicaTree`. Ceph:
-  /// `CDir::_freeze_tree`.
+  /// Freezes the importer's replica of a subtree immediately, since a replica has no auth pins.
+  /// TLA+: `FreezeReplicaTree`. Ceph: `CDir::_freeze_tree`.
   public static Step freezeReplicaTree(Step t, Dir d) {
     return t.then(x -> {
       var m = x.mds();
@@ -92,7 +94,7 @@ public final class Freezing {
     });
   }
 
-  /// Unfreezes a tree, frozen or still freezing. TLA+: `UnfreezeTree`. Ceph: `CDir::unfreeze_tree`.
+  /// Unfreezes a frozen or freezing subtree. TLA+: `UnfreezeTree`. Ceph: `CDir::unfreeze_tree`.
   public static Step unfreezeTree(Step t, Dir d) {
     return t.check(x -> x.mds().dirfrag(d).freeze().equals(d), Assertion.UnfreezeTreeRoot)
         .then(x -> {
@@ -103,7 +105,8 @@ public final class Freezing {
         });
   }
 
-  /// What a thaw does to the root, by how it was before.
+  /// Updates the root of a subtree that has just been unfrozen. An incomplete freeze drops its auth
+  /// pin; after a complete one, the owner becomes the single authority again.
   private static Step settle(Step thawed, Dir d, Dirfrag before) {
     if (!before.frozen()) {
       return authUnpinOn(
@@ -122,7 +125,7 @@ public final class Freezing {
     return FastPaths.changeAll(m, dirs, f -> f.withFreeze(root, frozen));
   }
 
-  /// Completes a freeze whose own pin is the last. TLA+: `MaybeFinishFreeze`. Ceph:
+  /// Completes a freeze if its own auth pin is the only one left. TLA+: `MaybeFinishFreeze`. Ceph:
   /// `CDir::maybe_finish_freeze`.
   private static Step maybeFinishFreeze(Step t, Dir d) {
     var m = t.mds();
@@ -141,9 +144,9 @@ public final class Freezing {
     return Walk.members(t.tree(), t.mds(), d).authPins();
   }
 
-  /// What is nested in a tree without sharing its freeze becomes a subtree of its own; the tree
-  /// becomes one at once, as (me, me), before anybody can merge into it. TLA+: `FreezeNow`. Ceph:
-  /// `CDir::_freeze_tree`.
+  /// Marks a subtree as frozen. Nested dirfrags outside the freeze become subtrees of their own.
+  /// The root gets an authority pair that names this rank twice, so that nothing can merge with it.
+  /// TLA+: `FreezeNow`. Ceph: `CDir::_freeze_tree`.
   private static Step freezeNow(Step t, Dir d) {
     var m = t.mds();
     var auth = Authority.authorityOf(t.tree(), m, d);

@@ -1,9 +1,9 @@
 package tern.kernel.cache;
 
-/// What of the migrator keeps an inode in the cache. TLA+: the members of `inodes[d]`.
+/// A reason for which the migrator keeps an inode in the cache. TLA+: the members of `inodes[d]`.
 public enum Pin {
-  /// A migration of its dirfrag to this rank has begun. Ceph: `CInode::PIN_IMPORTING`.
+  /// An import of the inode's dirfrag has begun. Ceph: `CInode::PIN_IMPORTING`.
   IMPORTING,
-  /// It leads to a bound of an import. Ceph: `CInode::PIN_STICKYDIRS`.
+  /// The inode's dirfrag is a bound of an import. Ceph: `CInode::PIN_STICKYDIRS`.
   STICKY
 }

@@ -13,14 +13,14 @@ import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 
-/// The news of a snapshot goes to all ranks, not only to the holders of a replica. A migration
-/// warns only those, so it can overtake the news on its way to any other rank.
+/// Announcements of snapshots. They go to all ranks, whereas a migration warns only the holders of
+/// a replica. So a migration can overtake an announcement on its way to any other rank.
 ///
 /// TLA+: module `Snapshots`. Ceph: `MDCache`.
 public final class Snapshots {
   private Snapshots() {}
 
-  /// A snapshot is durable: tells every other rank that is in resolve or further. TLA+:
+  /// Announces a durable snapshot to every other rank that is in resolve or a later state. TLA+:
   /// `SendSnapUpdate`. Ceph: `MDCache::send_snap_update`.
   public static Transition sendSnapUpdate(Turn turn, Dir d) {
     var tree = turn.rules().tree();
@@ -35,8 +35,8 @@ public final class Snapshots {
                 new Message.MMDSSnapUpdate(d)));
   }
 
-  /// In Nautilus the receiver asserts that it has no more than a replica of the inode. TLA+:
-  /// `HandleSnapUpdate`. Ceph: `MDCache::handle_snap_update`.
+  /// Handles the announcement of a snapshot. In Ceph Nautilus the receiver asserts that it is not
+  /// the authority of the inode. TLA+: `HandleSnapUpdate`. Ceph: `MDCache::handle_snap_update`.
   public static Step handleSnapUpdate(Step t, Rank from, Message.MMDSSnapUpdate message) {
     return t.check(
         t.rules().repairs(Repair.IgnoreLateSnapUpdate)

@@ -6,14 +6,15 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import tern.kernel.Dir;
 
-/// The directory tree, a constant of the model. The other maps follow from `parent`.
+/// The directory tree, which is a constant of the model. All other components are derived from
+/// `parent`.
 ///
 /// TLA+: `Parent`, `Path`, `Below`, `Toward`. Ceph: `CInode`, `CDentry` and `CDir` links.
 ///
-/// @param parent each dirfrag's containing dirfrag, [Dir#NONE] for the root
-/// @param children the dirfrags directly in each
-/// @param index the same by hash: a walk down a large tree asks at every dirfrag
-/// @param paths whether each name is that of its parent with one more part
+/// @param parent the parent of each dirfrag, [Dir#NONE] for the root
+/// @param children the children of each dirfrag
+/// @param index `children` as a hash map, for fast walks through a large tree
+/// @param paths whether every name is its parent's name plus one path component
 public record Tree(
     TreeMap<Dir, Dir> parent,
     TreeMap<Dir, TreeSet<Dir>> children,
@@ -21,7 +22,7 @@ public record Tree(
     boolean paths) {
   private static final TreeSet<Dir> LEAF = TreeSet.empty();
 
-  /// The tree with these parents, children and index.
+  /// Creates a tree, and derives `paths` from the names.
   public Tree(
       TreeMap<Dir, Dir> parent,
       TreeMap<Dir, TreeSet<Dir>> children,
@@ -33,7 +34,7 @@ public record Tree(
         parent.forAll(link -> link._1.equals(Dir.ROOT) || isIn(link._1.path(), link._2.path())));
   }
 
-  /// The tree with these parents and children.
+  /// Creates a tree, and derives `index` and `paths`.
   public Tree(TreeMap<Dir, Dir> parent, TreeMap<Dir, TreeSet<Dir>> children) {
     this(parent, children, HashMap.ofEntries(children));
   }
@@ -44,10 +45,10 @@ public record Tree(
         && !path.endsWith("/");
   }
 
-  /// The tree with these parents.
+  /// Creates a tree from the parent of each dirfrag.
   public static Tree of(TreeMap<Dir, Dir> parent) {
     TreeMap<Dir, TreeSet<Dir>> children = TreeMap.empty();
-    // Siblings mostly follow each other, and are entered together.
+    // Siblings are usually adjacent in name order, so each run of them is added in one update.
     var above = Dir.NONE;
     var siblings = TreeSet.<Dir>empty();
     for (var link : parent) {
@@ -66,17 +67,17 @@ public record Tree(
     return inside.isEmpty() ? children : children.put(d, inside);
   }
 
-  /// The dirfrag that contains a dirfrag. TLA+: `Parent[d]`.
+  /// Returns the parent of a dirfrag, or [Dir#NONE] for the root. TLA+: `Parent[d]`.
   public Dir parentOf(Dir d) {
     return parent.get(d).get();
   }
 
-  /// The dirfrags directly in a dirfrag.
+  /// Returns the children of a dirfrag.
   public TreeSet<Dir> childrenOf(Dir d) {
     return index.getOrElse(d, LEAF);
   }
 
-  /// A dirfrag and all that contain it, from the root down. TLA+: `Path[d]`.
+  /// Returns a dirfrag and all its ancestors, from the root down. TLA+: `Path[d]`.
   public Vector<Dir> path(Dir d) {
     Vector<Dir> path = Vector.empty();
     for (var x = d; !x.equals(Dir.NONE); x = parentOf(x)) {
@@ -85,7 +86,7 @@ public record Tree(
     return path;
   }
 
-  /// Whether a dirfrag is `d` or contained in it. TLA+: `d \in Path[x]`.
+  /// Whether `x` is `d` or a descendant of `d`. TLA+: `d \in Path[x]`.
   public boolean isWithin(Dir x, Dir d) {
     for (var y = x; !y.equals(Dir.NONE); y = parentOf(y)) {
       if (y.equals(d)) {
@@ -95,8 +96,8 @@ public record Tree(
     return false;
   }
 
-  /// The dirfrags strictly below `d` on the way to `x`, with `x`, from the top down; `x` must be
-  /// within `d`. TLA+: `Path[x] \cap Below[d]`.
+  /// Returns the path from `d` down to `x`, without `d` and with `x`. `x` must be within `d`. TLA+:
+  /// `Path[x] \cap Below[d]`.
   public Vector<Dir> way(Dir d, Dir x) {
     Vector<Dir> way = Vector.empty();
     for (var y = x; !y.equals(d); y = parentOf(y)) {
@@ -105,7 +106,7 @@ public record Tree(
     return way;
   }
 
-  /// The child of `d` on the way to `x`, which is below it. TLA+: `Toward`.
+  /// Returns the child of `d` on the path to its descendant `x`. TLA+: `Toward`.
   public Dir toward(Dir d, Dir x) {
     return way(d, x).head();
   }

@@ -25,15 +25,16 @@ import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
 import tern.kernel.journal.Entry;
 
-/// A rank drops a replica and tells the authority; the authority strikes it from the replica map,
-/// later if the tree is on the move.
+/// Drops replicas from the cache. The holder sends a cache expire message, and the authority
+/// removes the holder from its replica map. If the subtree is migrating, the authority may put that
+/// off.
 ///
 /// TLA+: module `Trimming`. Ceph: `MDCache`.
 public final class Trimming {
   private Trimming() {}
 
-  /// Whether nothing needs a subtree root, which goes without its inode. TLA+: `MayTrimDirfrag`.
-  /// Ceph: `MDCache::trim`.
+  /// Whether the replica of a subtree root is unused and may be dropped. Its inode stays in the
+  /// cache. TLA+: `MayTrimDirfrag`. Ceph: `MDCache::trim`.
   public static boolean mayTrimDirfrag(Tree tree, Mds m, Dir d) {
     return m.holds(d)
         && m.dirfrag(d).isSubtreeRoot()
@@ -45,13 +46,15 @@ public final class Trimming {
         && isUnused(tree, m, d);
   }
 
-  /// Drops a subtree root. TLA+: `TrimDirfragNow`. Ceph: `MDCache::trim_dirfrag`.
+  /// Drops the replica of a subtree root, and notifies the authority. TLA+: `TrimDirfragNow`. Ceph:
+  /// `MDCache::trim_dirfrag`.
   public static Step trimDirfragNow(Step t, Dir d) {
     return remove(sendExpire(t, d, d), d);
   }
 
-  /// Whether nothing needs an inode, which takes its dirfrag with it unless that is a subtree root.
-  /// TLA+: `MayTrimInode`. Ceph: `MDCache::trim`.
+  /// Whether the replica of an inode is unused and may be dropped, together with its dirfrag. A
+  /// dirfrag that is a subtree root must be dropped first. TLA+: `MayTrimInode`. Ceph:
+  /// `MDCache::trim`.
   public static boolean mayTrimInode(Tree tree, Mds m, Dir d) {
     return !d.equals(Dir.ROOT)
         && m.inodes().containsKey(d)
@@ -64,7 +67,7 @@ public final class Trimming {
             || (!m.dirfrag(d).isSubtreeRoot() && !m.dirfrag(d).auth() && isUnused(tree, m, d)));
   }
 
-  /// Drops an inode, with its dirfrag if it is held. TLA+: `TrimInodeNow`. Ceph:
+  /// Drops the replica of an inode, and its dirfrag if that is cached. TLA+: `TrimInodeNow`. Ceph:
   /// `MDCache::trim_inode`.
   public static Step trimInodeNow(Step t, Dir d) {
     var dropped =
@@ -72,7 +75,7 @@ public final class Trimming {
     return dropped.with(m -> m.withInodes(m.inodes().remove(d)));
   }
 
-  /// Whether no migration and nothing in it keeps a dirfrag. TLA+: `Unused`.
+  /// Whether no migration, child, cap or waiter keeps a dirfrag in the cache. TLA+: `Unused`.
   private static boolean isUnused(Tree tree, Mds m, Dir d) {
     var busy = TreeSet.of(Flag.EXPORTBOUND, Flag.IMPORTING, Flag.IMPORTBOUND);
     return !m.dirfrag(d).state().exists(busy::contains)
@@ -85,15 +88,15 @@ public final class Trimming {
         && !m.waits(On.Unfreeze, d);
   }
 
-  /// Whether the migrator has yet to be told of a flush, a sync or an entry that is about a
-  /// dirfrag. TLA+: `IsAwaited`. Ceph: `CDir::PIN_PTRWAITER`.
+  /// Whether the migrator still waits for a flush, a journal sync or a journal entry that refers to
+  /// a dirfrag. TLA+: `IsAwaited`. Ceph: `CDir::PIN_PTRWAITER`.
   private static boolean isAwaited(Mds m, Dir d) {
     return m.flushes().exists(f -> f.dir().equals(d))
         || m.sessionMap().owesFlush(d)
         || m.journal().exists(entry -> isAwaited(entry, d));
   }
 
-  /// Whether the migrator is to be told when an entry is durable that is about a dirfrag.
+  /// Whether a journal entry has a completion that keeps dirfrag `d` in the cache.
   public static boolean isAwaited(Entry entry, Dir d) {
     return switch (entry) {
       case Entry.ExportGo e -> e.dir().equals(d);
@@ -108,8 +111,9 @@ public final class Trimming {
     };
   }
 
-  /// Tells who answers for the container, except that the second of two who is about to get it
-  /// anyway keeps silent. TLA+: `SendExpire`. Ceph: `MDCache::trim_dirfrag`.
+  /// Sends a cache expire message to the authorities of the subtree `container`. A rank that is
+  /// importing the subtree sends none, since it is about to become the authority. TLA+:
+  /// `SendExpire`. Ceph: `MDCache::trim_dirfrag`.
   private static Step sendExpire(Step t, Dir container, Dir d) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, container);
@@ -124,8 +128,8 @@ public final class Trimming {
         new Message.MCacheExpire(container, d, m.dirfrag(d).nonce()));
   }
 
-  /// Whether a rank does not hear of this replica in a rejoin that is still to come. TLA+:
-  /// `TakesExpires`.
+  /// Whether rank `q` needs a cache expire message. It does not if this rank has yet to send it a
+  /// rejoin message, which lists all replicas anyway. TLA+: `TakesExpires`.
   private static boolean takesExpires(Mds m, Rank q) {
     return switch (m.map().stateOf(q)) {
       case REPLAY, RESOLVE, RECONNECT -> false;
@@ -138,9 +142,9 @@ public final class Trimming {
     return t.with(m -> m.withCache(m.cache().remove(d)));
   }
 
-  /// The sender has dropped a replica: strikes it, unless the sender got a newer one. A rank that
-  /// has yet to hear what others hold does not listen. TLA+: `HandleCacheExpire`. Ceph:
-  /// `MDCache::handle_cache_expire`.
+  /// Removes the sender from a replica map, unless the sender has since been given a newer replica.
+  /// A recovering rank that has not reached rejoin ignores the message. TLA+: `HandleCacheExpire`.
+  /// Ceph: `MDCache::handle_cache_expire`.
   public static Step handleCacheExpire(Step t, Rank from, Message.MCacheExpire message) {
     return t.mds().state().isAtLeast(State.REJOIN) ? expire(t, from, message) : t;
   }
@@ -170,8 +174,8 @@ public final class Trimming {
         && !isFrozenRoot(t.mds(), container);
   }
 
-  /// Whether an expire is put aside: the export is past the point at which the sender knows of two
-  /// authorities. TLA+: `Defers`.
+  /// Whether a cache expire message must be put off: this rank is not the authority, or is
+  /// exporting the subtree and the sender knows of two authorities. TLA+: `Defers`.
   private static boolean defers(Mds m, Dir container, Rank from) {
     return !m.dirfrag(container).auth() || m.exports().get(container).exists(e -> defers(e, from));
   }
@@ -206,8 +210,8 @@ public final class Trimming {
         : t;
   }
 
-  /// Looks again at the expires that were put aside. TLA+: `ProcessDelayedExpire`. Ceph:
-  /// `MDCache::process_delayed_expire`.
+  /// Handles the cache expire messages that were put off for subtree `d`. TLA+:
+  /// `ProcessDelayedExpire`. Ceph: `MDCache::process_delayed_expire`.
   public static Step processDelayedExpire(Step t, Dir d) {
     return t.then(x ->
         x.mds()
@@ -218,15 +222,15 @@ public final class Trimming {
                 (y, late) -> y.then(z -> handleCacheExpire(z, late.from(), late.message()))));
   }
 
-  /// Forgets the expires that were put aside. TLA+: `DiscardDelayedExpire`. Ceph:
-  /// `MDCache::discard_delayed_expire`.
+  /// Discards the cache expire messages that were put off for subtree `d`. TLA+:
+  /// `DiscardDelayedExpire`. Ceph: `MDCache::discard_delayed_expire`.
   public static Step discardDelayedExpire(Step t, Dir d) {
     return t.with(m -> m.withDelayedExpires(m.delayedExpires().remove(d)));
   }
 
-  /// A rank that was laggy looks again at a message that it put aside, in the map that has come
-  /// since. To find out whether an expire is of the instance in the map, it asks for the address of
-  /// the sender. TLA+: `AdvanceQueues`. Ceph: `MDSRank::_advance_queues`.
+  /// Handles a cache expire message that a laggy rank had put off, and whose sender has gone down
+  /// since. To check the sender's incarnation, Ceph Nautilus looks up its address, which fails an
+  /// assertion. TLA+: `AdvanceQueues`. Ceph: `MDSRank::_advance_queues`.
   public static Transition advanceQueues(Turn turn, Rank p, Input input) {
     return turn.when("Tree.settings.laggy", _ -> turn.rules().settings().laggy())
         .when("Head(net[p][r]).type = \"MCacheExpire\"", _ -> expire(input).isDefined())

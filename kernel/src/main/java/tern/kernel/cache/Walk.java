@@ -9,48 +9,48 @@ import java.util.function.Predicate;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 
-/// Walks down the part of the tree that a rank holds, no further than what is asked for: the cost
-/// is that of what is visited. The cache holds no dirfrag without the one above it, as far as a
-/// walk goes.
+/// A walk down the cached part of the directory tree, whose cost depends only on the dirfrags that
+/// it visits. It relies on the parent of each cached dirfrag being cached too.
 ///
-/// @param enter whether a dirfrag is looked at
-/// @param take whether it is then part of the result
-/// @param descend whether the walk then goes on below it
+/// @param enter whether to visit a dirfrag
+/// @param take whether to add a visited dirfrag to the result
+/// @param descend whether to continue below a visited dirfrag
 record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<Dirfrag> descend) {
-  /// A dirfrag and what inherits from it through dirfrags that are all `free`, which `d` need not
-  /// be.
+  /// Returns `d` and the dirfrags that inherit its authority through dirfrags that are all `free`.
+  /// `d` itself need not be `free`.
   static Region region(Tree tree, Mds m, Dir d, Predicate<Dirfrag> free) {
     return inheriting(tree, m, d, free).with(d, m.dirfrag(d));
   }
 
-  /// The same without the dirfrag itself.
+  /// Returns the dirfrags of [#region] without `d` itself.
   static Region inheriting(Tree tree, Mds m, Dir d, Predicate<Dirfrag> free) {
     return new Walk((_, f) -> !f.isSubtreeRoot() && free.test(f), _ -> true, _ -> true)
         .below(tree, m, d);
   }
 
-  /// The nearest subtree roots below a dirfrag.
+  /// Returns the nearest subtree roots below a dirfrag.
   static TreeSet<Dir> bounds(Tree tree, Mds m, Dir d) {
     return new Walk((_, _) -> true, Dirfrag::isSubtreeRoot, f -> !f.isSubtreeRoot())
         .below(tree, m, d)
         .names();
   }
 
-  /// The subtree roots below a dirfrag, except in and below `bounds`.
+  /// Returns the subtree roots below a dirfrag, except those at or below `bounds`.
   static TreeSet<Dir> roots(Tree tree, Mds m, Dir d, TreeSet<Dir> bounds) {
     return new Walk((x, _) -> !bounds.contains(x), Dirfrag::isSubtreeRoot, _ -> true)
         .below(tree, m, d)
         .names();
   }
 
-  /// The dirfrags at or below a dirfrag that take part in the freeze of that dirfrag.
+  /// Returns the dirfrags that belong to the freeze whose root is `d`.
   static Region members(Tree tree, Mds m, Dir d) {
     Predicate<Dirfrag> member = f -> f.freeze().equals(d);
     var below = new Walk((_, _) -> true, member, _ -> true).below(tree, m, d);
     return member.test(m.dirfrag(d)) ? below.with(d, m.dirfrag(d)) : below;
   }
 
-  /// The nearest dirfrags that inherit from a dirfrag without sharing its freeze.
+  /// Returns the nearest dirfrags that inherit the authority of `d` but do not belong to its
+  /// freeze.
   static TreeSet<Dir> outside(Tree tree, Mds m, Dir d) {
     Predicate<Dirfrag> shares = f -> f.freeze().equals(d);
     return new Walk((_, f) -> !f.isSubtreeRoot(), shares.negate(), shares)
@@ -58,7 +58,7 @@ record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<
         .names();
   }
 
-  /// What it takes below a dirfrag, in no particular order.
+  /// Returns the dirfrags that this walk takes below `d`, in no particular order.
   private Region below(Tree tree, Mds m, Dir d) {
     return CacheScan.isFaster(tree, m, d)
         ? CacheScan.below(this, m, d)

@@ -1,5 +1,5 @@
-/// Who owns what, as far as one rank knows: the tree, dirfrags, the subtree map, auth pins and
-/// freezes, replicas.
+/// A rank's metadata cache: the directory tree, dirfrags, the subtree map, auth pins, freezes and
+/// replicas.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

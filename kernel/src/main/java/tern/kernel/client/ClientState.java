@@ -12,21 +12,21 @@ import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.session.Cap;
 
-/// What a client knows.
+/// The state of one client.
 ///
 /// TLA+: `clients[c]`. Ceph: `Client`.
 ///
-/// @param sessions its sessions
-/// @param caps the caps that it has on the file in a dirfrag, by the rank that it has them from
-/// @param authCap the rank whose cap counts
-/// @param instances which instance of a rank has called on its clients
-/// @param unheard the dirfrags on which it gave its cap up, as it was told of another one too late:
-///   at an instance that is gone; it has got no new one since
-/// @param gone whether it has gone away; it does not come back
-/// @param pushes how many messages about caps it has seen in its session with each rank; empty if
-///   it never unmounts, and need not count
-/// @param unmounting whether it waits for the end of its sessions
-/// @param blacklisted whether it is barred from the cluster
+/// @param sessions the state of the client's session with each rank
+/// @param caps the client's caps on the file in each dirfrag, by the rank that issued them
+/// @param authCap for each dirfrag, the rank whose cap is the authoritative one (the auth cap)
+/// @param instances the latest incarnation of each rank that has asked the client to reconnect
+/// @param unheard the dirfrags whose cap the client gave up because it had moved to an incarnation
+///   that no longer exists, and for which no new cap has arrived
+/// @param gone whether the client has disappeared for good
+/// @param pushes how many cap messages the client has received in its session with each rank; empty
+///   in models without unmounts, which need no count
+/// @param unmounting whether the client is waiting for its sessions to close
+/// @param blacklisted whether the client is barred from the cluster
 @With(PRIVATE)
 public record ClientState(
     TreeMap<Rank, Standing> sessions,
@@ -39,7 +39,7 @@ public record ClientState(
     boolean unmounting,
     @With(PACKAGE) boolean blacklisted) {
 
-  /// One that never unmounts, and is not blacklisted.
+  /// Creates the state of a client that never unmounts and is not blacklisted.
   public ClientState(
       TreeMap<Rank, Standing> sessions,
       TreeMap<Dir, TreeMap<Rank, Held>> caps,
@@ -50,15 +50,17 @@ public record ClientState(
     this(sessions, caps, authCap, instances, unheard, gone, TreeMap.empty(), false, false);
   }
 
-  /// How its session with a rank stands.
+  /// The state of a client's session with one rank.
   public enum Standing {
-    /// It has asked for it.
+    /// The client has asked to open the session.
     OPENING,
-    /// It is open.
+    /// The session is open.
     OPEN,
-    /// The client was to open it, found no address for the rank, and has died of that.
+    /// The client failed an assertion because it found no address for the rank when opening the
+    /// session.
     NO_ADDRESS,
-    /// The client has aborted on a late import message about another cap than it has.
+    /// The client failed an assertion because a late import message named a different cap from the
+    /// one that it holds.
     OTHER_CAP;
 
     @Override
@@ -72,11 +74,11 @@ public record ClientState(
     }
   }
 
-  /// A cap as the client has it. Ceph: `Cap`.
+  /// The client's record of a cap. Ceph: `Cap`.
   ///
-  /// @param capId its number at the rank
-  /// @param seq how often the rank had sent it when it did last
-  /// @param mseq how often it had migrated then
+  /// @param capId the cap's id at the issuing rank
+  /// @param seq the sequence number of the latest message about the cap
+  /// @param mseq how often the cap had migrated at the time of that message
   public record Held(int capId, @With(PACKAGE) int seq, int mseq) {}
 
   private static ClientState gone(boolean gone) {
@@ -84,13 +86,13 @@ public record ClientState(
         TreeMap.empty(), TreeMap.empty(), TreeMap.empty(), TreeMap.empty(), TreeSet.empty(), gone);
   }
 
-  /// One that has gone away.
+  /// The state of a client that has disappeared.
   static final ClientState GONE = gone(true);
 
-  /// One without caps.
+  /// The state of a client without sessions or caps.
   public static final ClientState NEW = gone(false);
 
-  /// What it has died of, or null if it lives. TLA+: `Alive`.
+  /// Returns the assertion that the client has failed, or null. TLA+: `Alive`.
   public @Nullable Assertion assertion() {
     if (sessions.containsValue(Standing.OTHER_CAP)) {
       return Assertion.AddUpdateCapId;
@@ -98,17 +100,19 @@ public record ClientState(
     return sessions.containsValue(Standing.NO_ADDRESS) ? Assertion.OpenMdsSessionAddress : null;
   }
 
-  /// Whether it is alive and wants to stay, and may. TLA+: `IsMounted`.
+  /// Whether the client has not disappeared, is not unmounting and is not blacklisted. TLA+:
+  /// `IsMounted`.
   public boolean isMounted() {
     return !gone && !unmounting && !blacklisted;
   }
 
-  /// What is left when it has gone away. TLA+: `Disappear`.
+  /// Returns the client's state after it has disappeared. TLA+: `Disappear`.
   ClientState disappeared() {
     return GONE.withBlacklisted(blacklisted);
   }
 
-  /// The same without its cache, and waiting for the end of its sessions. TLA+: `ClientUnmount`.
+  /// Returns a copy that has dropped all caps and waits for its sessions to close. TLA+:
+  /// `ClientUnmount`.
   ClientState unmounted() {
     return withCaps(TreeMap.empty())
         .withAuthCap(TreeMap.empty())
@@ -116,22 +120,23 @@ public record ClientState(
         .withUnmounting(true);
   }
 
-  /// The same, counting the messages about caps from these ranks. TLA+: `FirstClient`.
+  /// Returns a copy that counts the cap messages from the given ranks. TLA+: `FirstClient`.
   public ClientState counting(TreeSet<Rank> ranks) {
     return withPushes(ranks.foldLeft(pushes, (all, r) -> all.put(r, 0)));
   }
 
-  /// How many messages about caps it has counted in a session. TLA+: `Pushes`.
+  /// Returns the number of cap messages counted in the session with a rank. TLA+: `Pushes`.
   int pushesOf(Rank r) {
     return pushes.getOrElse(r, 0);
   }
 
-  /// The same with another count, if it counts. TLA+: `WithPushes`.
+  /// Returns a copy with another count of cap messages from a rank, if this client counts them.
+  /// TLA+: `WithPushes`.
   ClientState withPushesOf(Rank r, int count) {
     return pushes.isEmpty() ? this : withPushes(pushes.put(r, count));
   }
 
-  /// The same as if it had not died.
+  /// Returns a copy without the record of a failed assertion.
   public ClientState revived() {
     return withSessions(
         sessions
@@ -139,71 +144,73 @@ public record ClientState(
             .mapValues(s -> s == Standing.OTHER_CAP ? Standing.OPEN : s));
   }
 
-  /// The same with sessions that it has at the start. TLA+: `FirstClient`.
+  /// Returns a copy with open sessions to the given ranks, for the initial state. TLA+:
+  /// `FirstClient`.
   public ClientState withFirstSessions(TreeSet<Rank> ranks) {
     return ranks.foldLeft(this, (k, r) -> k.with(r, Standing.OPEN));
   }
 
-  /// The same with a cap that it has at the start. TLA+: `FirstClient`.
+  /// Returns a copy with a cap and its session, for the initial state. TLA+: `FirstClient`.
   public ClientState withFirstCap(Dir d, Rank r, Cap cap) {
     return with(r, Standing.OPEN).put(d, r, new Held(cap.capId(), cap.seq(), cap.mseq()));
   }
 
-  /// Whether it has a cap from a rank. TLA+: `HasCap`.
+  /// Whether the client holds a cap in `d` from rank `r`. TLA+: `HasCap`.
   boolean has(Dir d, Rank r) {
     return caps.get(d).exists(from -> from.containsKey(r));
   }
 
-  /// A cap that it has. TLA+: `k.caps[d][r]`.
+  /// Returns the cap in `d` from rank `r`, which must exist. TLA+: `k.caps[d][r]`.
   Held cap(Dir d, Rank r) {
     return caps.get(d).get().get(r).get();
   }
 
-  /// Whether its cap from a rank is the one that counts.
+  /// Whether the cap in `d` from rank `r` is the client's auth cap.
   boolean counts(Dir d, Rank r) {
     return authCap.get(d).contains(r);
   }
 
-  /// The same with a cap. TLA+: `AddCap`.
+  /// Returns a copy with a cap added or replaced. TLA+: `AddCap`.
   ClientState put(Dir d, Rank r, Held cap) {
     var from = caps.getOrElse(d, TreeMap.empty()).put(r, cap);
     return withCaps(caps.put(d, from)).withUnheard(unheard.remove(d));
   }
 
-  /// The same without a cap that it has. TLA+: `RemoveCap`.
+  /// Returns a copy without the cap in `d` from rank `r`, which must exist. TLA+: `RemoveCap`.
   ClientState remove(Dir d, Rank r) {
     var rest = caps.get(d).get().remove(r);
     var left = withCaps(rest.isEmpty() ? caps.remove(d) : caps.put(d, rest));
     return counts(d, r) ? left.withAuthCap(authCap.remove(d)) : left;
   }
 
-  /// The same without a cap that it gives up for one at an instance that is gone.
+  /// Returns a copy without a cap that has moved to an incarnation that no longer exists.
   ClientState giveUp(Dir d, Rank r) {
     return remove(d, r).withUnheard(unheard.add(d));
   }
 
-  /// The same with another cap that counts.
+  /// Returns a copy whose auth cap in `d` is the cap from rank `r`.
   public ClientState withAuthCap(Dir d, Rank r) {
     return withAuthCap(authCap.put(d, r));
   }
 
-  /// The same with a session that stands so.
+  /// Returns a copy whose session with rank `r` is in the given state.
   ClientState with(Rank r, Standing standing) {
     return withSessions(sessions.put(r, standing));
   }
 
-  /// The numbers of the caps that it has from a rank.
+  /// Returns the ids of the client's caps from a rank.
   TreeMap<Dir, Integer> capIds(Rank r) {
     return caps.filterValues(from -> from.containsKey(r))
         .mapValues(from -> from.get(r).get().capId());
   }
 
-  /// The same with the caps from a rank counted anew. TLA+: `ClientReconnect`.
+  /// Returns a copy in which the sequence numbers of all caps from a rank are reset to 0. TLA+:
+  /// `ClientReconnect`.
   ClientState anew(Rank r) {
     return capIds(r).foldLeft(this, (k, cap) -> k.put(cap._1, r, new Held(cap._2, 0, 0)));
   }
 
-  /// The same without a session and all caps that came with it. TLA+: `Closed`.
+  /// Returns a copy without the session with a rank and its caps. TLA+: `Closed`.
   ClientState closed(Rank r) {
     var left =
         caps.filterValues(from -> from.containsKey(r))
@@ -212,12 +219,13 @@ public record ClientState(
     return left.withSessions(sessions.remove(r)).withPushesOf(r, 0);
   }
 
-  /// The same after an instance of a rank has called on it.
+  /// Returns a copy that records that a new incarnation of a rank has asked the client to
+  /// reconnect.
   ClientState called(Rank r, int instance) {
     return withInstances(instances.put(r, instance)).withPushesOf(r, 0);
   }
 
-  /// The same: a client notices nothing when an instance of a rank dies.
+  /// Returns this state unchanged, since a client does not notice when a rank crashes.
   ///
   /// @deprecated there is nothing to do
   @Deprecated
@@ -226,12 +234,14 @@ public record ClientState(
     return this;
   }
 
-  /// Whether the instance that a cap is said to be at has not called on it yet. TLA+: `Awaits`.
+  /// Whether a cap has moved to an incarnation that has not yet asked this client to reconnect.
+  /// TLA+: `Awaits`.
   boolean isToCall(Cap.Peer peer) {
     return peer.instance() > instances.getOrElse(peer.rank(), 1);
   }
 
-  /// Whether the instance that a cap is said to be at is not there any more. TLA+: `Replaced_`.
+  /// Whether the client knows of a later incarnation than the one that `peer` names. TLA+:
+  /// `Replaced_`.
   boolean isReplaced(Cap.Peer peer) {
     return instances.get(peer.rank()).exists(known -> peer.instance() < known);
   }

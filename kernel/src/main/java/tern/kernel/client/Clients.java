@@ -13,24 +13,25 @@ import tern.kernel.client.ClientState.Standing;
 import tern.kernel.client.Reaction.Say;
 import tern.kernel.session.Call;
 
-/// What a client does.
+/// The behaviour of a client.
 ///
 /// TLA+: module `Clients`. Ceph: `Client`.
 public final class Clients {
   private Clients() {}
 
-  /// What an event does at a client that knows this, if all ranks are up.
+  /// Applies an event to the client state `k`, assuming that all ranks are up.
   ///
-  /// @param call what the rank that the event names has said, or null for nothing
+  /// @param call the first message from the event's rank, or null if there is none
   public static Reaction step(
       Rules rules, ClientState k, Event.AtClient event, @Nullable Call call) {
     return step(rules, k, event, call, TreeSet.empty());
   }
 
-  /// What an event does at a client that knows this.
+  /// Applies an event to the client state `k`.
   ///
-  /// @param call what the rank that the event names has said, or null for nothing
-  /// @param down the ranks that are not up in its map, which is the monitor's
+  /// @param call the first message from the event's rank, or null if there is none
+  /// @param down the ranks that are down in the client's MDS map, which is always the monitor's
+  ///   current one
   public static Reaction step(
       Rules rules, ClientState k, Event.AtClient event, @Nullable Call call, TreeSet<Rank> down) {
     return switch (event) {
@@ -46,7 +47,7 @@ public final class Clients {
     };
   }
 
-  /// The rank has opened or closed the session, or wants to know that all has come. TLA+:
+  /// Handles a rank's message that opens or closes the session, or asks for a flush. TLA+:
   /// `ClientHandleSession`. Ceph: `Client::handle_client_session`.
   private static Reaction clientHandleSession(ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.OfSession said
@@ -54,8 +55,8 @@ public final class Clients {
         : NOTHING_SAID;
   }
 
-  /// A cap has gone to another rank, or come from one. TLA+: `ClientHandleCaps`. Ceph:
-  /// `Client::handle_caps`.
+  /// Handles a rank's message that a cap has moved to or from another rank. TLA+:
+  /// `ClientHandleCaps`. Ceph: `Client::handle_caps`.
   private static Reaction clientHandleCaps(
       Rules rules, ClientState k, Rank r, @Nullable Call call, TreeSet<Rank> down) {
     if (!(call instanceof Call.OfCap said)) {
@@ -66,9 +67,9 @@ public final class Clients {
         : take(k, x -> !x.gone(), () -> handleCaps(rules, k, r, said, down));
   }
 
-  /// Another rank speaks of an instance of which the map tells that the client is still to see: in
-  /// the seed, it speaks to the one before, and is denied when it says so to the new one. TLA+:
-  /// `Awaits`.
+  /// Whether the client must wait, under the repair `AwaitInstance`, because a cap has moved to an
+  /// incarnation that it does not know yet. In Ceph Nautilus it contacts the old incarnation
+  /// instead, and the new one then denies its reconnect. TLA+: `Awaits`.
   private static boolean awaits(Rules rules, ClientState k, Call.OfCap call) {
     return rules.repairs(Repair.AwaitInstance)
         && call instanceof Call.CapExport(_, _, _, var peer)
@@ -76,7 +77,7 @@ public final class Clients {
         && k.isToCall(peer);
   }
 
-  /// Another instance of a rank waits for it. TLA+: `ClientReconnect`. Ceph:
+  /// Reconnects to a new incarnation of a rank. TLA+: `ClientReconnect`. Ceph:
   /// `Client::send_reconnect`.
   private static Reaction clientReconnect(ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.Reconnect(var instance)
@@ -84,13 +85,14 @@ public final class Clients {
         : NOTHING_SAID;
   }
 
-  /// What is said to a client that is gone is lost. TLA+: `DropCall`.
+  /// Drops a message to a client that has disappeared. TLA+: `DropCall`.
   private static Reaction dropCall(ClientState k, @Nullable Call call) {
     return call == null ? NOTHING_SAID : take(k, ClientState::gone, () -> taken(k));
   }
 
-  /// It opens a session by itself, in models in which an import waits for that. TLA+:
-  /// `ClientConnect`. Ceph: `Client::_open_mds_session`.
+  /// Opens a session on the client's own initiative. This is enabled only in models in which an
+  /// import waits for a client to connect. TLA+: `ClientConnect`. Ceph:
+  /// `Client::_open_mds_session`.
   private static Reaction clientConnect(Rules rules, ClientState k, Rank r) {
     if (!rules.settings().injectSessionRace()) {
       return new Reaction.Disabled("Tree.settings.injectSessionRace");
@@ -109,12 +111,12 @@ public final class Clients {
                     Vector.of(new Say(r, new Call.Accept()), new Say(r, new Call.RequestOpen()))));
   }
 
-  /// It goes away without a word. TLA+: `ClientGone`.
+  /// Makes the client disappear without closing its sessions. TLA+: `ClientGone`.
   private static Reaction clientGone(ClientState k) {
     return take(k, x -> !x.gone(), () -> new Reaction.Gone(k.disappeared()));
   }
 
-  /// It asks each rank to close its session. TLA+: `ClientUnmount`. Ceph:
+  /// Asks each rank to close the client's session. TLA+: `ClientUnmount`. Ceph:
   /// `Client::_close_sessions`.
   private static Reaction clientUnmount(ClientState k) {
     var requests = k.sessions().keysIterator().toVector().map(r -> requestClose(k, r));
@@ -128,14 +130,15 @@ public final class Clients {
     return new Say(r, new Call.RequestClose(k.pushesOf(r)));
   }
 
-  /// A client that unmounts ends with its last session.
+  /// Returns the client's reaction, which is to disappear if it is unmounting and has no session
+  /// left.
   private static Reaction takenOrGone(ClientState next, Vector<Say> said) {
     return next.unmounting() && next.sessions().isEmpty()
         ? new Reaction.Gone(next.disappeared())
         : new Reaction.Taken(next, said);
   }
 
-  /// The map of the object stores lists it from now on; it need not notice. TLA+:
+  /// Adds the client to the blacklist in the OSD map. The client need not notice. TLA+:
   /// `BlacklistClient`. Ceph: `MDSRank::evict_client`.
   private static Reaction blacklistClient(ClientState k) {
     return k.blacklisted()
@@ -143,7 +146,8 @@ public final class Clients {
         : take(k, x -> !x.gone(), () -> taken(k.withBlacklisted(true)));
   }
 
-  /// Its connection breaks, and a flush is lost. TLA+: `ResetSession`. Ceph: `ms_handle_reset`.
+  /// Resets the client's connection, which loses a flush message. TLA+: `ResetSession`. Ceph:
+  /// `ms_handle_reset`.
   private static Reaction resetSession(ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.FlushMsg
         ? take(k, x -> !x.gone(), () -> say(k, r, new Call.Accept()))
@@ -155,7 +159,7 @@ public final class Clients {
   private static final Reaction NOTHING_SAID =
       new Reaction.Disabled("Head(calls[c][r].down).type \\in types");
 
-  /// What takes a message.
+  /// The part of a client's step that runs once its guards hold.
   @FunctionalInterface
   private interface Handler {
     Reaction handle();
@@ -213,8 +217,9 @@ public final class Clients {
     };
   }
 
-  /// A client that unmounts repeats its request with the new count. It has no inode left, so it
-  /// returns a cap that arrives. TLA+: `AnswerUnmounting`. Ceph: `Client::got_mds_push`.
+  /// Returns the replies of an unmounting client to a cap message. It repeats its close request
+  /// with the new message count, and releases an imported cap, since it has no inodes left. TLA+:
+  /// `AnswerUnmounting`. Ceph: `Client::got_mds_push`.
   private static Vector<Say> answerUnmounting(ClientState k, Rank r, Call.OfCap call) {
     var again = Vector.of(requestClose(k, r));
     return call instanceof Call.CapImport it
@@ -222,7 +227,8 @@ public final class Clients {
         : again;
   }
 
-  /// What a rank with no more than a replica had given goes back to it. TLA+: `GivesBack`.
+  /// Returns the release of the old cap, if an import message asks the client to give it back to
+  /// the holder of a replica. TLA+: `GivesBack`.
   private static Vector<Say> givenBack(Rules rules, ClientState k, Call.CapImport message) {
     var d = message.dir();
     var from = message.peer().rank();
@@ -233,8 +239,8 @@ public final class Clients {
     return Vector.of(new Say(from, new Call.CapRelease(d, cap.capId(), cap.seq())));
   }
 
-  /// A cap has gone to another rank, with which the client opens a session if it has none. TLA+:
-  /// `CapExport`. Ceph: `Client::handle_cap_export`.
+  /// Handles the message that a cap has moved to another rank, and opens a session with that rank
+  /// if there is none. TLA+: `CapExport`. Ceph: `Client::handle_cap_export`.
   private static Reaction capExport(
       Rules rules, ClientState k, Rank r, Call.CapExport message, TreeSet<Rank> down) {
     var d = message.dir();
@@ -258,13 +264,15 @@ public final class Clients {
         : say(moved.with(to, Standing.OPENING).remove(d, r), to, new Call.RequestOpen());
   }
 
-  /// To open a session, the client looks up the rank's address in its map without asking whether
-  /// the rank is up. TLA+: `HasNoAddress`. Ceph: `Client::_open_mds_session`.
+  /// Whether the client fails to find a rank's address. To open a session, it looks up the address
+  /// in its MDS map without checking that the rank is up. TLA+: `HasNoAddress`. Ceph:
+  /// `Client::_open_mds_session`.
   private static boolean hasNoAddress(Rules rules, Rank r, TreeSet<Rank> down) {
     return down.contains(r) && !rules.repairs(Repair.OpenWhenUp);
   }
 
-  /// The cap from the other rank, which is provisional until that has told of it.
+  /// Returns the client's state with a provisional cap from the importing rank, which that rank's
+  /// import message will confirm.
   private static ClientState moved(Rules rules, ClientState k, Rank r, Call.CapExport message) {
     var d = message.dir();
     var peer = message.peer();
@@ -279,7 +287,7 @@ public final class Clients {
     return rules.repairs(Repair.ReplaceStaleCap) ? theirs(k, r, message, known) : k;
   }
 
-  /// Whether the cap from the other rank is left over from an earlier migration.
+  /// Whether the client's cap from the importing rank is left over from an earlier migration.
   private static boolean isStale(Rules rules, ClientState k, Rank r, Call.CapExport message) {
     var peer = message.peer();
     return rules.repairs(Repair.ReplaceStaleCap)
@@ -294,8 +302,9 @@ public final class Clients {
     return k.counts(d, r) ? added.withAuthCap(d, to) : added;
   }
 
-  /// Whether the client's cap from the exporting rank is of a later instance than the one that has
-  /// left. One that the client has only reconnected is still the old one. TLA+: `OfAnother`.
+  /// Whether the client's cap from the exporting rank was issued by a later incarnation than the
+  /// one that exported it. A cap that was only reconnected still counts as the old one. TLA+:
+  /// `OfAnother`.
   private static boolean isOfAnother(Rules rules, ClientState k, Call.CapImport message) {
     var cap = k.cap(message.dir(), message.peer().rank());
     return rules.repairs(Repair.MatchCapImport)
@@ -303,7 +312,8 @@ public final class Clients {
         && (cap.seq() > 0 || cap.mseq() > 0);
   }
 
-  /// Whether the client still has the cap that has moved. TLA+: `HasExported`.
+  /// Whether the client still holds the old cap that an import message replaces. TLA+:
+  /// `HasExported`.
   private static boolean hasExported(Rules rules, ClientState k, Call.CapImport message) {
     var peer = message.peer();
     return k.has(message.dir(), peer.rank())
@@ -321,7 +331,8 @@ public final class Clients {
     return isLate(k, r, message) && k.cap(message.dir(), r).capId() != message.capId();
   }
 
-  /// A cap has come from another rank. TLA+: `CapImport`. Ceph: `Client::handle_cap_import`.
+  /// Handles the message that a cap has arrived from another rank. TLA+: `CapImport`. Ceph:
+  /// `Client::handle_cap_import`.
   private static ClientState capImport(Rules rules, ClientState k, Rank r, Call.CapImport message) {
     var d = message.dir();
     var cap =

@@ -4,20 +4,20 @@ import io.vavr.collection.Vector;
 import tern.kernel.Rank;
 import tern.kernel.session.Call;
 
-/// What an event does at a client.
+/// The outcome of an event at a client.
 public sealed interface Reaction {
-  /// The guards held: what the client knows then, and what it says, in order.
+  /// The event happened: `next` is the client's new state, and `said` holds its messages in order.
   record Taken(ClientState next, Vector<Say> said) implements Reaction {}
 
-  /// It has gone away, and what is under way to it and from it is lost.
+  /// The client has disappeared, and all messages in flight to and from it are lost.
   record Gone(ClientState next) implements Reaction {}
 
-  /// An assertion failed, and the client says nothing more; [ClientState#assertion] says which.
+  /// The client failed the assertion that [ClientState#assertion] returns, and sends nothing more.
   record Died(ClientState next) implements Reaction {}
 
-  /// A guard did not hold, so nothing happens; the text is the conjunct that failed.
+  /// The event cannot happen in this state. `guard` quotes the conjunct of the spec that is false.
   record Disabled(String guard) implements Reaction {}
 
-  /// Something said to a rank.
+  /// A message from the client to a rank.
   record Say(Rank to, Call call) {}
 }

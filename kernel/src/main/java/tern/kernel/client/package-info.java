@@ -1,4 +1,4 @@
-/// What a client does.
+/// The state and behaviour of a CephFS client.
 ///
 /// TLA+: module `Clients`. Ceph: `Client`.
 ///

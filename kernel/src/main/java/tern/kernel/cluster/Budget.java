@@ -3,34 +3,36 @@ package tern.kernel.cluster;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Event;
 
-/// How often the environment may still act; what the `Max...` bounds of a model start it with.
+/// The number of times that each kind of optional action may still happen. A model's `Max...`
+/// bounds give the initial values.
 ///
 /// TLA+: `budget`.
 ///
-/// @param exports migrations that the balancer asks for
-/// @param pins client requests that pin a dirfrag for a while
-/// @param locks client requests that hold a lock which a migration needs
-/// @param waiters remote auth-pin requests that a freeze keeps waiting
-/// @param trims replicas that are trimmed
+/// @param exports exports that the balancer asks for
+/// @param pins client requests that hold an auth pin for a while
+/// @param locks client requests that hold a lock that a migration needs
+/// @param waiters requests from other ranks that wait for a freezing subtree
+/// @param trims replicas that are dropped from a cache
 /// @param stops ranks that the monitor tells to stop
-/// @param drains passes in which a stopping rank lets subtrees go
-/// @param epochs maps that change nothing
+/// @param drains passes in which a stopping rank exports subtrees
+/// @param epochs MDS maps in which only the epoch changes
 /// @param failures ranks that fail
-/// @param standbys daemons that take over a rank that has failed
-/// @param restarts ranks that come back after they have stopped
-/// @param segments segments of a journal that begin
-/// @param queued exports that the balancer puts into a queue
-/// @param clears queues that are emptied
-/// @param resizes changes of the size from which a tree is too large
-/// @param empties directories from which clients remove all that is in them
-/// @param errors writes that fail, after which a rank is read-only
-/// @param requests requests that need a pin at another rank, or in another freeze, too
-/// @param gone clients that go away without a word
-/// @param resets connections of clients that break and lose a flush
-/// @param gathers calls of authorities for the caps on replicas
+/// @param standbys takeovers of a failed rank by a standby daemon
+/// @param restarts restarts of a rank that has stopped
+/// @param segments new journal segments
+/// @param queued exports that the balancer adds to an export queue
+/// @param clears times that an export queue is emptied
+/// @param resizes changes of the size limit of an export
+/// @param empties directories from which clients remove all entries
+/// @param errors failed writes, which make a rank read-only
+/// @param requests client requests that need a second auth pin, at another rank or in another
+///   frozen subtree
+/// @param gone clients that disappear without closing their sessions
+/// @param resets resets of a client's connection that lose a flush message
+/// @param gathers requests by an authority for the caps issued on replicas
 /// @param unmounts clients that unmount
 /// @param blacklists clients that are blacklisted
-/// @param snapshots snapshots, of which all ranks are told
+/// @param snapshots snapshots, which are announced to all ranks
 public record Budget(
     int exports,
     int pins,
@@ -57,7 +59,7 @@ public record Budget(
     int blacklists,
     int snapshots) {
 
-  /// Without unmounts, blacklisted clients and snapshots.
+  /// Creates a budget without unmounts, blacklisted clients and snapshots.
   public Budget(
       int exports,
       int pins,
@@ -86,65 +88,67 @@ public record Budget(
         0);
   }
 
-  /// What can be spent; the names are the components'.
+  /// The kinds of optional action, one for each component of [Budget].
   public enum Kind {
-    /// `exports`
+    /// The budget [Budget#exports].
     EXPORTS,
-    /// `pins`
+    /// The budget [Budget#pins].
     PINS,
-    /// `locks`
+    /// The budget [Budget#locks].
     LOCKS,
-    /// `waiters`
+    /// The budget [Budget#waiters].
     WAITERS,
-    /// `trims`
+    /// The budget [Budget#trims].
     TRIMS,
-    /// `stops`
+    /// The budget [Budget#stops].
     STOPS,
-    /// `drains`
+    /// The budget [Budget#drains].
     DRAINS,
-    /// `epochs`
+    /// The budget [Budget#epochs].
     EPOCHS,
-    /// `failures`
+    /// The budget [Budget#failures].
     FAILURES,
-    /// `standbys`
+    /// The budget [Budget#standbys].
     STANDBYS,
-    /// `restarts`
+    /// The budget [Budget#restarts].
     RESTARTS,
-    /// `segments`
+    /// The budget [Budget#segments].
     SEGMENTS,
-    /// `queued`
+    /// The budget [Budget#queued].
     QUEUED,
-    /// `clears`
+    /// The budget [Budget#clears].
     CLEARS,
-    /// `resizes`
+    /// The budget [Budget#resizes].
     RESIZES,
-    /// `empties`
+    /// The budget [Budget#empties].
     EMPTIES,
-    /// `errors`
+    /// The budget [Budget#errors].
     ERRORS,
-    /// `requests`
+    /// The budget [Budget#requests].
     REQUESTS,
-    /// `gone`
+    /// The budget [Budget#gone].
     GONE,
-    /// `resets`
+    /// The budget [Budget#resets].
     RESETS,
-    /// `gathers`
+    /// The budget [Budget#gathers].
     GATHERS,
-    /// `unmounts`
+    /// The budget [Budget#unmounts].
     UNMOUNTS,
-    /// `blacklists`
+    /// The budget [Budget#blacklists].
     BLACKLISTS,
-    /// `snapshots`
+    /// The budget [Budget#snapshots].
     SNAPSHOTS
   }
 
-  /// Nothing may be spent.
+  /// The budget that allows no optional action.
   public static final Budget NONE =
       new Budget(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-  /// What an event spends, or null for nothing. TLA+: the `Spend` of an action.
+  /// Returns the kind of budget that an event uses, or null if the event is free. TLA+: the `Spend`
+  /// of an action.
   ///
-  /// @param failing whether it is the second half of a failure, which the first has paid for
+  /// @param failing whether the event is the second half of a failure, which is free because the
+  ///   first half used the budget
   public static @Nullable Kind spentBy(Event event, boolean failing) {
     return event instanceof Event.Failing && failing ? null : spentBy(event);
   }
@@ -187,7 +191,7 @@ public record Budget(
     };
   }
 
-  /// How much is left of something.
+  /// Returns how many actions of a kind are left.
   public int left(Kind kind) {
     return switch (kind) {
       case EXPORTS -> exports;
@@ -217,17 +221,18 @@ public record Budget(
     };
   }
 
-  /// Whether something, or null for nothing, can be afforded. TLA+: the guard of `Spend`.
+  /// Whether an action of this kind is left. Always true for null, which stands for a free action.
+  /// TLA+: the guard of `Spend`.
   public boolean affords(@Nullable Kind kind) {
     return kind == null || left(kind) > 0;
   }
 
-  /// What is left after something that can be afforded. TLA+: `Spend`.
+  /// Returns the budget after one action of a kind that [#affords] allows. TLA+: `Spend`.
   public Budget after(@Nullable Kind kind) {
     return kind == null ? this : with(kind, left(kind) - 1);
   }
 
-  /// The same with another amount of something.
+  /// Returns a copy with another amount for one kind.
   public Budget with(Kind kind, int amount) {
     return new Budget(
         kind == Kind.EXPORTS ? amount : exports,

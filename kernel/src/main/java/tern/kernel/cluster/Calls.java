@@ -11,43 +11,44 @@ import tern.kernel.client.Reaction.Say;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// The connections of clients with ranks.
+/// The connections between clients and ranks.
 ///
 /// TLA+: `calls`. Ceph: `Messenger`.
 public final class Calls {
   private Calls() {}
 
-  /// A connection, each way in order. TLA+: `calls[c][r]`.
+  /// The connection between one client and one rank: a FIFO channel in each direction. TLA+:
+  /// `calls[c][r]`.
   ///
-  /// @param up what the client says
-  /// @param down what the rank says
+  /// @param up the messages in flight from the client to the rank
+  /// @param down the messages in flight from the rank to the client
   public record Line(Vector<Call> up, Vector<Call> down) {
-    /// Nothing is under way.
+    /// A connection with no message in flight.
     static final Line SILENT = new Line(Vector.empty(), Vector.empty());
 
-    /// Whether nothing is under way.
+    /// Whether no message is in flight in either direction.
     public boolean isSilent() {
       return up.isEmpty() && down.isEmpty();
     }
 
-    /// Whether the client has not heard yet of an instance that calls.
+    /// Whether a new incarnation's request to reconnect is still in flight to the client.
     boolean isCalled() {
       return down.exists(Call.Reconnect.class::isInstance);
     }
 
-    /// The same with something that the rank says. That another instance calls ends the connection
-    /// with the one before.
+    /// Returns a copy with one more message from the rank. A request to reconnect discards the
+    /// client's messages to the previous incarnation.
     Line told(Call call) {
       return new Line(call instanceof Call.Reconnect ? Vector.empty() : up, down.append(call));
     }
 
-    /// The head of what the rank says, or null.
+    /// Returns the first message from the rank, or null.
     public @Nullable Call heard() {
       return down.headOption().getOrNull();
     }
   }
 
-  /// Nobody says anything. TLA+: `Silent`.
+  /// Returns an empty connection for each pair of a client and a rank. TLA+: `Silent`.
   static TreeMap<Client, TreeMap<Rank, Line>> silent(Shape shape) {
     var silence = silence(shape.allRanks().toVector());
     return shape.clients().mapValues(_ -> silence);
@@ -57,7 +58,7 @@ public final class Calls {
     return ranks.foldLeft(TreeMap.empty(), (lines, r) -> lines.put(r, Line.SILENT));
   }
 
-  /// A connection.
+  /// Returns the connection between a client and a rank.
   public static Line line(TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Rank r) {
     return calls.get(c).get().get(r).get();
   }
@@ -67,22 +68,23 @@ public final class Calls {
     return calls.put(c, calls.get(c).get().put(r, line));
   }
 
-  /// The same without the head of what a client says.
+  /// Returns the connections without the first message from client `c` to rank `r`.
   static TreeMap<Client, TreeMap<Rank, Line>> takeUp(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Rank r) {
     var line = line(calls, c, r);
     return put(calls, c, r, new Line(line.up().tail(), line.down()));
   }
 
-  /// The same without the head of what a rank says. TLA+: `Take`.
+  /// Returns the connections without the first message from rank `r` to client `c`. TLA+: `Take`.
   static TreeMap<Client, TreeMap<Rank, Line>> takeDown(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Rank r) {
     var line = line(calls, c, r);
     return put(calls, c, r, new Line(line.up(), line.down().tail()));
   }
 
-  /// The same with what a client says. One that has not heard of the instance that calls speaks to
-  /// the one before, and nobody hears that. TLA+: `Speak`.
+  /// Returns the connections with a client's messages appended. A message is lost if the client has
+  /// yet to receive the rank's request to reconnect, since it goes to the old incarnation. TLA+:
+  /// `Speak`.
   static TreeMap<Client, TreeMap<Rank, Line>> say(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Vector<Say> said) {
     return said.foldLeft(
@@ -95,13 +97,13 @@ public final class Calls {
         });
   }
 
-  /// The same with nothing under way to a client or from it.
+  /// Returns the connections without any message to or from a client.
   static TreeMap<Client, TreeMap<Rank, Line>> hangUp(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Client c) {
     return calls.put(c, silence(calls.get(c).get().keySet().toVector()));
   }
 
-  /// The same with what a rank's step says. TLA+: `Say`, `LoseCalls`.
+  /// Returns the connections after the effects of a step of rank `r`. TLA+: `Say`, `LoseCalls`.
   static TreeMap<Client, TreeMap<Rank, Line>> post(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Rank r, Seq<Effect> effects) {
     return effects.foldLeft(

@@ -23,17 +23,17 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// Everything there is, as one value; its components are the spec's variables.
+/// The state of the whole system. Its components are the spec's variables.
 ///
 /// TLA+: `vars`.
 ///
-/// @param mds what each rank knows
-/// @param net the messages under way from one rank to another, in order
-/// @param maps the maps that the monitor has published and a rank has not seen
-/// @param monitor the current map, and the states that ranks have asked for
-/// @param clients what each client knows
-/// @param calls what is under way on the connections of clients with ranks
-/// @param budget how often the environment may still act
+/// @param mds the state of each rank
+/// @param net the messages in flight, by sender and receiver, in FIFO order
+/// @param maps for each rank, the published MDS maps that it has not received yet
+/// @param monitor the current MDS map, and the states that ranks have asked for
+/// @param clients the state of each client
+/// @param calls the messages in flight between clients and ranks
+/// @param budget how often each optional action may still happen
 public record Cluster(
     TreeMap<Rank, Mds> mds,
     TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net,
@@ -43,36 +43,36 @@ public record Cluster(
     TreeMap<Client, TreeMap<Rank, Calls.Line>> calls,
     Budget budget) {
 
-  /// What an event does to a cluster.
+  /// The outcome of an event in a cluster.
   public sealed interface Outcome {
-    /// The guards held.
+    /// The event happened and led to the state `next`.
     record Happened(Cluster next) implements Outcome {}
 
-    /// A guard did not hold; the text is the conjunct that failed.
+    /// The event cannot happen in this state. `guard` quotes the conjunct of the spec that is
+    /// false.
     record Disabled(String guard) implements Outcome {}
   }
 
-  /// The start of a model. TLA+: `Init`.
+  /// Returns the initial state of a model. TLA+: `Init`.
   public static Cluster initial(Model model) {
     return Start.cluster(model);
   }
 
-  /// No rank and no client has reached an assertion. TLA+: `Alive`.
+  /// Whether no rank and no client has failed an assertion. TLA+: `Alive`.
   public boolean isAlive() {
     return mds.forAll(m -> m._2.assertion() == null)
         && clients.forAll(k -> k._2.assertion() == null);
   }
 
-  /// An event that can happen, and the cluster after it.
+  /// An enabled event, and the state that it leads to.
   public record Step(Event event, Cluster next) {}
 
-  /// The events that can happen, in the order of the ranks. TLA+: `ENABLED` of each disjunct of
-  /// `Next`.
+  /// Returns the enabled events, ordered by rank. TLA+: `ENABLED` of each disjunct of `Next`.
   public Vector<Event> enabled(Model model) {
     return steps(model).map(Step::event);
   }
 
-  /// The same with what they do. TLA+: `Next`.
+  /// Returns the enabled events, each with the state that it leads to. TLA+: `Next`.
   public Vector<Step> steps(Model model) {
     return isAlive()
         ? Enabled.candidates(model.rules(), this).flatMap(event -> step(model, event))
@@ -86,12 +86,13 @@ public record Cluster(
     };
   }
 
-  /// What an event does. TLA+: the action of the event's name.
+  /// Applies an event to this state. TLA+: the action of the event's name.
   public Outcome apply(Model model, Event event) {
     return isAlive() ? applyAlive(model, event) : new Outcome.Disabled("Alive");
   }
 
-  /// The same in a cluster that is known to be alive, without a look at every rank and client.
+  /// Applies an event to a state for which [#isAlive] is known to hold. This saves a check of every
+  /// rank and client.
   public Outcome applyAlive(Model model, Event event) {
     if (!affords(event)) {
       return new Outcome.Disabled("Spend(\"" + spentBy(event) + "\")");
@@ -108,7 +109,7 @@ public record Cluster(
     return budget.affords(spentBy(event));
   }
 
-  /// The assertion that the node of an event has reached, or null.
+  /// Returns the assertion that the event's rank or client has failed, or null.
   public @Nullable Assertion assertionAt(Event event) {
     return switch (event) {
       case Event.AtRank at -> mds.get(at.r()).get().assertion();
@@ -117,12 +118,13 @@ public record Cluster(
     };
   }
 
-  /// What an event spends here, or null for nothing. TLA+: the `Spend` of an action.
+  /// Returns the kind of budget that an event uses in this state, or null if it is free. TLA+: the
+  /// `Spend` of an action.
   private @Nullable Kind spentBy(Event event) {
     return Budget.spentBy(event, isFailing(event));
   }
 
-  /// Whether an event that can happen must happen in time. TLA+: `Owing`.
+  /// Whether an enabled event must happen eventually, rather than being optional. TLA+: `Owing`.
   public boolean isOwed(Event event) {
     return Enabled.isOwed(event, isFailing(event));
   }
@@ -131,12 +133,14 @@ public record Cluster(
     return event instanceof Event.Failing half && isFailing(half.r());
   }
 
-  /// Whether one half of a rank's failure has happened.
+  /// Whether one half of a rank's failure has happened: it has crashed, or the monitor has marked
+  /// it as failed.
   private boolean isFailing(Rank r) {
     return mds.get(r).get().halted() || monitor.map().stateOf(r) == MdsMap.State.FAILED;
   }
 
-  /// Whether every rank has its instance, and none has failed or recovers. TLA+: `Whole`.
+  /// Whether every rank is running or has stopped, and none has failed or is recovering. TLA+:
+  /// `Whole`.
   public boolean isWhole() {
     return !monitor.map().isDegraded()
         && instances()
@@ -144,12 +148,12 @@ public record Cluster(
             .forAll(instance -> instance == Instance.RUNS || instance == Instance.STOPPED);
   }
 
-  /// The clients that are blacklisted, whether or not a rank knows it.
+  /// Returns the blacklisted clients, whether or not any rank knows of them.
   public TreeSet<Client> blacklisted() {
     return clients.foldLeft(TreeSet.empty(), (all, k) -> k._2.blacklisted() ? all.add(k._1) : all);
   }
 
-  /// How the instance of each rank stands.
+  /// Returns the status of each rank's daemon.
   public TreeMap<Rank, Instance> instances() {
     return mds.mapValues(m -> Instance.of(m, monitor.map()));
   }
@@ -166,7 +170,7 @@ public record Cluster(
     };
   }
 
-  /// What a rank is given with an event.
+  /// Returns the input that a rank receives with an event in this state.
   public Input input(Event.AtRank event) {
     return switch (event) {
       case Event.Delivery delivery ->
@@ -199,7 +203,8 @@ public record Cluster(
     return maps.get(r).get();
   }
 
-  /// The message or the maps are gone, what is owed is done, what is spent is spent. TLA+: `Apply`.
+  /// Returns the state after a rank's step: consumes the event's input, performs the effects and
+  /// charges the budget. TLA+: `Apply`.
   public Cluster after(Event.AtRank event, Mds next, Vector<Effect> effects) {
     var r = event.r();
     var left = event instanceof Event.Delivery delivery ? Network.take(net, delivery.p(), r) : net;
@@ -213,7 +218,7 @@ public record Cluster(
         budget.after(spentBy(event)));
   }
 
-  /// The connections without what a rank has heard.
+  /// Returns the connections without the client's message that the event has consumed, if any.
   private TreeMap<Client, TreeMap<Rank, Calls.Line>> heard(Event.AtRank event) {
     return event instanceof Event.Hearing hearing && !clients.get(hearing.c()).get().gone()
         ? Calls.takeUp(calls, hearing.c(), hearing.r())
@@ -224,7 +229,7 @@ public record Cluster(
     var c = event.c();
     var call = event instanceof Event.Listening at ? Calls.line(calls, c, at.r()).heard() : null;
     var k = clients.get(c).get();
-    // Only the export of a cap makes a client look for a rank.
+    // Only the export of a cap makes a client look up a rank, so other events skip this scan.
     var down = call instanceof Call.CapExport ? monitor.map().down() : TreeSet.<Rank>empty();
     return switch (Clients.step(model.rules(), k, event, call, down)) {
       case Reaction.Disabled(var guard) -> new Outcome.Disabled(guard);

@@ -19,14 +19,15 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// What may happen next: few events that include every enabled one, found from what a cluster has
-/// at hand and not by trying every dirfrag. Whether one can happen is for the step to say.
+/// Lists candidate events for a state: a small superset of the enabled events, derived from queues,
+/// channels and caches rather than by trying every parameter. Only applying a candidate shows
+/// whether it is enabled.
 ///
 /// TLA+: the domains of the quantifiers in `Next`.
 public final class Enabled {
   private Enabled() {}
 
-  /// The events that a cluster may have enabled.
+  /// Returns the candidate events of the whole cluster.
   static Vector<Event> candidates(Rules rules, Cluster cluster) {
     Vector<Event> all = Vector.empty();
     for (var m : cluster.mds().values()) {
@@ -52,9 +53,9 @@ public final class Enabled {
     return all.appendAll(monitor(cluster.monitor(), cluster.instances(), cluster.budget()));
   }
 
-  /// Whether an event that can happen must happen in time. TLA+: `Owing`.
+  /// Whether an enabled event must happen eventually, rather than being optional. TLA+: `Owing`.
   ///
-  /// @param failing whether one half of the failure that it is part of has happened
+  /// @param failing whether the event belongs to a failure whose other half has already happened
   public static boolean isOwed(Event event, boolean failing) {
     return switch (event) {
       case Event.Environment _,
@@ -68,17 +69,18 @@ public final class Enabled {
     };
   }
 
-  /// What a rank owes without anything from outside.
+  /// Returns the candidate events that a rank performs on its own: [#tasks] and [#timeouts].
   public static Vector<Event.AtRank> protocol(Mds m) {
     return tasks(m).appendAll(timeouts(m));
   }
 
-  /// The part of it that ends sessions.
+  /// Returns the candidate events in which a rank times out a client's session.
   public static Vector<Event.AtRank> timeouts(Mds m) {
     return m.sessionMap().sessions().keysIterator().toVector().flatMap(c -> idle(m.rank(), c));
   }
 
-  /// The rest of it.
+  /// Returns the candidate events in which a rank continues its own work, such as a queued
+  /// continuation, a journal write or its shutdown.
   public static Vector<Event.AtRank> tasks(Mds m) {
     var r = m.rank();
     return m.contexts()
@@ -103,7 +105,7 @@ public final class Enabled {
         new Event.ReconnectTick(r, c));
   }
 
-  /// What a rank has yet to learn of the clients that are blacklisted.
+  /// Returns an event for each blacklisted client that the rank does not know of yet.
   public static Vector<Event.AtRank> blacklistings(Mds m, TreeSet<Client> blacklisted) {
     return blacklisted
         .diff(m.sessionMap().blacklist())
@@ -111,7 +113,7 @@ public final class Enabled {
         .map(c -> new Event.ApplyBlacklist(m.rank(), c));
   }
 
-  /// What runs a context that is at the head of its queue.
+  /// Returns the event that runs a continuation at the head of a rank's queue.
   public static Event.AtRank run(Rank r, Context context) {
     return switch (context) {
       case Context.DispatchExportDir _ -> new Event.DispatchExportDir(r);
@@ -127,7 +129,7 @@ public final class Enabled {
     };
   }
 
-  /// What completes an entry that is at the head of the journal.
+  /// Returns the event that completes a rank's oldest pending journal entry.
   public static Event.AtRank complete(Rank r, Entry entry) {
     return switch (entry) {
       case Entry.ExportGo _ -> new Event.ExportGoSynced(r);
@@ -150,7 +152,7 @@ public final class Enabled {
         .append(new Event.ShutdownPass(r));
   }
 
-  /// What can become of the message at the head of the channel from `p`.
+  /// Returns the candidate events that consume `head`, the first message from rank `p` to rank `r`.
   public static Vector<Event.Delivery> deliveries(Rank r, Rank p, Message head) {
     Vector<Event.Delivery> all = Vector.of(handle(r, p, head), new Event.DropStale(r, p));
     return switch (head) {
@@ -194,8 +196,8 @@ public final class Enabled {
     };
   }
 
-  /// What a rank can do with the head of what each client says; the end of a session's time is
-  /// among what it owes anyway.
+  /// Returns the candidate events that consume the first message from each client to rank `r`. It
+  /// omits the reconnect time-outs that [#timeouts] already lists.
   public static Vector<Event.AtRank> hearings(Cluster cluster, Rank r) {
     var sessions = cluster.mds().get(r).get().sessionMap().sessions();
     return cluster
@@ -206,7 +208,7 @@ public final class Enabled {
         .reject(e -> e instanceof Event.ReconnectTick tick && sessions.containsKey(tick.c()));
   }
 
-  /// What takes something that a client says.
+  /// Returns the event that consumes a message from a client.
   public static Event.AtRank hear(Rank r, Client c, Call call) {
     return switch (call) {
       case Call.Accept _ -> new Event.HandleAccept(r, c);
@@ -220,7 +222,7 @@ public final class Enabled {
     };
   }
 
-  /// What a client may do by itself.
+  /// Returns the optional events that a client may start within the budget.
   public static Vector<Event.AtClient> wishes(Rules rules, Client c, Budget budget) {
     var ranks = rules.firstMap().state().keySet().toVector();
     Vector<Event.AtClient> all =
@@ -236,7 +238,7 @@ public final class Enabled {
     return budget.blacklists() > 0 ? all.append(new Event.BlacklistClient(c)) : all;
   }
 
-  /// What clients can do.
+  /// Returns the candidate events of all clients.
   public static Vector<Event.AtClient> clients(Rules rules, Cluster cluster) {
     return cluster
         .calls()
@@ -251,7 +253,7 @@ public final class Enabled {
                         .flatMap(line -> listen(lines._1, line._1, cluster.budget()))));
   }
 
-  /// What can become of something that a rank says to a client.
+  /// Returns the candidate events that consume a message from rank `r` to client `c`.
   public static Vector<Event.AtClient> listen(Client c, Rank r, Budget budget) {
     Vector<Event.AtClient> all =
         Vector.of(
@@ -262,27 +264,27 @@ public final class Enabled {
     return budget.resets() > 0 ? all.append(new Event.ResetSession(c, r)) : all;
   }
 
-  /// Which of the maps before a rank it can see next.
+  /// Returns one event for each of a rank's `unseen` pending MDS maps.
   public static Vector<Event.Seeing> maps(Mds m, int unseen) {
     return Vector.rangeClosed(1, unseen).map(k -> map(m, k));
   }
 
-  /// What the `k`-th of the maps before a rank can bring about.
+  /// Returns the event in which a rank receives the `k`-th of its pending MDS maps.
   public static Event.Seeing map(Mds m, int k) {
     return Instance.of(m) == Instance.RUNS
         ? new Event.HandleMdsMap(m.rank(), k)
         : new Event.BootStart(m.rank(), k);
   }
 
-  /// The end of a rank's instance, if it runs.
+  /// Returns the event in which a rank crashes, if it is running and may fail.
   ///
-  /// @param standing what the monitor's map says of it
+  /// @param standing the rank's state in the monitor's map
   public static Vector<Event.AtRank> halt(Mds m, MdsMap.State standing, Budget budget) {
     boolean may = standing == MdsMap.State.FAILED || budget.failures() > 0;
     return may && !m.halted() ? Vector.of(new Event.Halt(m.rank())) : Vector.empty();
   }
 
-  /// What the environment may do at a rank.
+  /// Returns the optional events that may happen at a rank within the budget.
   public static Vector<Event.AtRank> environment(Rules rules, Mds m, Budget budget) {
     var r = m.rank();
     if (m.halted()) {
@@ -357,9 +359,9 @@ public final class Enabled {
         new Event.BeginRequest(r, q.dir(), q.want()), new Event.WaitWithPin(r, q.dir(), q.want()));
   }
 
-  /// What the monitor may do.
+  /// Returns the candidate events of the monitor.
   ///
-  /// @param instances how the instance of each rank stands
+  /// @param instances the status of each rank's daemon
   public static Vector<Event.AtMonitor> monitor(
       Monitor monitor, TreeMap<Rank, Instance> instances, Budget budget) {
     var ranks = monitor.map().state().keySet().toVector();

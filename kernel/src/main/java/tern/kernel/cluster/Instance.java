@@ -3,24 +3,25 @@ package tern.kernel.cluster;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 
-/// How a rank's instance stands, as far as it matters to the monitor.
+/// The status of a rank's daemon, as far as the monitor's actions depend on it.
 public enum Instance {
-  /// It runs.
+  /// The daemon is running.
   RUNS,
-  /// It has seen that it has stopped. TLA+: `State(mds[r]) = "stopped"`.
+  /// The daemon has received an MDS map that marks it as stopped. TLA+: `State(mds[r]) =
+  /// "stopped"`.
   STOPPED,
-  /// It has ended. TLA+: `mds[r].halted`.
+  /// The daemon has crashed. TLA+: `mds[r].halted`.
   HALTED,
-  /// The map speaks of one that has not begun. TLA+: `mds[r].incarnation <
+  /// The monitor's map names an incarnation that has not started yet. TLA+: `mds[r].incarnation <
   /// monitor.map.incarnation[r]`.
   UNBOOTED;
 
-  /// How it stands while the monitor has this map.
+  /// Returns the status of a rank's daemon, given the monitor's current map.
   public static Instance of(Mds m, MdsMap map) {
     return m.incarnation() < map.incarnationOf(m.rank()) ? UNBOOTED : of(m);
   }
 
-  /// How the instance that there is, or was, stands.
+  /// Returns the status of the latest daemon that has started for a rank.
   public static Instance of(Mds m) {
     if (m.halted()) {
       return HALTED;

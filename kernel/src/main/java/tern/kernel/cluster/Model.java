@@ -6,21 +6,22 @@ import tern.kernel.Repair;
 import tern.kernel.Rules;
 import tern.kernel.cache.Tree;
 
-/// All constants of a model.
+/// The constants of a model: one bounded configuration of the protocol.
 ///
-/// TLA+: what a model can set in module `State`; `bounds` has what is named `Max...`.
+/// TLA+: the constants of module `State`, of which `bounds` holds those named `Max...`.
 ///
-/// @param shape the tree, placement and wishes; the spec has its name
-/// @param bounds how often the environment may act
-/// @param rules what follows from them for a step of a rank, with the repairs
+/// @param shape the directory tree, its initial placement and the possible exports; the spec refers
+///   to it by name
+/// @param bounds how often each optional action may happen
+/// @param rules the constants that a rank's step needs, including the repairs
 public record Model(Shape shape, Budget bounds, Rules rules) {
 
-  /// The model with these constants, in which nobody is killed.
+  /// Creates a model without kill points.
   public static Model of(Shape shape, Budget bounds, TreeSet<Repair> repairs) {
     return of(shape, TreeSet.empty(), bounds, repairs);
   }
 
-  /// The model with these constants.
+  /// Creates a model, and derives its [Rules].
   public static Model of(
       Shape shape, TreeSet<KillPoint> kills, Budget bounds, TreeSet<Repair> repairs) {
     var rules =
@@ -39,27 +40,27 @@ public record Model(Shape shape, Budget bounds, Rules rules) {
     return new Model(shape, bounds, rules);
   }
 
-  /// The same with other bounds.
+  /// Returns a copy with other bounds.
   public Model within(Budget other) {
     return of(shape, kills(), other, repairs());
   }
 
-  /// The same with other repairs in force.
+  /// Returns a copy with other repairs enabled.
   public Model repairedBy(TreeSet<Repair> other) {
     return of(shape, kills(), bounds, other);
   }
 
-  /// The same with other points at which ranks die.
+  /// Returns a copy with other kill points.
   public Model killingAt(TreeSet<KillPoint> other) {
     return of(shape, other, bounds, repairs());
   }
 
-  /// Where a rank dies that comes by. TLA+: `KillExportAt`, `KillImportAt`.
+  /// Returns the kill points at which a rank crashes. TLA+: `KillExportAt`, `KillImportAt`.
   public TreeSet<KillPoint> kills() {
     return rules.kills();
   }
 
-  /// The repairs in force. TLA+: `Repairs`.
+  /// Returns the enabled repairs. TLA+: `Repairs`.
   public TreeSet<Repair> repairs() {
     return rules.repairs();
   }

@@ -7,41 +7,42 @@ import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 
-/// The monitor: the current map, and what ranks have asked for.
+/// The state of the Ceph monitor, which publishes the MDS maps.
 ///
 /// TLA+: `monitor`. Ceph: `MDSMonitor`.
 ///
-/// @param map the current map
-/// @param asked the state that a rank has asked for, where one has
+/// @param map the current MDS map
+/// @param asked the states that ranks have asked for and not yet been given
 public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
-  /// What an event does at the monitor.
+  /// The outcome of an event at the monitor.
   public sealed interface Publication {
-    /// The guards held.
+    /// The event happened, and the monitor published a new map.
     ///
-    /// @param next the monitor with the next map
-    /// @param readers the ranks that the map goes to
+    /// @param next the monitor's new state
+    /// @param readers the ranks to which the map is sent
     record Published(Monitor next, TreeSet<Rank> readers) implements Publication {}
 
-    /// A guard did not hold; the text is the conjunct that failed.
+    /// The event cannot happen in this state. `guard` quotes the conjunct of the spec that is
+    /// false.
     record Disabled(String guard) implements Publication {}
   }
 
-  /// Notes that a rank asks for a state.
+  /// Returns a copy that records a rank's request for a state.
   public Monitor ask(Rank r, State wanted) {
     return new Monitor(map, asked.put(r, wanted));
   }
 
-  /// What an event does here with no repair in force.
+  /// Applies an event to the monitor, with no repair enabled.
   ///
-  /// @param instances how the instance of each rank stands
+  /// @param instances the status of each rank's daemon
   public Publication step(Event.AtMonitor event, TreeMap<Rank, Instance> instances) {
     return step(event, instances, false);
   }
 
-  /// What an event does here.
+  /// Applies an event to the monitor.
   ///
-  /// @param instances how the instance of each rank stands
-  /// @param holdsStarting whether the repair `HoldStarting` is in force
+  /// @param instances the status of each rank's daemon
+  /// @param holdsStarting whether the repair `HoldStarting` is enabled
   public Publication step(
       Event.AtMonitor event, TreeMap<Rank, Instance> instances, boolean holdsStarting) {
     return switch (event) {
@@ -56,8 +57,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     };
   }
 
-  /// The rank has asked to be let go; from this map on it is not up. One that recovers has nothing
-  /// left, either, if the instance before it had asked. TLA+: `PublishStopped`.
+  /// Marks a rank as stopped, at its own request. A rank in rejoin can also ask, if its previous
+  /// incarnation had asked and so left it nothing. TLA+: `PublishStopped`.
   private Publication publishStopped(Rank r) {
     var now = map.stateOf(r);
     boolean may =
@@ -65,9 +66,9 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return may ? publish(map.withState(r, State.STOPPED)) : new Publication.Disabled("MayStop(r)");
   }
 
-  /// A standby takes over a rank whose instance has ended. Steps of one that runs on after that
-  /// would commute with all that the new one does: who still talks to it does not know the map yet.
-  /// TLA+: `PublishReplay`.
+  /// Assigns a failed rank to a standby daemon, once the old daemon has halted. This loses no
+  /// behaviour: later steps of the old daemon would commute with all steps of the new one, since
+  /// only ranks without the new map still talk to the old daemon. TLA+: `PublishReplay`.
   private Publication publishReplay(Rank r, Instance instance) {
     if (map.stateOf(r) != State.FAILED) {
       return new Publication.Disabled("monitor.map.state[r] = \"failed\"");
@@ -77,8 +78,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : new Publication.Disabled("mds[r].halted");
   }
 
-  /// The rank's beacon asks for the state after its own. One that is alone does not resolve. TLA+:
-  /// `PublishWanted`.
+  /// Moves a rank to the next state of recovery or start-up, as its beacon has asked. A rank that
+  /// recovers alone skips resolve. TLA+: `PublishWanted`.
   private Publication publishWanted(Rank r, boolean holdsStarting) {
     var wanted = asked.get(r).getOrElse(State.STOPPED);
     boolean held = holdsStarting && map.stateOf(r) == State.STARTING && map.isDegraded();
@@ -98,9 +99,9 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     };
   }
 
-  /// A rank has not been heard of for long: from this map on it is not up. An instance that runs on
-  /// is not told: it ends when it sees such a map. One that has not begun would be no different
-  /// from one that fails in replay. TLA+: `PublishFailed`.
+  /// Marks a rank as failed, as after missed beacons. A daemon that is still running is not sent
+  /// the map, since it would only exit on seeing it. A daemon that has not started cannot fail,
+  /// since that would be no different from a failure in replay. TLA+: `PublishFailed`.
   private Publication publishFailed(Rank r, Instance instance) {
     if (!map.isUp(r)) {
       return new Publication.Disabled("Member(r)");
@@ -110,8 +111,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : published(map.withState(r, State.FAILED), map.up().remove(r));
   }
 
-  /// There are more ranks than there should be: the highest one is to stop, one at a time, and none
-  /// while one has failed or recovers. TLA+: `PublishStopping`.
+  /// Tells the highest rank to stop, as when the cluster shrinks. Ranks stop one at a time, and not
+  /// while any rank has failed or is recovering. TLA+: `PublishStopping`.
   private Publication publishStopping(Rank r) {
     if (r.equals(Rank.ROOT)) {
       return new Publication.Disabled("r # RootRank");
@@ -130,9 +131,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
                 + " \\/ (q < r /\\ map.state[q] = \"active\")");
   }
 
-  /// There are fewer ranks than there should be: the number of one that has stopped is used again,
-  /// by an instance that has nothing; not while one stops, has failed or recovers. TLA+:
-  /// `PublishStarting`.
+  /// Starts a stopped rank again with an empty daemon, as when the cluster grows. This waits while
+  /// any rank is stopping, has failed or is recovering. TLA+: `PublishStarting`.
   private Publication publishStarting(Rank r, Instance instance) {
     if (map.stateOf(r) != State.STOPPED) {
       return new Publication.Disabled("map.state[r] = \"stopped\"");
@@ -146,8 +146,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : new Publication.Disabled("mds[r].halted \\/ State(mds[r]) = \"stopped\"");
   }
 
-  /// A rank reports on its ticks that it sends load to another, which so becomes an export target
-  /// in time. TLA+: `PublishTarget`.
+  /// Adds `p` to the export targets of `r`. In Ceph this follows from the periodic reports in which
+  /// `r` names the ranks that it sends load to. TLA+: `PublishTarget`.
   private Publication publishTarget(Rank r, Rank p) {
     if (r.equals(p)) {
       return new Publication.Disabled("r # p");
@@ -160,20 +160,20 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : new Publication.Disabled("monitor.map.state[r] \\in Serving");
   }
 
-  /// The map goes to every rank that was up until now, also to the one that it stops. TLA+:
-  /// `Publish`.
+  /// Publishes a map to every rank that was up until now, including a rank that the map marks as
+  /// stopped. TLA+: `Publish`.
   private Publication publish(MdsMap changed) {
     return published(changed, map.up());
   }
 
-  /// The map also goes to the rank at which an instance is to begin.
+  /// Publishes a map with a new incarnation of `r`, to all ranks that are up in it.
   private Publication begin(Rank r, State state) {
     var changed = map.withInstance(r, state);
     return published(changed, changed.up());
   }
 
-  /// What a rank has asked for is forgotten when its state changes, and what the instance of one
-  /// that has failed asks for. TLA+: `PublishTo`.
+  /// Publishes a map with the next epoch. Drops the request of each rank whose state has changed or
+  /// that has failed. TLA+: `PublishTo`.
   private Publication published(MdsMap changed, TreeSet<Rank> readers) {
     return new Publication.Published(
         new Monitor(

@@ -8,32 +8,33 @@ import tern.kernel.Effect;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 
-/// The channels between ranks: for each pair the messages under way, in order.
+/// The channels between ranks: one FIFO queue of messages in flight for each sender and receiver.
 ///
 /// TLA+: `net`; module `Network`. Ceph: `Messenger`.
 public final class Network {
   private Network() {}
 
-  /// Nothing is under way.
+  /// Returns a network with no message in flight.
   public static TreeMap<Rank, TreeMap<Rank, Vector<Message>>> idle(TreeSet<Rank> ranks) {
     TreeMap<Rank, Vector<Message>> empty =
         ranks.foldLeft(TreeMap.empty(), (row, q) -> row.put(q, Vector.empty()));
     return ranks.foldLeft(TreeMap.empty(), (net, p) -> net.put(p, empty));
   }
 
-  /// The messages under way from one rank to another. TLA+: `net[p][r]`.
+  /// Returns the messages in flight from rank `p` to rank `r`. TLA+: `net[p][r]`.
   public static Vector<Message> channel(
       TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net, Rank p, Rank r) {
     return net.get(p).get().get(r).get();
   }
 
-  /// The same without the head of a channel. TLA+: `[net EXCEPT ![p][r] = Tail(@)]`.
+  /// Returns the network without the first message from `p` to `r`. TLA+: `[net EXCEPT ![p][r] =
+  /// Tail(@)]`.
   public static TreeMap<Rank, TreeMap<Rank, Vector<Message>>> take(
       TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net, Rank p, Rank r) {
     return put(net, p, r, channel(net, p, r).tail());
   }
 
-  /// The same with what a rank's step sends. TLA+: `Post`.
+  /// Returns the network after the effects of a step of rank `from`. TLA+: `Post`.
   public static TreeMap<Rank, TreeMap<Rank, Vector<Message>>> post(
       TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net, Rank from, Seq<Effect> effects) {
     return effects.foldLeft(
@@ -47,7 +48,8 @@ public final class Network {
             });
   }
 
-  /// The same with nothing under way to a rank. TLA+: `[net EXCEPT ![p][r] = <<>>]` for all p.
+  /// Returns the network without any message to rank `r`. TLA+: `[net EXCEPT ![p][r] = <<>>]` for
+  /// all p.
   private static TreeMap<Rank, TreeMap<Rank, Vector<Message>>> lose(
       TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net, Rank r) {
     return net.mapValues(row -> row.put(r, Vector.empty()));

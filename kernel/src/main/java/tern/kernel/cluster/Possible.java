@@ -8,21 +8,21 @@ import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Shape.Sizing;
 
-/// Refuses what no shape can be: an [IllegalArgumentException] says what, and of which dirfrag or
-/// rank.
+/// Validates the parts of a [Shape]. Each check throws an [IllegalArgumentException] that names the
+/// offending dirfrag or rank.
 ///
-/// @param ranks how many ranks there are
-/// @param parent each dirfrag's containing dirfrag
+/// @param ranks the number of ranks
+/// @param parent the parent of each dirfrag
 record Possible(int ranks, TreeMap<Dir, Dir> parent) {
-  /// Takes the tree on trust until [#requireTree].
+  /// Checks the number of ranks. The tree is checked separately, by [#requireTree].
   Possible {
     require(ranks > 0, "there must be a rank, not " + ranks + " of them");
   }
 
-  /// Everything is in the root, at some depth.
+  /// Checks that every dirfrag is a descendant of the root.
   void requireTree() {
     require(parent.containsKey(Dir.ROOT), "there is no " + Dir.ROOT);
-    // Siblings mostly follow each other, and what holds of one's parent holds of the next one's.
+    // Siblings are usually adjacent in name order, so only the first of each run is checked.
     var eldest =
         parent
             .foldLeft(
@@ -41,7 +41,7 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
             link._1 + " cannot be in \"" + link._2 + "\": there is no such directory");
       }
     }
-    // Every cycle has a parent that does not come before its child.
+    // A cycle needs a parent that does not sort before its child, so most trees skip this search.
     if (parent.exists(link -> link._2.compareTo(link._1) >= 0)) {
       parent.forEach((d, _) -> require(isUnderRoot(d), d + " is in itself"));
     }
@@ -55,7 +55,7 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
     return above.equals(Dir.ROOT);
   }
 
-  /// The root has an owner, and so everything in it.
+  /// Checks that the root has an owner, and that `owner` names only existing dirfrags and ranks.
   void requireOwners(TreeMap<Dir, Rank> owner) {
     require(owner.containsKey(Dir.ROOT), Dir.ROOT + " has no owner");
     owner.forEach((d, r) -> {
@@ -82,14 +82,14 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
         "rank " + r + " is " + what + ", but there are " + ranks);
   }
 
-  /// From a rank to another.
+  /// Checks that both ranks exist and are different.
   void requireLink(Rank from, Rank to, String what) {
     requireRank(from, "the one that " + what);
     requireRank(to, "the one to which another " + what);
     require(!from.equals(to), "rank " + from + " is both ends of one that " + what);
   }
 
-  /// Every dirfrag has a size, nothing else has, and none is below zero.
+  /// Checks that exactly the tree's dirfrags have a size, and that no size or limit is negative.
   void requireSizes(Sizing sizing) {
     if (!parent.corresponds(
         sizing.size(), (link, size) -> link._1.equals(size._1) && size._2 >= 0)) {

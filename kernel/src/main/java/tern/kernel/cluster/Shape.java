@@ -10,22 +10,25 @@ import tern.kernel.Rules.Wish;
 import tern.kernel.Settings;
 import tern.kernel.session.Client;
 
-/// A tree, the placement of its dirfrags at the start, and what may be wished for; one that can be.
+/// The layout of a model: its ranks, directory tree and clients, their initial placement, and the
+/// exports that may be requested.
 ///
 /// TLA+: a field of `Shapes`; `Tree`.
 ///
-/// @param ranks how many ranks there are
-/// @param parent each dirfrag's containing dirfrag, [Dir#NONE] for the root
-/// @param owner the subtree roots and the rank that owns each
-/// @param holds what a rank holds beyond what it owns and the path to it
+/// @param ranks the number of ranks
+/// @param parent the parent of each dirfrag, [Dir#NONE] for the root
+/// @param owner the initial subtree roots, and the rank that owns each
+/// @param holds the extra replicas that each rank holds at first, beyond those that its own
+///   subtrees need
 /// @param exports the migrations that the balancer may ask for
-/// @param caps dirfrags with inodes on which a client holds a cap that has no name here
-/// @param clients clients, and what each has at the start
-/// @param untargeted what the first map does not list as export targets
+/// @param caps the dirfrags with caps of anonymous clients, for which only the flush is modelled
+/// @param clients the clients, each with its initial caps and sessions
+/// @param untargeted the pairs of ranks that the first MDS map does not list as export targets
 /// @param uncommitted dirfrags whose inode has no committed parent dentry yet
-/// @param requests what requests may need a pin at another rank, or in another freeze
-/// @param settings what the administrator has set
-/// @param sizing how large what is, and what is too large
+/// @param requests the client requests that may need a second auth pin, at another rank or in
+///   another frozen subtree
+/// @param settings the configuration
+/// @param sizing the sizes of the dirfrags, and the size limit of an export
 public record Shape(
     int ranks,
     TreeMap<Dir, Dir> parent,
@@ -40,7 +43,7 @@ public record Shape(
     @With Settings settings,
     @With Sizing sizing) {
 
-  /// Refuses what cannot be: an [IllegalArgumentException] says what.
+  /// Validates the shape, and throws an [IllegalArgumentException] if it is inconsistent.
   public Shape {
     var possible = new Possible(ranks, parent);
     possible.requireTree();
@@ -82,38 +85,39 @@ public record Shape(
     possible.requireSizes(sizing);
   }
 
-  /// Sizes. TLA+: `sizing`.
+  /// The sizes that decide whether an export is split or throttled. TLA+: `sizing`.
   ///
-  /// @param size the size of each dirfrag without what is nested in it
-  /// @param maxSize the size from which a tree is too large to be exported whole
-  /// @param resizes what else that limit may be set to
+  /// @param size the size of each dirfrag, excluding its descendants
+  /// @param maxSize the size at which a subtree is too large to be exported whole
+  /// @param resizes the other values that the administrator may give `maxSize`
   public record Sizing(TreeMap<Dir, Integer> size, int maxSize, TreeSet<Integer> resizes) {
-    /// Sizes do not matter: whatever is to go goes, as a whole and at once. TLA+: `Plain`.
+    /// Returns a sizing in which every dirfrag has size 0, so that no export is split for its size.
+    /// TLA+: `Plain`.
     public static Sizing none(TreeMap<Dir, Dir> parent) {
       return new Sizing(parent.mapValues(_ -> 0), 1, TreeSet.empty());
     }
   }
 
-  /// What a client has at the start.
+  /// A client's initial caps and sessions.
   ///
-  /// @param caps the dirfrags in which it holds a cap on a file
-  /// @param ranks the ranks with which it has a session all the same
-  /// @param elsewhere the dirfrags in which it holds a cap from a rank that has no more than a
-  ///   replica, by that rank
+  /// @param caps the dirfrags in which the client holds a cap from the authority
+  /// @param ranks further ranks with which the client has a session
+  /// @param elsewhere for each rank, the dirfrags in which the client holds a cap from that rank's
+  ///   replica
   public record Holding(
       TreeSet<Dir> caps, TreeSet<Rank> ranks, TreeMap<Rank, TreeSet<Dir>> elsewhere) {
-    /// Whether it holds a cap from a rank that has no more than a replica. TLA+: `Elsewhere`.
+    /// Whether the client holds a cap in `d` from the replica at rank `r`. TLA+: `Elsewhere`.
     public boolean isElsewhere(Rank r, Dir d) {
       return elsewhere.get(r).exists(dirs -> dirs.contains(d));
     }
 
-    /// Where it holds caps from whom ever.
+    /// Returns the dirfrags in which the client holds a cap from any rank.
     public TreeSet<Dir> dirs() {
       return elsewhere.values().foldLeft(caps, TreeSet::addAll);
     }
   }
 
-  /// From one rank to another. TLA+: `<<from, to>>`.
+  /// An ordered pair of ranks. TLA+: `<<from, to>>`.
   public record Link(Rank from, Rank to) implements Comparable<Link> {
     @Override
     public int compareTo(Link other) {
@@ -122,7 +126,8 @@ public record Shape(
     }
   }
 
-  /// A shape without caps, missing targets, fresh inodes or sizes. TLA+: `Plain`.
+  /// Creates a shape with no clients, caps, sizes or uncommitted directories, in which every rank
+  /// may export to every other. TLA+: `Plain`.
   public static Shape plain(
       int ranks,
       TreeMap<Dir, Dir> parent,
@@ -144,13 +149,13 @@ public record Shape(
         Sizing.none(parent));
   }
 
-  /// The ranks. TLA+: `Ranks`.
+  /// Returns all ranks. TLA+: `Ranks`.
   public TreeSet<Rank> allRanks() {
     return TreeSet.rangeClosed(0, ranks - 1).map(Rank::new);
   }
 
-  /// The ranks from which clients have caps in a dirfrag of which they have no more than a replica.
-  /// TLA+: `OnReplica`.
+  /// Returns the ranks that have issued a cap on their replica of `d` in the initial state. TLA+:
+  /// `OnReplica`.
   public TreeSet<Rank> onReplica(Dir d) {
     return clients.foldLeft(
         TreeSet.empty(),
@@ -161,7 +166,8 @@ public record Shape(
                 .foldLeft(all, (ranks, from) -> from._2.contains(d) ? ranks.add(from._1) : ranks));
   }
 
-  /// The owner of the nearest subtree root. TLA+: `OwnerAtStart`.
+  /// Returns the initial owner of a dirfrag, which is that of the nearest subtree root at or above
+  /// it. TLA+: `OwnerAtStart`.
   public Rank ownerAtStart(Dir d) {
     return owner.get(d).getOrElse(() -> ownerAtStart(parent.get(d).get()));
   }

@@ -16,9 +16,9 @@ import tern.kernel.queue.Dentry;
 import tern.kernel.queue.DirfragSize;
 import tern.kernel.session.Client;
 
-/// The named shapes.
+/// The built-in shapes, to which models refer by name.
 ///
-/// TLA+: module `Shapes`, which a test of the checker compares.
+/// TLA+: module `Shapes`. A test in the checker compares the two.
 public final class Shapes {
   private static final TreeMap<Dir, Dir> ONE_DIR = tree("/", "/a");
   private static final TreeMap<Dir, Dir> CHAIN = tree("/", "/a", "/a/b");
@@ -33,7 +33,7 @@ public final class Shapes {
 
   private Shapes() {}
 
-  /// Every shape by its name. TLA+: `Shapes`.
+  /// Returns all built-in shapes by name. TLA+: `Shapes`.
   public static TreeMap<String, Shape> all() {
     return TreeMap.<String, Shape>empty()
         .put("one", one())
@@ -98,7 +98,7 @@ public final class Shapes {
         .merge(clients());
   }
 
-  /// Each dirfrag is a subtree of its own.
+  /// Returns the shapes in which each dirfrag is a subtree of its own.
   private static TreeMap<String, Shape> aparts() {
     var apart = owned("/a", 1).put(dir("/a/b"), rank(2));
     var owner = owned("/a", 1).put(dir("/a/b"), rank(0));
@@ -109,7 +109,8 @@ public final class Shapes {
         plain(2, CHAIN, owner, wish(0, "/a/b", 1)));
   }
 
-  /// Another rank holds a replica of a tree that goes away, comes home, or both.
+  /// Returns the shapes in which a third rank holds a replica of a subtree that leaves rank 0,
+  /// returns to it, or both.
   private static TreeMap<String, Shape> watches() {
     var away = owned("/a", 1);
     return TreeMap.of(
@@ -121,7 +122,8 @@ public final class Shapes {
         plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0)).withHolds(replicas(3, 2)));
   }
 
-  /// A tree reaches the rank that was asked first by way of another.
+  /// Returns the shapes in which a subtree can reach its first intended importer by way of another
+  /// rank.
   private static TreeMap<String, Shape> detours() {
     var away = owned("/a", 2);
     return TreeMap.of(
@@ -153,7 +155,7 @@ public final class Shapes {
             wish(1, "/a", 0)));
   }
 
-  /// A tree comes back to the rank that gave it away.
+  /// Returns the shapes in which a subtree returns to the rank that exported it.
   private static TreeMap<String, Shape> returns() {
     var wishes = new Wish[] {wish(0, "/a", 1), wish(0, "/a", 2), wish(2, "/a", 0)};
     return TreeMap.of(
@@ -166,7 +168,7 @@ public final class Shapes {
             .withHolds(replicas(3, 1)));
   }
 
-  /// A rank stops that has nothing to do with the tree.
+  /// Returns the shapes with a spare rank, which can stop without being involved in the migration.
   private static TreeMap<String, Shape> stops() {
     return TreeMap.of(
         "third",
@@ -175,7 +177,7 @@ public final class Shapes {
         plain(4, CHAIN, owned("/a/b", 2), wish(0, "/a", 1)).withHolds(replicas(4, 1)));
   }
 
-  /// Directories change where no export locks them.
+  /// Returns the shapes in which directories that no export has locked can be renamed or split.
   private static TreeMap<String, Shape> renames() {
     var settings = Settings.NONE.withRenames(true);
     return TreeMap.of(
@@ -187,14 +189,16 @@ public final class Shapes {
             .withSettings(settings));
   }
 
-  /// A rank gives a tree away, gets what is around it and is to give that away, while a request
-  /// that works in the tree wants more of what is around it. TLA+: `Around`.
+  /// Returns a shape in which a rank exports a subtree, imports the enclosing one and exports that
+  /// too, while a request in the inner subtree needs an auth pin in the enclosing one. TLA+:
+  /// `Around`.
   private static Shape around() {
     return plain(2, CHAIN, owned("/a/b", 1), wish(1, "/a/b", 0), wish(0, "/a", 1), wish(1, "/a", 0))
         .withRequests(TreeSet.of(new Request(rank(1), dir("/a/b"), dir("/a"))));
   }
 
-  /// Two ranks hand trees to each other while requests work in both trees. TLA+: `Crossing`.
+  /// Returns a shape in which two ranks export subtrees to each other while requests work in both
+  /// subtrees. TLA+: `Crossing`.
   private static Shape crossing() {
     return plain(2, PAIR, owned("/b", 1), wish(0, "/a", 1), wish(1, "/b", 0))
         .withHolds(replicas(2, 1))
@@ -204,13 +208,13 @@ public final class Shapes {
                 new Request(rank(1), dir("/b"), dir("/a"))));
   }
 
-  /// A client does not return a cap inside the tree that is to be exported.
+  /// Returns a shape in which a client never returns a cap inside the subtree to be exported.
   private static Shape unanswered() {
     return plain(2, CHAIN, ROOT_AT_0, wish(0, "/a", 1))
         .withSettings(Settings.NONE.withUnanswered(TreeSet.of(dir("/a/b"))));
   }
 
-  /// One directory is to be at rank 1, one in it at rank 0.
+  /// Returns a shape in which `/a` is pinned to rank 1 and `/a/b` to rank 0.
   private static Shape pinned() {
     return plain(
             2,
@@ -224,7 +228,7 @@ public final class Shapes {
             Settings.NONE.withExportPins(TreeMap.of(dir("/a"), rank(1), dir("/a/b"), rank(0))));
   }
 
-  /// Clients hold caps.
+  /// Returns the shapes in which clients hold caps.
   private static TreeMap<String, Shape> clients() {
     var back = plain(2, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0));
     var pair = plain(2, PAIR, owned("/b", 1), wish(0, "/a", 1));
@@ -290,24 +294,25 @@ public final class Shapes {
                     TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(2)))));
   }
 
-  /// No cap but one in /a from a rank that has a replica.
+  /// Returns the holding of a client whose only cap is in `/a`, from the replica at the given rank.
   private static Holding elsewhere(int rank) {
     return new Holding(TreeSet.empty(), TreeSet.empty(), from(rank));
   }
 
-  /// A cap in /a from each of these ranks. TLA+: `From`.
+  /// Returns a cap in `/a` from each of the given ranks. TLA+: `From`.
   private static TreeMap<Rank, TreeSet<Dir>> from(int... ranks) {
     return Vector.ofAll(ranks)
         .foldLeft(TreeMap.empty(), (all, r) -> all.put(rank(r), TreeSet.of(dir("/a"))));
   }
 
-  /// A client that holds a cap in /a and knows this rank, too.
+  /// Returns one client that holds a cap in `/a` and also has a session with the given rank.
   private static TreeMap<Client, Holding> known(int rank) {
     return TreeMap.of(
         C1, new Holding(TreeSet.of(dir("/a")), TreeSet.of(rank(rank)), TreeMap.empty()));
   }
 
-  /// So many clients, each of which holds a cap in these dirfrags. TLA+: `Holds1`, `Holds2`.
+  /// Returns the given number of clients, each with a cap in each of the named dirfrags. TLA+:
+  /// `Holds1`, `Holds2`.
   private static TreeMap<Client, Holding> holding(int clients, String... names) {
     var dirs = Vector.of(names).map(Shapes::dir).toSortedSet();
     return Vector.rangeClosed(1, clients)
@@ -319,7 +324,7 @@ public final class Shapes {
                     new Holding(TreeSet.ofAll(dirs), TreeSet.empty(), TreeMap.empty())));
   }
 
-  /// Not everything goes at once, or as a whole.
+  /// Returns the shapes in which exports are throttled or split because of their size.
   private static TreeMap<String, Shape> queues() {
     return TreeMap.of(
         "queue",
@@ -345,7 +350,8 @@ public final class Shapes {
         sized(plain(2, PAIR, owned("/a", 1).put(dir("/b"), rank(1))), 1500));
   }
 
-  /// With a dentry for each directory, and a file where there is none. TLA+: `Sized`, `Dentries`.
+  /// Adds sizes to a shape. A dirfrag has one dentry for each subdirectory, or one file if it has
+  /// none. TLA+: `Sized`, `Dentries`.
   private static Shape sized(Shape shape, int maxSize, int... resizes) {
     var children = Tree.of(shape.parent());
     TreeMap<Dir, Integer> size =
@@ -358,12 +364,13 @@ public final class Shapes {
     return shape.withSizing(new Sizing(size, maxSize, TreeSet.ofAll(resizes)));
   }
 
-  /// The size of a dirfrag with this many dentries, with names of one letter. TLA+: `Weigh`.
+  /// Returns the size of a dirfrag with the given number of dentries, whose names have one letter.
+  /// TLA+: `Weigh`.
   private static int weigh(int dentries) {
     return DirfragSize.of(Vector.fill(dentries, () -> new Dentry.Primary(1, 0)));
   }
 
-  /// The shape of a name. TLA+: `Shapes[Shape]`.
+  /// Returns the built-in shape with the given name. TLA+: `Shapes[Shape]`.
   public static Shape named(String name) {
     return all()
         .get(name)
@@ -390,7 +397,7 @@ public final class Shapes {
     return Shape.plain(ranks, parent, owner, nobody(ranks), TreeSet.of(exports));
   }
 
-  /// Rank 0 owns the root, another a subtree.
+  /// Returns a placement in which the given rank owns the named subtree, and rank 0 the rest.
   private static TreeMap<Dir, Rank> owned(String name, int rank) {
     return ROOT_AT_0.put(dir(name), rank(rank));
   }
@@ -400,13 +407,13 @@ public final class Shapes {
         .foldLeft(TreeMap.empty(), (holds, r) -> holds.put(rank(r), TreeSet.empty()));
   }
 
-  /// These of the ranks hold a replica of /a. TLA+: `Replicas`.
+  /// Returns a placement in which the given ranks hold a replica of `/a`. TLA+: `Replicas`.
   private static TreeMap<Rank, TreeSet<Dir>> replicas(int ranks, int... holders) {
     return Vector.ofAll(holders)
         .foldLeft(nobody(ranks), (holds, r) -> holds.put(rank(r), TreeSet.of(dir("/a"))));
   }
 
-  /// The dirfrags of these names, each in the one whose name it starts with.
+  /// Returns the tree of the dirfrags with these paths.
   private static TreeMap<Dir, Dir> tree(String... names) {
     return Vector.of(names)
         .foldLeft(TreeMap.empty(), (tree, name) -> tree.put(dir(name), parentOf(name)));

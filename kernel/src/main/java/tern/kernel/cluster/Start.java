@@ -21,19 +21,19 @@ import tern.kernel.queue.ExportQueue;
 import tern.kernel.session.Client;
 import tern.kernel.session.SessionMap;
 
-/// The start: everything is where the shape places it.
+/// Builds the initial state of a model from its shape.
 ///
 /// TLA+: `Init`.
 ///
-/// @param shape the shape
-/// @param tree its tree
+/// @param shape the model's shape
+/// @param tree the shape's directory tree
 /// @param owned the dirfrags that each rank owns
-/// @param replicas who holds a replica of a dirfrag, where somebody does
+/// @param replicas the ranks that hold a replica of each replicated dirfrag
 record Start(
     Shape shape, Tree tree, TreeMap<Rank, List<Dir>> owned, TreeMap<Dir, TreeSet<Rank>> replicas) {
   private static final Dirfrag INNER = Dirfrag.auth(DirAuth.INHERIT, TreeMap.empty());
 
-  /// The start of a model, in one pass over its tree.
+  /// Returns the initial state of a model, in one pass over its tree.
   static Cluster cluster(Model model) {
     var shape = model.shape();
     var tree = model.rules().tree();
@@ -57,7 +57,7 @@ record Start(
         model.bounds());
   }
 
-  /// Some dirfrags with one more, and with all that inherit its owner. TLA+: `OwnerAtStart`.
+  /// Returns `others` plus `d` and all dirfrags that inherit its owner. TLA+: `OwnerAtStart`.
   private static List<Dir> region(Shape shape, Tree tree, Dir d, List<Dir> others) {
     var all = others.prepend(d);
     for (var child : tree.childrenOf(d)) {
@@ -66,7 +66,8 @@ record Start(
     return all;
   }
 
-  /// A rank holds what it owns, what is in that, and what leads there. TLA+: `HeldFirst`.
+  /// Returns the holders of each dirfrag's replicas. A rank caches its own dirfrags, their
+  /// children, the extra replicas of the shape, and the ancestors of all these. TLA+: `HeldFirst`.
   private static TreeMap<Dir, TreeSet<Rank>> replicas(Shape shape, Tree tree) {
     var bounds =
         shape
@@ -146,15 +147,16 @@ record Start(
         .withSessionMap(sessionMap);
   }
 
-  /// The ranks from which a client has a cap in a dirfrag: its owner, or those with a replica.
-  /// TLA+: `FirstIssuers`.
+  /// Returns the ranks from which a client holds a cap in `d` at first: the owner, or holders of a
+  /// replica. TLA+: `FirstIssuers`.
   private TreeSet<Rank> firstIssuers(Dir d, Shape.Holding has) {
     var elsewhere =
         TreeSet.ofAll(has.elsewhere().keysIterator().filter(r -> has.isElsewhere(r, d)));
     return has.caps().contains(d) ? elsewhere.add(shape.ownerAtStart(d)) : elsewhere;
   }
 
-  /// The caps of each rank, numbered in the order of dirfrags and clients. TLA+: `FirstSessionMap`.
+  /// Returns each rank's initial sessions and caps. The caps are numbered by dirfrag, then by
+  /// client. TLA+: `FirstSessionMap`.
   private TreeMap<Rank, SessionMap> firstSessionMaps() {
     TreeMap<Rank, SessionMap> maps =
         shape.allRanks().foldLeft(TreeMap.empty(), (all, r) -> all.put(r, SessionMap.NONE));
@@ -176,7 +178,7 @@ record Start(
     return maps;
   }
 
-  /// A client knows the caps that it has. One of a rank that has only a replica never counts. TLA+:
+  /// Returns a client's initial state. A cap from a replica is never its auth cap. TLA+:
   /// `FirstClient`.
   private ClientState firstClient(
       ClientState blank, Client c, Shape.Holding has, TreeMap<Rank, SessionMap> maps) {

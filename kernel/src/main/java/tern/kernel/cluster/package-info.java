@@ -1,5 +1,5 @@
-/// All ranks, the channels between them, the monitor and the budgets of the environment, as one
-/// value.
+/// The whole system as one value: all ranks and clients, the channels between them, the monitor,
+/// and the budgets of optional actions.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

@@ -21,14 +21,14 @@ import tern.kernel.Waiter.On;
 import tern.kernel.cache.Authority;
 import tern.kernel.exporting.Export;
 
-/// Requests that need a pin at another rank, too: each holds one here and asks for the other.
+/// Client requests that hold an auth pin at this rank and ask another rank for a second one.
 ///
 /// TLA+: module `Requesting`.
 public final class RemotePins {
   private RemotePins() {}
 
-  /// A request works in one dirfrag and needs a pin in another, which is another rank's. TLA+:
-  /// `BeginRequest`. Ceph: `Locker::acquire_locks`.
+  /// Starts a client request that pins `d` here and asks the authority of `x` for a second auth
+  /// pin. TLA+: `BeginRequest`. Ceph: `Locker::acquire_locks`.
   public static Transition beginRequest(Turn turn, Dir d, Dir x) {
     var rules = turn.rules();
     return wanting(turn, d, x)
@@ -49,8 +49,8 @@ public final class RemotePins {
         });
   }
 
-  /// Whether a request may come to want a pin in x for its work in d, where none waits that does.
-  /// TLA+: `MayWant`.
+  /// Adds the guards that the model has a request in `d` that needs a pin in `x`, and that no
+  /// request is waiting in `d` already. TLA+: `MayWant`.
   static Turn wanting(Turn turn, Dir d, Dir x) {
     var requests = turn.rules().requests();
     return turn.serving()
@@ -58,8 +58,9 @@ public final class RemotePins {
         .when("d \\notin DOMAIN mds[r].requests", m -> !m.requests().containsKey(d));
   }
 
-  /// Gives a pin, or lets the request wait for the thaw, which a freeze that is not complete takes
-  /// note of. TLA+: `HandleSlaveAuthPin`. Ceph: `Server::handle_slave_auth_pin`.
+  /// Grants another rank's request for an auth pin, or makes it wait until the subtree unfreezes.
+  /// An export that is still freezing records that it blocks a remote request. TLA+:
+  /// `HandleSlaveAuthPin`. Ceph: `Server::handle_slave_auth_pin`.
   public static Step handleSlaveAuthPin(Step t, Rank from, Message.MMDSSlaveAuthPin message) {
     var m = t.mds();
     var x = message.want();
@@ -78,35 +79,35 @@ public final class RemotePins {
         .with(m -> withRemoteWaiter(m, root));
   }
 
-  /// The same with a note at an export that a freeze which is not complete keeps another rank's
-  /// request waiting.
+  /// Records in the export of `d` that its incomplete freeze blocks another rank's request.
   static Mds withRemoteWaiter(Mds m, Dir d) {
     return m.exportOf(d) instanceof Export.Freezable e
         ? m.withExport(d, e.withRemoteWaiters(true))
         : m;
   }
 
-  /// The tree has thawed: looks again, if who has asked is still there. TLA+: `RetrySlaveAuthPin`.
-  /// Ceph: `C_MDS_RetryRequest`.
+  /// Retries a request for an auth pin after the subtree has unfrozen, unless its sender is down or
+  /// has restarted. TLA+: `RetrySlaveAuthPin`. Ceph: `C_MDS_RetryRequest`.
   public static Step retrySlaveAuthPin(Step t, Context.RetrySlaveAuthPin c) {
     var map = t.mds().map();
     boolean up = map.isUp(c.from()) && map.incarnationOf(c.from()) == c.message().sender();
     return up ? handleSlaveAuthPin(t, c.from(), c.message()) : t;
   }
 
-  /// The request has what it needs and ends, or begins anew elsewhere. TLA+:
-  /// `HandleSlaveAuthPinAck`. Ceph: `Server::handle_slave_auth_pin_ack`.
+  /// Ends the client request that waited for this reply. It either has its pin, or starts again at
+  /// another rank. TLA+: `HandleSlaveAuthPinAck`. Ceph: `Server::handle_slave_auth_pin_ack`.
   public static Step handleSlaveAuthPinAck(Step t, Rank from, Message.MMDSSlaveAuthPinAck message) {
     return t.mds().requests().get(message.dir()).contains(from) ? end(t, message.dir()) : t;
   }
 
-  /// Requests that wait for a rank that is gone begin anew. TLA+: `EndRequestsTo`.
+  /// Ends the client requests that wait for a rank that has failed or stopped; in Ceph they start
+  /// again. TLA+: `EndRequestsTo`.
   public static Step endRequestsTo(Step t, Rank who) {
     var theirs = TreeSet.ofAll(t.mds().requests().filterValues(who::equals).keySet());
     return t.foldDown(theirs, RemotePins::end);
   }
 
-  /// A request that works in a dirfrag ends. TLA+: `EndRequest`.
+  /// Ends the client request that works in `d`, and drops its auth pin. TLA+: `EndRequest`.
   static Step end(Step t, Dir d) {
     return authUnpinOn(t.with(m -> m.withRequests(m.requests().remove(d))), d);
   }

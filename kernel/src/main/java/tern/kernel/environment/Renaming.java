@@ -16,15 +16,16 @@ import tern.kernel.cache.Freezing;
 import tern.kernel.importing.Abandon;
 import tern.kernel.importing.Import;
 
-/// What becomes of an export that is over when its path changes, which nobody locks any more.
+/// Late messages of a cancelled export, which arrive after its unlocked directory has been renamed
+/// or split.
 ///
 /// TLA+: module `Renaming`.
 public final class Renaming {
   private Renaming() {}
 
-  /// The importer looks for a directory that is elsewhere by now, while the cancel is under way. If
-  /// the exporter itself is to be asked next, its cancel comes before its answer. TLA+:
-  /// `FailExportDiscover`. Ceph: `Migrator::handle_export_discover`.
+  /// Fails the importer's look-up because the directory has been renamed while the cancel is in
+  /// flight. This cannot happen if the look-up would next ask the exporter, whose cancel would
+  /// arrive before its reply. TLA+: `FailExportDiscover`. Ceph: `Migrator::handle_export_discover`.
   public static Transition failExportDiscover(Turn turn, Event.FailExportDiscover e, Input input) {
     return renames(turn)
         .when(
@@ -53,8 +54,8 @@ public final class Renaming {
     return m.imports().get(cancel.dir()).contains(new Import.Discovering(p, cancel.tid()));
   }
 
-  /// The exporter has split the dirfrag, or merged it with others, since it has cancelled; an
-  /// answer of the importer names what is gone. TLA+: `HandleAckAfterSplit`. Ceph:
+  /// Handles an acknowledgement for a cancelled export whose dirfrag has since been split or
+  /// merged, and so no longer exists. TLA+: `HandleAckAfterSplit`. Ceph:
   /// `MDCache::dispatch_fragment_dir`.
   public static Transition handleAckAfterSplit(
       Turn turn, Event.HandleAckAfterSplit e, Input input) {

@@ -17,11 +17,13 @@ import tern.kernel.exporting.Dispatch;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Requests of clients, and how they end, which they do unless a lock waits for a client.
+/// Client requests that take auth pins and locks. Each ends eventually, unless its lock waits for
+/// an unresponsive client.
 public final class Requests {
   private Requests() {}
 
-  /// A request works on something in a dirfrag. TLA+: `AuthPin`. Ceph: `CDir::auth_pin`.
+  /// Starts a client request that holds an auth pin in a dirfrag. TLA+: `AuthPin`. Ceph:
+  /// `CDir::auth_pin`.
   public static Transition authPin(Turn turn, Dir d) {
     return turn.serving()
         .when("d \\in Held(m)", m -> m.holds(d))
@@ -30,13 +32,14 @@ public final class Requests {
         .act(t -> authPinOn(t.with(m -> m.withClientPins(m.clientPins().add(d))), d));
   }
 
-  /// A request that held a pin ends. TLA+: `AuthUnpin`. Ceph: `CDir::auth_unpin`.
+  /// Ends a client request and drops its auth pin. TLA+: `AuthUnpin`. Ceph: `CDir::auth_unpin`.
   public static Transition authUnpin(Turn turn, Dir d) {
     return turn.when("d \\in mds[r].clientPins", m -> m.clientPins().contains(d))
         .act(t -> authUnpinOn(t.with(m -> m.withClientPins(m.clientPins().remove(d))), d));
   }
 
-  /// Requests remove the last that is in a dirfrag. TLA+: `EmptyDir`. Ceph: `CDir::unlink_inode`.
+  /// Removes the last entry of a dirfrag, as client requests would. TLA+: `EmptyDir`. Ceph:
+  /// `CDir::unlink_inode`.
   public static Transition emptyDir(Turn turn, Dir d) {
     var tree = turn.rules().tree();
     return turn.serving()
@@ -48,8 +51,8 @@ public final class Requests {
         .act(t -> t.with(m -> m.withDirfrag(d, f -> f.flag(Flag.EMPTY))));
   }
 
-  /// A request holds a lock of an inode which a migration would need; where the inode is this
-  /// rank's, with a pin; not one that a migration holds. TLA+: `TakeLock`. Ceph:
+  /// Starts a client request that locks an inode that a migration would need and does not hold. On
+  /// the inode's authority it also takes an auth pin. TLA+: `TakeLock`. Ceph:
   /// `Locker::acquire_locks`.
   public static Transition takeLock(Turn turn, Dir d) {
     var tree = turn.rules().tree();
@@ -68,7 +71,7 @@ public final class Requests {
         });
   }
 
-  /// Whether a migration holds the lock. TLA+: `HeldByMigration`.
+  /// Whether an export or import holds the lock of the inode of `d`. TLA+: `HeldByMigration`.
   private static boolean heldByMigration(Tree tree, Mds m, Dir d) {
     boolean byExport =
         m.exports()
@@ -87,8 +90,8 @@ public final class Requests {
         };
   }
 
-  /// A request that held a lock ends; the exports that wait for the lock go on in the same step.
-  /// TLA+: `ReleaseLock`. Ceph: `Locker::drop_locks`.
+  /// Ends a client request and drops its lock. Exports that wait for the lock continue in the same
+  /// step. TLA+: `ReleaseLock`. Ceph: `Locker::drop_locks`.
   public static Transition releaseLock(Turn turn, Dir d) {
     var tree = turn.rules().tree();
     return turn.when("d \\in DOMAIN m.locked", m -> m.locked().containsKey(d))
@@ -100,7 +103,7 @@ public final class Requests {
         });
   }
 
-  /// Another rank's request wants a pin from afar, and the freeze keeps it waiting. TLA+:
+  /// Records that a freezing export blocks another rank's request for an auth pin. TLA+:
   /// `RemoteWaiter`. Ceph: `Migrator::export_freeze_inc_num_waiters`.
   public static Transition remoteWaiter(Turn turn, Dir d) {
     return turn.idle()
@@ -115,8 +118,8 @@ public final class Requests {
         .act(t -> t.with(m -> RemotePins.withRemoteWaiter(m, d)));
   }
 
-  /// The dentry that an inode hangs on is committed. TLA+: `DirCommitted`. Ceph:
-  /// `CDir::WAIT_CREATED`.
+  /// Commits the dentry of a new directory, and wakes the export that waits for it. TLA+:
+  /// `DirCommitted`. Ceph: `CDir::WAIT_CREATED`.
   public static Transition dirCommitted(Turn turn, Dir d) {
     return turn.when("d \\in m.uncommitted", m -> m.uncommitted().contains(d))
         .act(t -> t.with(m -> m.withUncommitted(m.uncommitted().remove(d))).wake(On.Created, d));

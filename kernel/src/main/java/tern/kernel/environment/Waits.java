@@ -12,15 +12,17 @@ import tern.kernel.Transition;
 import tern.kernel.Turn;
 import tern.kernel.Waiter.On;
 
-/// Requests that wait for a thaw at this rank and keep the pin that they have here.
+/// Client requests that keep an auth pin while they wait for another subtree at this rank to
+/// unfreeze.
 ///
 /// TLA+: module `Requesting`.
 public final class Waits {
   private Waits() {}
 
-  /// A request has its pin in one dirfrag, is dispatched again, and meets another, which is this
-  /// rank's, too, and frozen. Who waits for a thaw anywhere else drops its pins first. TLA+:
-  /// `WaitWithPin`. Ceph: `Server::validate_dentry_dir`, `Server::try_open_auth_dirfrag`.
+  /// Makes a client request with an auth pin in `d` wait for `x`, which this rank owns and has
+  /// frozen. At all other places where a Ceph request waits for a frozen subtree, it drops its pins
+  /// first. TLA+: `WaitWithPin`. Ceph: `Server::validate_dentry_dir`,
+  /// `Server::try_open_auth_dirfrag`.
   public static Transition waitWithPin(Turn turn, Dir d, Dir x) {
     return RemotePins.wanting(turn, d, x)
         .when("d \\in m.clientPins", m -> m.clientPins().contains(d))
@@ -34,8 +36,9 @@ public final class Waits {
                 x));
   }
 
-  /// Goes on here or elsewhere and ends, or drops its pin to wait, unless the tree is frozen once
-  /// more. TLA+: `RetryRequest`. Ceph: `C_MDS_RetryRequest`.
+  /// Retries a waiting client request. It waits again if the subtree is frozen again; otherwise it
+  /// ends, which stands for completing, being forwarded, or dropping its pin to wait. TLA+:
+  /// `RetryRequest`. Ceph: `C_MDS_RetryRequest`.
   public static Step retryRequest(Step t, Context.RetryRequest c) {
     return isKeptFrom(t.mds(), c.want())
         ? awaitThaw(t, c.dir(), c.want())

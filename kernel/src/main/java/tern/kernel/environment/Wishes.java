@@ -13,11 +13,12 @@ import tern.kernel.exporting.EmptyImport;
 import tern.kernel.exporting.Queueing;
 import tern.kernel.exporting.Refusals;
 
-/// Wishes of the balancer and of the administrator, and trims.
+/// The optional actions of the balancer and the administrator, and cache trimming.
 public final class Wishes {
   private Wishes() {}
 
-  /// The balancer wants a tree handed over. TLA+: `ExportDir`. Ceph: `Migrator::export_dir`.
+  /// Starts an export of `d` to rank `p`, as the balancer would. TLA+: `ExportDir`. Ceph:
+  /// `Migrator::export_dir`.
   public static Transition exportDir(Turn turn, Dir d, Rank p) {
     return turn.idle()
         .when(
@@ -29,8 +30,8 @@ public final class Wishes {
         .act(t -> Dispatch.startExport(t, d, p));
   }
 
-  /// The balancer wants a tree handed over as soon as there is room. TLA+: `ExportDirNicely`. Ceph:
-  /// `Migrator::export_dir_nicely`.
+  /// Queues an export of `d` to rank `p`, to start when the throttle allows. TLA+:
+  /// `ExportDirNicely`. Ceph: `Migrator::export_dir_nicely`.
   public static Transition exportDirNicely(Turn turn, Dir d, Rank p) {
     return active(turn)
         .when(
@@ -41,14 +42,14 @@ public final class Wishes {
         .act(t -> Queueing.enqueue(t, d, p));
   }
 
-  /// What has been queued is forgotten: it is decided anew. TLA+: `ClearExportQueue`. Ceph:
-  /// `Migrator::clear_export_queue`.
+  /// Discards the queued exports, as the balancer does before it decides again. TLA+:
+  /// `ClearExportQueue`. Ceph: `Migrator::clear_export_queue`.
   public static Transition clearExportQueue(Turn turn) {
     return active(turn).act(t -> t.with(m -> m.withExportQueue(m.exportQueue().emptied())));
   }
 
-  /// A tree of this size is too large from now on; in the seed, the queue is not looked at then.
-  /// TLA+: `HandleConfChange`. Ceph: `Migrator::handle_conf_change`.
+  /// Changes the size limit of an export. Ceph Nautilus does not then check whether a queued export
+  /// can start. TLA+: `HandleConfChange`. Ceph: `Migrator::handle_conf_change`.
   public static Transition handleConfChange(Turn turn, int maxSize) {
     return turn.idle()
         .when("n # mds[r].exportQueue.maxSize", m -> m.exportQueue().maxSize() != maxSize)
@@ -60,7 +61,7 @@ public final class Wishes {
         });
   }
 
-  /// A write is refused: nothing changes here from now on, and so nothing begins to come or go.
+  /// Makes the rank read-only after a refused write, so that it starts no further export or import.
   /// TLA+: `ForceReadonly`. Ceph: `MDCache::force_readonly`.
   public static Transition forceReadonly(Turn turn) {
     return turn.serving()
@@ -68,21 +69,21 @@ public final class Wishes {
         .act(t -> t.with(m -> m.withReadonly(true)));
   }
 
-  /// A subtree root that nothing needs goes. TLA+: `TrimDirfrag`. Ceph: `MDCache::trim`.
+  /// Drops an unused replica of a subtree root. TLA+: `TrimDirfrag`. Ceph: `MDCache::trim`.
   public static Transition trimDirfrag(Turn turn, Dir d) {
     return active(turn)
         .when("MayTrimDirfrag(mds[r], d)", m -> Trimming.mayTrimDirfrag(turn.rules().tree(), m, d))
         .act(t -> Trimming.trimDirfragNow(t, d));
   }
 
-  /// An inode that nothing needs goes. TLA+: `TrimInode`. Ceph: `MDCache::trim`.
+  /// Drops an unused replica of an inode. TLA+: `TrimInode`. Ceph: `MDCache::trim`.
   public static Transition trimInode(Turn turn, Dir d) {
     return active(turn)
         .when("MayTrimInode(mds[r], d)", m -> Trimming.mayTrimInode(turn.rules().tree(), m, d))
         .act(t -> Trimming.trimInodeNow(t, d));
   }
 
-  /// Nothing is in a tree: whoever owns its inode shall have it. TLA+: `TrimEmptyImport`. Ceph:
+  /// Exports an empty subtree to the authority of its inode. TLA+: `TrimEmptyImport`. Ceph:
   /// `MDCache::trim`, `Migrator::export_empty_import`.
   public static Transition trimEmptyImport(Turn turn, Dir d) {
     var rules = turn.rules();

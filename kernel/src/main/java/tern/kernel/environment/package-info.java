@@ -1,5 +1,5 @@
-/// What need never happen: wishes of the balancer, requests of clients, trims; and how requests
-/// end.
+/// The optional actions of the environment (the balancer, client requests and cache trimming), and
+/// the actions that end those requests.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

@@ -20,12 +20,14 @@ import tern.kernel.Transition;
 import tern.kernel.Turn;
 import tern.kernel.cache.Dirfrag.Flag;
 
-/// Exporter, LOCKING to EXPORTING → CANCELLING or end.
+/// The exporter's cancellation of an export, in any phase from LOCKING to EXPORTING. The export
+/// ends, or waits in CANCELLING for its bystanders.
 public final class Cancel {
   private Cancel() {}
 
-  /// A freeze has made no progress for long, and somebody waits for it who may hold what it waits
-  /// for: turns back. TLA+: `FindStaleExportFreeze`. Ceph: `Migrator::find_stale_export_freeze`.
+  /// Cancels an export whose freeze has timed out while it blocks another rank's request or an
+  /// enclosing freeze, since that may be a deadlock. TLA+: `FindStaleExportFreeze`. Ceph:
+  /// `Migrator::find_stale_export_freeze`.
   public static Transition findStaleExportFreeze(Turn turn, Dir d) {
     var tree = turn.rules().tree();
     return turn.when("State(m) = \"active\"", m -> m.state() == MdsMap.State.ACTIVE)
@@ -46,10 +48,11 @@ public final class Cancel {
     return m.exportOf(d) instanceof Export.Freezable e && e.remoteWaiters();
   }
 
-  /// Turns an export back, and says so to the peer if it has heard of it and is to be told. Once
-  /// bystanders are warned they must be told, too, and the entry stays until they have heard it.
-  /// From LOGGINGFINISH on the export has succeeded and goes on. In the end the next in the queue
-  /// may begin. TLA+: `ExportTryCancel`, `CancelExport`. Ceph: `Migrator::export_try_cancel`.
+  /// Cancels an export, and notifies the importer if asked to and if it knows of the export.
+  /// Bystanders that were warned are notified too, and the export stays in CANCELLING until they
+  /// acknowledge. The next queued export may then start. From LOGGINGFINISH on, the export has
+  /// succeeded and this does nothing. TLA+: `ExportTryCancel`, `CancelExport`. Ceph:
+  /// `Migrator::export_try_cancel`.
   public static Step exportTryCancel(Step t, Dir d, boolean notifyPeer) {
     return switch (t.mds().exportOf(d)) {
       case Export.Locking e -> end(authUnpinOn(unlocked(t), d), d, e, false);
@@ -67,7 +70,8 @@ public final class Cancel {
     return t.with(m -> m.withExportQueue(m.exportQueue().countLocked()));
   }
 
-  /// A tree that was still freezing need not have become a subtree root.
+  /// Tries to merge `d` if it is a subtree root, which a subtree that was still freezing need not
+  /// be.
   private static Step mergeRoot(Step t, Dir d) {
     return t.then(x -> x.mds().dirfrag(d).isSubtreeRoot() ? trySubtreeMerge(x, d) : x);
   }
@@ -77,14 +81,16 @@ public final class Cancel {
     return unlock(over(eraseExporting(told, d), d), d, e);
   }
 
-  /// With nobody to wait for, it is over at once.
+  /// Completes a cancellation that involves bystanders. The export ends now if no acknowledgement
+  /// is outstanding.
   private static Step await(Step reverted, Dir d, Export.Notified e, boolean notifyPeer) {
     var told = notifyPeer ? tell(reverted, d, e) : reverted;
     var over = e.notifyAckWaiting().isEmpty() ? over(eraseExporting(told, d), d) : told;
     return unlock(over, d, e);
   }
 
-  /// Kills the request or drops the locks, and lets something else begin. TLA+: `Unlock`.
+  /// Kills the export's request or drops its auth pins, and then starts queued exports. TLA+:
+  /// `Unlock`.
   private static Step unlock(Step t, Dir d, Export e) {
     var unlocked =
         e instanceof Export.Requested requested
@@ -99,8 +105,8 @@ public final class Cancel {
         : t;
   }
 
-  /// All bystanders have heard that the export is cancelled; in the seed, the queue is not looked
-  /// at then. TLA+: `CancelHeard`.
+  /// Ends a cancelled export once all bystanders have acknowledged. Ceph Nautilus does not then
+  /// check whether a queued export can start. TLA+: `CancelHeard`.
   public static Step cancelHeard(Step t, Dir d) {
     var ended = exportCancelFinish(t, d);
     return t.rules().repairs(Repair.ResumeAfterCancel)
@@ -108,8 +114,8 @@ public final class Cancel {
         : ended;
   }
 
-  /// Ends the entry, and lets go of the tree's root. TLA+: `ExportCancelFinish`. Ceph:
-  /// `Migrator::export_cancel_finish`.
+  /// Removes a cancelled export, and drops its auth pin on the subtree root. TLA+:
+  /// `ExportCancelFinish`. Ceph: `Migrator::export_cancel_finish`.
   private static Step exportCancelFinish(Step t, Dir d) {
     return over(authUnpinOn(eraseExporting(t, d), d), d);
   }
@@ -118,7 +124,8 @@ public final class Cancel {
     return Queueing.countEnd(maybeSendPendingResolves(erased), d, false);
   }
 
-  /// Ends the entry: CANCELLED is left in the step that enters it.
+  /// Removes a cancelled export. Ceph's phase CANCELLED has no record, since it begins and ends
+  /// within one step.
   private static Step eraseExporting(Step t, Dir d) {
     return t.check(
             x -> x.mds().dirfrag(d).state().contains(Flag.EXPORTING),
@@ -126,12 +133,12 @@ public final class Cancel {
         .with(m -> erase(m, d));
   }
 
-  /// Without the entry and its mark.
+  /// Returns the state without the export of `d` and its `EXPORTING` flag.
   static Mds erase(Mds m, Dir d) {
     return m.withExports(m.exports().remove(d)).withDirfrag(d, f -> f.unflag(Flag.EXPORTING));
   }
 
-  /// The bounds are bounds no more. TLA+: `UnpinBounds`.
+  /// Clears the `EXPORTBOUND` flag of the subtree's bounds. TLA+: `UnpinBounds`.
   static Step unpinBounds(Step t, Dir d) {
     return t.then(x ->
         x.foldDown(

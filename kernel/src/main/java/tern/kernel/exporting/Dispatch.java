@@ -29,15 +29,17 @@ import tern.kernel.pinning.RemotePinning;
 import tern.kernel.queue.ExportQueue;
 import tern.kernel.queue.Split;
 
-/// Exporter, LOCKING → DISCOVERING.
+/// The exporter's first steps: it acquires its locks (LOCKING) and contacts the importer
+/// (DISCOVERING).
 public final class Dispatch {
-  /// How often it looks whether the peer is an export target before it waits for the last map.
+  /// The highest retry count at which an export still waits for its importer to become an export
+  /// target.
   private static final int LOOKS_FOR_TARGET = 3;
 
   private Dispatch() {}
 
-  /// Looks at an export that takes its locks: asks the importer and begins to freeze once it has
-  /// them, waits for what is in the way, or turns back. TLA+: `DispatchExportDir`. Ceph:
+  /// Continues an export in LOCKING. With all its locks, it contacts the importer and starts to
+  /// freeze; otherwise it waits or is cancelled. TLA+: `DispatchExportDir`. Ceph:
   /// `Migrator::dispatch_export_dir`.
   public static Step dispatchExportDir(Step t, Context.DispatchExportDir c) {
     if (!Attempt.isCurrent(t.mds(), c.dir(), c.tid())) {
@@ -49,8 +51,8 @@ public final class Dispatch {
     };
   }
 
-  /// A lock is free: the exports that wait for it are looked at again at once, not through the
-  /// queue. Nothing else waits for a lock. TLA+: `FinishWaiters`. Ceph:
+  /// Retries the exports that wait for a lock that has just been released, immediately rather than
+  /// through the queue. Only exports wait for locks. TLA+: `FinishWaiters`. Ceph:
   /// `SimpleLock::finish_waiters`.
   public static Step finishWaiters(Step t, Dir d) {
     var parts = t.mds().waiting().partition(w -> w.waits(On.Lock, d));
@@ -59,8 +61,8 @@ public final class Dispatch {
         (x, w) -> x.then(y -> dispatchExportDir(y, (Context.DispatchExportDir) w.context())));
   }
 
-  /// An owner has given the pins that a request wants, or refuses, or is not the owner; when all
-  /// have answered, the export is looked at again. TLA+: `HandleExportAuthPinAck`. Ceph:
+  /// Records another rank's reply to an export's request for auth pins, and retries the export once
+  /// all ranks have replied. TLA+: `HandleExportAuthPinAck`. Ceph:
   /// `Server::handle_slave_auth_pin_ack`.
   public static Step handleExportAuthPinAck(
       Step t, Rank from, Message.MMDSExportAuthPinAck message) {
@@ -115,8 +117,8 @@ public final class Dispatch {
         : acquireLocks(t, d, e);
   }
 
-  /// Waits for the next map until the peer is an export target, without pins, and gives up at the
-  /// fifth look. TLA+: `AwaitTarget`.
+  /// Drops the export's auth pins and waits for the next MDS map, in which the importer may be an
+  /// export target. Cancels the export on the fifth try. TLA+: `AwaitTarget`.
   private static Step awaitTarget(Step t, Dir d, Export.Locking e, int count) {
     if (count > LOOKS_FOR_TARGET) {
       return Cancel.exportTryCancel(t, d, true);
@@ -124,16 +126,18 @@ public final class Dispatch {
     return waitUnpinned(t, d, e, On.Map, d, again(d, e, count + 1));
   }
 
-  /// Waits without the pins that its request has. TLA+: `WaitUnpinned`.
+  /// Drops the auth pins of the export's request, and makes the continuation wait. TLA+:
+  /// `WaitUnpinned`.
   private static Step waitUnpinned(
       Step t, Dir d, Export.Locking e, On on, Dir where, Context context) {
     return authUnpinAll(t.with(m -> m.withExport(d, e.withPins(TreeSet.empty()))), e.pins())
         .waitFor(on, TreeSet.of(where), context);
   }
 
-  /// Pins first, never waiting for one; then the locks, waiting for the first that is taken. What
-  /// is another rank's is pinned if its lock is not to be had here: it waits until it is known
-  /// which rank's, and asks that for the pin. TLA+: `AcquireLocks`. Ceph: `Locker::acquire_locks`.
+  /// Acquires an export's auth pins and then its locks. It cancels the export rather than wait for
+  /// a local pin, and waits for the first lock that is taken. If that lock is on a replica, it
+  /// first waits for the inode to have a single authority and asks that rank for a pin. TLA+:
+  /// `AcquireLocks`. Ceph: `Locker::acquire_locks`.
   private static Step acquireLocks(Step t, Dir d, Export.Locking e) {
     var missing = Locks.pinSet(t, d).diff(e.pins());
     if (missing.exists(p -> !canAuthPin(t.mds(), p))) {
@@ -162,7 +166,8 @@ public final class Dispatch {
         : held.waitFor(On.Lock, TreeSet.of(busy.head()), again(d, e, 0));
   }
 
-  /// All locks are held. TLA+: `Locked`.
+  /// Continues an export that holds all its locks, with the whole subtree or with parts of it.
+  /// TLA+: `Locked`.
   private static Step locked(Step t, Dir d, Export.Locking e) {
     var queue = t.mds().exportQueue();
     var split =
@@ -176,8 +181,8 @@ public final class Dispatch {
             });
   }
 
-  /// Exports parts of a tree, each on its own; then the tree itself turns back. Nobody asks whether
-  /// the parts may be exported. TLA+: `SplitExport`.
+  /// Starts a separate export for each part, and cancels the export of the whole subtree. The parts
+  /// bypass the checks of [Refusals]. TLA+: `SplitExport`.
   private static Step splitExport(Step t, Dir d, Export.Locking e, Vector<Dir> parts) {
     int split = t.mds().exportQueue().parents().getOrElse(d, e.tid());
     return parts
@@ -195,8 +200,8 @@ public final class Dispatch {
         .then(x -> Cancel.exportTryCancel(x, d, true));
   }
 
-  /// All of the tree is to go: asks the importer and begins to freeze, which its own pins keep from
-  /// being complete. TLA+: `StartDiscover`.
+  /// Sends the discover message and starts to freeze the whole subtree. The export's own auth pins
+  /// keep the freeze from completing yet. TLA+: `StartDiscover`.
   private static Step startDiscover(Step t, Dir d, Export.Locking e, int size) {
     var discovering = new Export.Discovering(e.peer(), e.tid(), e.pins(), e.remote(), false);
     var asked =
@@ -217,7 +222,8 @@ public final class Dispatch {
     return new Context.DispatchExportDir(d, e.tid(), count);
   }
 
-  /// Enters an export whose guards held. TLA+: `StartExport`. Ceph: `Migrator::export_dir`.
+  /// Starts an export that [Refusals#mayExport] has allowed. TLA+: `StartExport`. Ceph:
+  /// `Migrator::export_dir`.
   public static Step startExport(Step t, Dir d, Rank dest) {
     return enterExport(
         t.check(!dest.equals(t.mds().rank()), Assertion.ExportDirSelf)
@@ -228,9 +234,9 @@ public final class Dispatch {
         ExportQueue::countLocking);
   }
 
-  /// A tree that has something nested in it which does not freeze becomes a subtree of its own, and
-  /// stays one if it does not go. The option is meant to do that to what is nested. TLA+: `Thrash`.
-  /// Ceph: `mds_thrash_exports`.
+  /// With `mds_thrash_exports`, makes `d` a subtree of its own if it has a nested dirfrag outside
+  /// any freeze. It stays one even if the export fails. Ceph's option is meant to do this to the
+  /// nested dirfrag instead. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
   private static Step thrash(Step t, Dir d) {
     var nested = new HeldTree(t.rules(), t.mds()).nested(d);
     return t.rules().settings().thrashExports()
@@ -242,8 +248,8 @@ public final class Dispatch {
         : t;
   }
 
-  /// Enters an export, pins the tree's root, and looks at it for the first time. TLA+:
-  /// `EnterExport`.
+  /// Creates an export in LOCKING, pins the subtree's root, and makes the first attempt at its
+  /// locks. TLA+: `EnterExport`.
   private static Step enterExport(Step t, Dir d, Rank dest, UnaryOperator<ExportQueue> counted) {
     int tid = t.mds().lastTid() + 1;
     var locking = new Export.Locking(dest, tid, TreeSet.empty());

@@ -9,12 +9,12 @@ import tern.kernel.Step;
 import tern.kernel.cache.Authority;
 import tern.kernel.cache.Tree;
 
-/// Exporter: a tree with nothing in it goes back to the owner of its inode, past the queue.
+/// Exports an empty subtree back to the authority of its inode, bypassing the export queue.
 public final class EmptyImport {
   private EmptyImport() {}
 
-  /// Hands a tree back that is empty, if it may be exported and there is reason to. TLA+:
-  /// `ExportEmptyImport`. Ceph: `Migrator::export_empty_import`.
+  /// Exports `d` to the authority of its inode, if it is empty, this rank owns it, and the export
+  /// is allowed. TLA+: `ExportEmptyImport`. Ceph: `Migrator::export_empty_import`.
   public static Step exportEmptyImport(Step t, Dir d) {
     return t.check(x -> x.mds().dirfrag(d).isSubtreeRoot(), Assertion.ExportEmptyImportRoot)
         .then(x -> stays(x.tree(), x.mds(), d) ? x : go(x, d));
@@ -26,7 +26,8 @@ public final class EmptyImport {
         .then(x -> mayGoHome(x.rules(), x.mds(), d) ? Dispatch.startExport(x, d, home) : x);
   }
 
-  /// Whether a trim hands a tree back. TLA+: `MayTrimEmptyImport`. Ceph: `MDCache::trim`.
+  /// Whether trimming the cache would export `d` as an empty subtree. TLA+: `MayTrimEmptyImport`.
+  /// Ceph: `MDCache::trim`.
   public static boolean mayTrimEmptyImport(Rules rules, Mds m, Dir d) {
     return m.holds(d)
         && m.dirfrag(d).isSubtreeRoot()
@@ -34,7 +35,8 @@ public final class EmptyImport {
         && mayGoHome(rules, m, d);
   }
 
-  /// Whether a tree is left where it is. TLA+: `Stays`. Ceph: `Migrator::export_empty_import`.
+  /// Whether `d` is not a candidate for being exported as an empty subtree. TLA+: `Stays`. Ceph:
+  /// `Migrator::export_empty_import`.
   private static boolean stays(Tree tree, Mds m, Dir d) {
     var f = m.dirfrag(d);
     boolean inodeIsMine = Authority.isInodeAuth(tree, m, d);
@@ -45,7 +47,8 @@ public final class EmptyImport {
     return inodeIsMine || isTheirs || isInFreeze || hasItems || isRoot;
   }
 
-  /// Whether it is known who owns its inode, and that rank may have it. TLA+: `MayGoHome`.
+  /// Whether the authority of the inode of `d` is known, and an export to it is allowed. TLA+:
+  /// `MayGoHome`.
   private static boolean mayGoHome(Rules rules, Mds m, Dir d) {
     var home = home(rules.tree(), m, d);
     return home.isSomebody() && Refusals.mayExport(rules, m, d, home);

@@ -9,87 +9,89 @@ import tern.kernel.pinning.Remote;
 import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 
-/// Where an exporter stands with one tree; a phase carries just what it knows.
+/// The state of one export at the exporter. Each phase is a record with only the data of that
+/// phase.
 ///
-/// TLA+: `mds[r].exports[d]`, the type's name in upper case being its `state`. Ceph:
+/// TLA+: `mds[r].exports[d]`, whose `state` is the name of the Java type in upper case. Ceph:
 /// `Migrator::export_state_t`.
 public sealed interface Export {
-  /// The rank that is to take the tree.
+  /// Returns the importer.
   Rank peer();
 
-  /// The number of the attempt.
+  /// Returns the id of this export attempt.
   int tid();
 
-  /// The dirfrags on which its request or its locks hold a pin.
+  /// Returns the dirfrags on which the export holds an auth pin for its request or its locks.
   TreeSet<Dir> pins();
 
-  /// A phase in which the tree freezes and can keep other ranks' requests waiting.
+  /// A phase in which the subtree is freezing, and so can block other ranks' requests.
   sealed interface Freezable extends Export {
-    /// Whether it does.
+    /// Whether the freeze blocks a request from another rank.
     boolean remoteWaiters();
 
-    /// The same when it does, or does not.
+    /// Returns a copy with another value of [#remoteWaiters].
     Freezable withRemoteWaiters(boolean next);
   }
 
-  /// A phase that knows who is waited for: from PREPPING on.
+  /// A phase from PREPPING on, which tracks the acknowledgements of bystanders.
   sealed interface Notified extends Export {
-    /// The bystanders that have not answered what they were told last.
+    /// Returns the bystanders that have yet to acknowledge the outcome of the export.
     TreeSet<Rank> notifyAckWaiting();
 
-    /// The same with others waited for.
+    /// Returns a copy with another value of [#notifyAckWaiting].
     Notified withNotifyAckWaiting(TreeSet<Rank> next);
   }
 
-  /// A phase that knows who is still to be warned.
+  /// A phase that tracks the acknowledgements of the warning to bystanders.
   sealed interface Warned extends Notified {
-    /// The bystanders that have not answered the warning, and [Rank#NONE] for the clients' flush.
+    /// Returns the bystanders that have yet to acknowledge the warning, plus [Rank#NONE] while the
+    /// flush of client sessions is pending.
     TreeSet<Rank> warningAckWaiting();
 
-    /// The same with others waited for.
+    /// Returns a copy with another value of [#warningAckWaiting].
     Warned withWarningAckWaiting(TreeSet<Rank> next);
   }
 
-  /// A phase that knows which caps the importer has.
+  /// A phase after the importer has acknowledged the subtree's data.
   sealed interface Acked extends Notified {
-    /// The caps as the importer has them.
+    /// Returns the caps that the importer has created, by dirfrag and client.
     TreeMap<Dir, TreeMap<Client, Cap.Imported>> peerImported();
   }
 
-  /// A phase whose request can have pins at other ranks.
+  /// A phase in which the export's request can hold auth pins at other ranks.
   sealed interface Requested extends Export {
-    /// What it has there.
+    /// Returns the request's auth pins at other ranks, both granted and pending.
     Remote remote();
 
-    /// The same with others asked, or other answers.
+    /// Returns a copy with another value of [#remote].
     Requested withRemote(Remote next);
   }
 
-  /// It takes its locks. Ceph: `EXPORT_LOCKING`.
+  /// The exporter is acquiring its locks. Ceph: `EXPORT_LOCKING`.
   record Locking(Rank peer, int tid, @With TreeSet<Dir> pins, @With Remote remote)
       implements Requested {
-    /// Of one that has asked nobody.
+    /// Creates the phase for an export that has asked no other rank for auth pins.
     public Locking(Rank peer, int tid, TreeSet<Dir> pins) {
       this(peer, tid, pins, Remote.NONE);
     }
   }
 
-  /// The importer looks for the inode, and the tree has begun to freeze. Ceph:
+  /// The importer is looking up the inode, and the subtree has begun to freeze. Ceph:
   /// `EXPORT_DISCOVERING`.
   record Discovering(
       Rank peer, int tid, TreeSet<Dir> pins, @With Remote remote, @With boolean remoteWaiters)
       implements Freezable, Requested {
-    /// Of one that has asked nobody.
+    /// Creates the phase for an export that has asked no other rank for auth pins.
     public Discovering(Rank peer, int tid, TreeSet<Dir> pins, boolean remoteWaiters) {
       this(peer, tid, pins, Remote.NONE, remoteWaiters);
     }
   }
 
-  /// The tree freezes. Ceph: `EXPORT_FREEZING`.
+  /// The exporter waits for the subtree's last auth pins to be dropped. Ceph: `EXPORT_FREEZING`.
   record Freezing(Rank peer, int tid, TreeSet<Dir> pins, @With boolean remoteWaiters)
       implements Freezable {}
 
-  /// The importer opens the bounds. Ceph: `EXPORT_PREPPING`.
+  /// The exporter waits for the importer to cache the subtree's bounds. Ceph: `EXPORT_PREPPING`.
   record Prepping(
       Rank peer,
       int tid,
@@ -98,7 +100,8 @@ public sealed interface Export {
       @With TreeSet<Rank> notifyAckWaiting)
       implements Warned {}
 
-  /// The bystanders are warned. Ceph: `EXPORT_WARNING`.
+  /// The exporter waits for bystanders to acknowledge its warning, and for its client sessions and
+  /// journal to be flushed. Ceph: `EXPORT_WARNING`.
   record Warning(
       Rank peer,
       int tid,
@@ -107,13 +110,15 @@ public sealed interface Export {
       @With TreeSet<Rank> notifyAckWaiting)
       implements Warned {}
 
-  /// The tree is on its way. Ceph: `EXPORT_EXPORTING`.
+  /// The exporter has sent the subtree's data, and waits for the acknowledgement. Ceph:
+  /// `EXPORT_EXPORTING`.
   record Exporting(Rank peer, int tid, TreeSet<Dir> pins, @With TreeSet<Rank> notifyAckWaiting)
       implements Notified {}
 
-  /// The importer has it; that it is gone is being logged. Ceph: `EXPORT_LOGGINGFINISH`.
+  /// The importer has the subtree, and the exporter is journalling the export. Ceph:
+  /// `EXPORT_LOGGINGFINISH`.
   ///
-  /// @param peerImported the caps as the importer has them
+  /// @param peerImported the caps that the importer has created
   record LoggingFinish(
       Rank peer,
       int tid,
@@ -121,14 +126,14 @@ public sealed interface Export {
       @With TreeSet<Rank> notifyAckWaiting,
       TreeMap<Dir, TreeMap<Client, Cap.Imported>> peerImported)
       implements Acked {
-    /// Of a tree without caps.
+    /// Creates the phase for a subtree without caps.
     public LoggingFinish(Rank peer, int tid, TreeSet<Dir> pins, TreeSet<Rank> notifyAckWaiting) {
       this(peer, tid, pins, notifyAckWaiting, TreeMap.empty());
     }
   }
 
-  /// The peer is gone and the tree is whole again; the bystanders are told that nothing has come of
-  /// it. Ceph: `EXPORT_CANCELLING`.
+  /// The importer is gone and the export has been reversed. The exporter waits for bystanders to
+  /// acknowledge that. Ceph: `EXPORT_CANCELLING`.
   record Cancelling(
       Rank peer,
       int tid,
@@ -137,9 +142,10 @@ public sealed interface Export {
       @With TreeSet<Rank> notifyAckWaiting)
       implements Warned {}
 
-  /// The bystanders are told who owns it now. Ceph: `EXPORT_NOTIFYING`.
+  /// The export is committed, and the exporter waits for bystanders to acknowledge the new
+  /// authority. Ceph: `EXPORT_NOTIFYING`.
   ///
-  /// @param peerImported the caps as the importer has them
+  /// @param peerImported the caps that the importer has created
   record Notifying(
       Rank peer,
       int tid,
@@ -147,7 +153,7 @@ public sealed interface Export {
       @With TreeSet<Rank> notifyAckWaiting,
       TreeMap<Dir, TreeMap<Client, Cap.Imported>> peerImported)
       implements Acked {
-    /// Of a tree without caps.
+    /// Creates the phase for a subtree without caps.
     public Notifying(Rank peer, int tid, TreeSet<Dir> pins, TreeSet<Rank> notifyAckWaiting) {
       this(peer, tid, pins, notifyAckWaiting, TreeMap.empty());
     }

@@ -26,16 +26,17 @@ import tern.kernel.session.Cap;
 import tern.kernel.session.Caps;
 import tern.kernel.session.Client;
 
-/// Exporter, LOGGINGFINISH → NOTIFYING → end.
+/// The exporter's last steps: it commits the export (LOGGINGFINISH), notifies the bystanders
+/// (NOTIFYING) and cleans up.
 public final class Finish {
-  /// The nonce of a replica that was the original: the importer counts it as the first.
+  /// The nonce of the replica that the exporter keeps, as the importer records it.
   private static final int FIRST_NONCE = 1;
 
   private Finish() {}
 
-  /// That the tree is gone is durable: tells the bystanders who owns it now, and lets the importer
-  /// begin. With nobody to tell it is over. TLA+: `ExportLoggedFinish`. Ceph:
-  /// `Migrator::export_logged_finish`.
+  /// Continues an export whose journal entry is durable: notifies the bystanders of the new
+  /// authority, and lets the importer start to serve. Without bystanders the export ends now. TLA+:
+  /// `ExportLoggedFinish`. Ceph: `Migrator::export_logged_finish`.
   public static Step exportLoggedFinish(Step t, Entry.EExport entry) {
     return t.mds().exports().get(entry.dir()).getOrNull() instanceof Export.Notified e
         ? loggedFinish(t, e, entry)
@@ -73,9 +74,9 @@ public final class Finish {
         : t;
   }
 
-  /// A bystander has heard the warning, the news, or that nothing has come of it; the last from the
-  /// exporter, or from an importer whose exporter is gone. The attempt that it speaks of is not
-  /// compared. TLA+: `HandleExportNotifyAck`. Ceph: `Migrator::handle_export_notify_ack`.
+  /// Handles a bystander's acknowledgement of a warning, a commit or an abort. An abort may also
+  /// have come from an importer whose exporter is gone. The message's attempt id is not checked.
+  /// TLA+: `HandleExportNotifyAck`. Ceph: `Migrator::handle_export_notify_ack`.
   public static Step handleExportNotifyAck(Step t, Rank from, Message.MExportDirNotifyAck message) {
     var d = message.dir();
     if (!t.mds().holds(d)) {
@@ -109,8 +110,8 @@ public final class Finish {
     return e.notifyAckWaiting().isEmpty() ? Cancel.cancelHeard(heard, d) : heard;
   }
 
-  /// Ends an export: the importer hears it, what was this rank's is a replica now, the tree thaws.
-  /// TLA+: `ExportFinish`. Ceph: `Migrator::export_finish`.
+  /// Ends an export: sends the importer the last finish message, turns the subtree into replicas,
+  /// and unfreezes it. TLA+: `ExportFinish`. Ceph: `Migrator::export_finish`.
   public static Step exportFinish(Step t, Dir d) {
     var e = t.mds().exportOf(d);
     var acked = t.killAt(KillPoint.ExportNotifyAcked);
@@ -127,8 +128,8 @@ public final class Finish {
     return Queueing.maybeDoQueuedExport(Queueing.countEnd(unlocked, d, true));
   }
 
-  /// What was this rank's is a replica now, its caps are theirs, and who waited in it looks again.
-  /// TLA+: `FinishExportDir`. Ceph: `Migrator::finish_export_dir`.
+  /// Turns the exported dirfrags into replicas, sends their clients to the importer, and wakes
+  /// their waiters. TLA+: `FinishExportDir`. Ceph: `Migrator::finish_export_dir`.
   private static Step finishExportDir(Step t, Dir d, Export e) {
     var region = Region.of(t.tree(), t.mds(), d);
     return region

@@ -12,13 +12,13 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 
-/// Exporter, DISCOVERING → FREEZING.
+/// The exporter's step from DISCOVERING to FREEZING.
 public final class Freeze {
   private Freeze() {}
 
-  /// The importer has the inode, so the locks and the last own pin go and the tree can freeze; or
-  /// the importer declines, so the export turns back. TLA+: `HandleExportDiscoverAck`. Ceph:
-  /// `Migrator::handle_export_discover_ack`.
+  /// Handles the importer's reply to the discover message. On success it drops the export's locks
+  /// and auth pins, so that the subtree can freeze; otherwise it cancels the export. TLA+:
+  /// `HandleExportDiscoverAck`. Ceph: `Migrator::handle_export_discover_ack`.
   public static Step handleExportDiscoverAck(
       Step t, Rank from, Message.MExportDirDiscoverAck message) {
     var d = message.dir();
@@ -37,8 +37,8 @@ public final class Freeze {
     };
   }
 
-  /// The pins of the request go before those of the export, so an enclosing tree may freeze first.
-  /// TLA+: `DiscoverAcked`.
+  /// Moves an export to FREEZING. The request's auth pins are dropped before the export's own, so
+  /// an enclosing subtree may freeze first. TLA+: `DiscoverAcked`.
   private static Step discoverAcked(Step t, Dir d, Export.Discovering e) {
     var freezing = new Export.Freezing(e.peer(), e.tid(), TreeSet.empty(), e.remoteWaiters());
     return authUnpinOn(

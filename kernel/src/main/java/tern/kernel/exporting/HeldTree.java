@@ -7,7 +7,7 @@ import tern.kernel.Rules;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.queue.Nesting;
 
-/// The tree that a rank holds, as a split looks at it.
+/// A rank's cache, seen as the tree that [tern.kernel.queue.Split] searches.
 record HeldTree(Rules rules, Mds mds) implements Nesting {
   @Override
   public TreeSet<Dir> nested(Dir d) {

@@ -27,13 +27,13 @@ import tern.kernel.cache.FastPaths;
 import tern.kernel.cache.Tree;
 import tern.kernel.session.Flushing;
 
-/// Exporter, FREEZING → PREPPING.
+/// The exporter's step from FREEZING to PREPPING.
 public final class Prep {
   private Prep() {}
 
-  /// The last pin is gone. Takes the locks at once or not at all; replicates the tree down to its
-  /// bounds to the importer; asks clients to flush. TLA+: `ExportFrozen`. Ceph:
-  /// `Migrator::export_frozen`.
+  /// Continues an export whose subtree has frozen. It takes its locks again, and is cancelled if it
+  /// would have to wait. It then sends the importer replicas down to the bounds, and asks clients
+  /// to flush. TLA+: `ExportFrozen`. Ceph: `Migrator::export_frozen`.
   public static Step exportFrozen(Step t, Context.ExportFrozen c) {
     if (!Attempt.isCurrent(t.mds(), c.dir(), c.tid())) {
       return t;
@@ -76,7 +76,7 @@ public final class Prep {
         .then(x -> flushClientSessions(x, d, prepping));
   }
 
-  /// The dirfrags that lead from the root to the bounds, without them. TLA+: `Between`.
+  /// Returns the dirfrags strictly between the subtree root `d` and its bounds. TLA+: `Between`.
   private static TreeSet<Dir> between(Tree tree, Dir d, TreeSet<Dir> bounds) {
     return bounds.foldLeft(TreeSet.empty(), (all, b) -> all.addAll(tree.way(d, b).init()));
   }
@@ -99,9 +99,10 @@ public final class Prep {
     return m.dirfrag(d).replicas().get(holder).get();
   }
 
-  /// The client sessions stand in the warning set until their flush is over; of clients that have
-  /// no name here, it just takes its time. TLA+: `FlushClientSessions`. Ceph:
-  /// `Server::flush_client_sessions`, `Migrator::get_export_client_set`.
+  /// Asks the clients with caps in the subtree to flush. [Rank#NONE] stands for them in
+  /// `warningAckWaiting` until the flush ends. For anonymous clients the flush is only a delay.
+  /// TLA+: `FlushClientSessions`. Ceph: `Server::flush_client_sessions`,
+  /// `Migrator::get_export_client_set`.
   private static Step flushClientSessions(Step t, Dir d, Export.Prepping e) {
     Predicate<Dir> inTree = x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x);
     boolean others = t.rules().caps().exists(inTree);
@@ -116,12 +117,12 @@ public final class Prep {
     return asked.foldLeft(taking, (x, c) -> Flushing.flushSession(x, c, d, e.tid()));
   }
 
-  /// The clients with caps below have acknowledged the flush. TLA+: `ExportSessionsFlushed`. Ceph:
-  /// `Migrator::export_sessions_flushed`.
+  /// Ends the oldest flush of `d`, which all clients with caps in the subtree have acknowledged.
+  /// TLA+: `ExportSessionsFlushed`. Ceph: `Migrator::export_sessions_flushed`.
   public static Transition exportSessionsFlushed(Turn turn, Dir d) {
     return turn.when("flushes # {}", m -> m.flushes().exists(f -> f.dir().equals(d)))
         .act(t -> {
-          // They order by attempt.
+          // Flushes of one dirfrag sort by attempt, so this finds the oldest.
           var flush = t.mds().flushes().find(f -> f.dir().equals(d)).get();
           return sessionsFlushed(
               t.with(m -> m.withFlushes(m.flushes().remove(flush))), d, flush.tid());

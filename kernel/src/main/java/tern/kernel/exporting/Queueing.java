@@ -6,18 +6,19 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.cache.Dirfrag;
 
-/// Exporter: what begins when something else has ended.
+/// Starts queued exports when the throttle allows.
 public final class Queueing {
   private Queueing() {}
 
-  /// Puts an export at the end of the queue and looks at it. TLA+: `Enqueue`. Ceph:
-  /// `Migrator::export_dir_nicely`.
+  /// Appends an export to the queue, and starts queued exports if the throttle allows. TLA+:
+  /// `Enqueue`. Ceph: `Migrator::export_dir_nicely`.
   public static Step enqueue(Step t, Dir d, Rank dest) {
     return maybeDoQueuedExport(t.with(m -> m.withExportQueue(m.exportQueue().enqueue(d, dest))));
   }
 
-  /// Lets the next in the queue begin as long as there is room. Whoever is at that already goes on
-  /// by itself. TLA+: `MaybeDoQueuedExport`. Ceph: `Migrator::maybe_do_queued_export`.
+  /// Starts queued exports for as long as the throttle allows. A nested call does nothing, since
+  /// the outer loop continues. TLA+: `MaybeDoQueuedExport`. Ceph:
+  /// `Migrator::maybe_do_queued_export`.
   public static Step maybeDoQueuedExport(Step t) {
     return t.running() ? t : t.then(x -> doQueuedExports(x.withRunning(true)).withRunning(false));
   }
@@ -36,7 +37,8 @@ public final class Queueing {
     return t.goesOn() && !queue.entries().isEmpty() && queue.admits();
   }
 
-  /// One whose dirfrag is not here or not this rank's, or that may not be exported now, is lost.
+  /// Takes the first export from the queue and starts it. The export is dropped if this rank does
+  /// not own its dirfrag or may not export it now.
   private static Step doNext(Step t) {
     var next = t.mds().exportQueue().entries().head();
     var taken = t.with(m -> m.withExportQueue(m.exportQueue().taken()));
@@ -46,7 +48,7 @@ public final class Queueing {
         : taken;
   }
 
-  /// The entry of an export is erased: what was counted of it goes. TLA+: `CountEnd`.
+  /// Removes an export that has ended from the throttle's counters. TLA+: `CountEnd`.
   static Step countEnd(Step t, Dir d, boolean success) {
     return t.with(m -> m.withExportQueue(m.exportQueue().countEnd(d, success, x -> isHere(m, x))));
   }

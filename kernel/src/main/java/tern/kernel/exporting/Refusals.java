@@ -7,12 +7,13 @@ import tern.kernel.Rank;
 import tern.kernel.Rules;
 import tern.kernel.cache.Dirfrag.Flag;
 
-/// Exporter: what is refused without a word before there is an entry.
+/// The conditions under which a rank silently refuses to start an export.
 public final class Refusals {
   private Refusals() {}
 
-  /// Whether a tree may be handed over; nobody asks again once there is an entry. TLA+:
-  /// `MayExport`. Ceph: `Migrator::export_dir`.
+  /// Whether an export of `d` to `dest` may start. The conditions are not checked again later. The
+  /// last one scans all ranks, which is why it comes last. TLA+: `MayExport`. Ceph:
+  /// `Migrator::export_dir`.
   public static boolean mayExport(Rules rules, Mds m, Dir d, Rank dest) {
     return !pinnedElsewhere(rules, m, d, dest)
         && !servesNobody(m)
@@ -24,8 +25,8 @@ public final class Refusals {
         && !m.map().isDegraded();
   }
 
-  /// The administrator wants the tree to be at another rank, for which a stopping one does not
-  /// care. TLA+: `PinnedElsewhere`. Ceph: `CInode::is_exportable`.
+  /// Whether the administrator has pinned `d` to a rank other than `dest`. A stopping rank ignores
+  /// such pins. TLA+: `PinnedElsewhere`. Ceph: `CInode::is_exportable`.
   private static boolean pinnedElsewhere(Rules rules, Mds m, Dir d, Rank dest) {
     var pin = rules.exportPin(d);
     return m.state() != State.STOPPING && !pin.equals(Rank.NONE) && !pin.equals(dest);

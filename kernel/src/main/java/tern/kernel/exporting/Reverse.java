@@ -14,18 +14,19 @@ import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Trimming;
 
-/// Exporter, WARNING or EXPORTING → CANCELLING: bystanders have been told that two ranks answer.
+/// Reverses an export in WARNING or EXPORTING, when bystanders have been warned of two authorities.
+/// The export moves to CANCELLING.
 final class Reverse {
   private Reverse() {}
 
-  /// The tree has not gone. TLA+: `ExportReverse`, from WARNING. Ceph:
+  /// Reverses an export whose data has not been sent. TLA+: `ExportReverse`, from WARNING. Ceph:
   /// `Migrator::export_try_cancel`.
   static Step warningReverse(Step t, Dir d, Export.Warning e) {
     return thaw(cancel(t, d, e, e.warningAckWaiting()), d);
   }
 
-  /// The tree has gone, and the importer has never said that it has it: it is this rank's again.
-  /// TLA+: `ExportReverse`. Ceph: `Migrator::export_reverse`.
+  /// Reverses an export whose data was sent but never acknowledged, so that this rank owns the
+  /// subtree again. TLA+: `ExportReverse`. Ceph: `Migrator::export_reverse`.
   static Step exportReverse(Step t, Dir d, Export.Exporting e) {
     var itself = new DirAuth(t.mds().rank(), t.mds().rank());
     return thaw(adjustSubtreeAuth(cancel(t, d, e, TreeSet.empty()), d, itself), d);
@@ -44,8 +45,9 @@ final class Reverse {
     return trySubtreeMerge(unfreezeTree(Trimming.processDelayedExpire(t, d), d), d);
   }
 
-  /// Tells whoever was warned that this rank alone answers, and keeps a pin until all have heard.
-  /// TLA+: `ExportNotifyAbort`. Ceph: `Migrator::export_notify_abort`.
+  /// Notifies the warned bystanders that this rank is the only authority again, and holds an auth
+  /// pin until all have acknowledged. TLA+: `ExportNotifyAbort`. Ceph:
+  /// `Migrator::export_notify_abort`.
   private static Step exportNotifyAbort(Step t, Dir d, Export.Cancelling e, TreeSet<Dir> bounds) {
     if (e.notifyAckWaiting().isEmpty()) {
       return t;

@@ -17,12 +17,13 @@ import tern.kernel.cache.Region;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 
-/// Exporter, WARNING → EXPORTING → LOGGINGFINISH.
+/// The exporter's steps from WARNING through EXPORTING to LOGGINGFINISH, in which it sends the
+/// subtree's data.
 public final class Transfer {
   private Transfer() {}
 
-  /// Everybody is warned and the journal is safe: the tree goes. TLA+: `ExportGoSynced`. Ceph:
-  /// `Migrator::export_go_synced`.
+  /// Sends the subtree's data, once all bystanders are warned and the journal is flushed. TLA+:
+  /// `ExportGoSynced`. Ceph: `Migrator::export_go_synced`.
   public static Step exportGoSynced(Step t, Entry.ExportGo entry) {
     if (!Attempt.isCurrent(t.mds(), entry.dir(), entry.tid())) {
       return t;
@@ -51,8 +52,8 @@ public final class Transfer {
         .killAt(KillPoint.ExportDirSent);
   }
 
-  /// The tree as it goes: who holds a replica of what, where nothing is in it, and which client has
-  /// which cap. TLA+: `ExportDirMessage`. Ceph: `Migrator::encode_export_dir`.
+  /// Builds the message with the subtree's data: its replica maps, empty dirfrags and caps. TLA+:
+  /// `ExportDirMessage`. Ceph: `Migrator::encode_export_dir`.
   private static Message exportDirMessage(Step t, Dir d, int tid) {
     var m = t.mds();
     var region = Region.of(t.tree(), m, d);
@@ -63,8 +64,8 @@ public final class Transfer {
     return new Message.MExportDir(d, tid, bounds(t.tree(), m, d), replicas, empty, caps);
   }
 
-  /// The importer has the tree in its journal: logs that it is gone. The pair names the importer
-  /// first from here on, as the journal does. TLA+: `HandleExportAck`. Ceph:
+  /// Journals the export, once the importer has journalled the subtree. From now on the authority
+  /// pair names the importer first, as the journal does. TLA+: `HandleExportAck`. Ceph:
   /// `Migrator::handle_export_ack`.
   public static Step handleExportAck(Step t, Rank from, Message.MExportDirAck message) {
     var m = t.mds();

@@ -13,13 +13,13 @@ import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
-/// Exporter, PREPPING → WARNING.
+/// The exporter's step from PREPPING to WARNING.
 public final class Warn {
   private Warn() {}
 
-  /// The importer is ready, so every other holder of a replica is warned that two ranks may answer
-  /// from now on; or it is not, so the export turns back. TLA+: `HandleExportPrepAck`. Ceph:
-  /// `Migrator::handle_export_prep_ack`.
+  /// Handles the importer's reply to the prep message. On success it warns every other holder of a
+  /// replica that the authority is now ambiguous; otherwise it cancels the export. TLA+:
+  /// `HandleExportPrepAck`. Ceph: `Migrator::handle_export_prep_ack`.
   public static Step handleExportPrepAck(Step t, Rank from, Message.MExportDirPrepAck message) {
     var d = message.dir();
     if (!t.mds().holds(d)) {
@@ -80,7 +80,8 @@ public final class Warn {
             : x);
   }
 
-  /// Syncs the journal before the data goes. TLA+: `ExportGo`. Ceph: `Migrator::export_go`.
+  /// Flushes the journal, which must happen before the subtree's data is sent. TLA+: `ExportGo`.
+  /// Ceph: `Migrator::export_go`.
   public static Step exportGo(Step t, Dir d) {
     return t.then(x -> x.submit(new Entry.ExportGo(d, x.mds().exportOf(d).tid())));
   }

@@ -1,4 +1,4 @@
-/// The rank that hands a tree over, one file a step of the way.
+/// The exporter: the rank that gives up a subtree. Each file handles one stage of the export.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

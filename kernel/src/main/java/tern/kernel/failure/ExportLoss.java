@@ -10,12 +10,13 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.exporting.Export;
 
-/// What becomes of an export when another rank is gone.
+/// Updates an export after another rank has failed or stopped.
 final class ExportLoss {
   private ExportLoss() {}
 
-  /// Without its peer it turns back if it still can; one that is not prepared yet in any case,
-  /// since it may need whoever is gone to get there. TLA+: `ExportWithout`.
+  /// Cancels an export, if it still can be, after the loss of its importer. An export up to
+  /// PREPPING is cancelled whichever rank was lost, since its progress may depend on that rank.
+  /// TLA+: `ExportWithout`.
   static Step exportWithout(Step t, Dir d, Rank who) {
     var e = t.mds().exports().get(d).getOrNull();
     return switch (e) {
@@ -26,7 +27,8 @@ final class ExportLoss {
     };
   }
 
-  /// The bystander answers neither the warning nor the news any more. TLA+: `ForgetBystander`.
+  /// Stops waiting for a lost bystander's acknowledgements, and continues the export if they were
+  /// the last. TLA+: `ForgetBystander`.
   private static Step forgetBystander(Step t, Dir d, Export.Notified e, Rank who) {
     return switch (e) {
       case Export.Warning w when w.warningAckWaiting().contains(who) -> unwarned(t, d, w, who);

@@ -6,13 +6,13 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 
-/// The end of a rank's instance, and what becomes of its journal.
+/// The crash of a rank's daemon, and the fate of its pending journal entries.
 public final class Halting {
   private Halting() {}
 
-  /// The instance ends, in the midst of whatever it is doing. What it has sent stays under way;
-  /// what was sent to it is gone. One that the monitor has let go has left already. TLA+: `Halt`.
-  /// Ceph: `MDSDaemon::respawn`.
+  /// Crashes a rank between any two steps. Messages from it stay in flight, and messages to it are
+  /// lost. A rank that the monitor has marked as stopped cannot crash. TLA+: `Halt`. Ceph:
+  /// `MDSDaemon::respawn`.
   public static Transition halt(Turn turn, Input input) {
     return turn.when("Alive", m -> m.assertion() == null)
         .when("~mds[r].halted", m -> !m.halted())
@@ -27,8 +27,8 @@ public final class Halting {
     return input instanceof Input.Standing(var state) && state != State.STOPPED;
   }
 
-  /// The last write of an instance that has ended was acknowledged to nobody, but is durable. TLA+:
-  /// `SurviveJournal`. Ceph: `MDLog`.
+  /// Makes the oldest pending journal entry of a crashed rank durable: the write succeeded, but was
+  /// never acknowledged. TLA+: `SurviveJournal`. Ceph: `MDLog`.
   public static Transition surviveJournal(Turn turn) {
     return turn.when("Alive", m -> m.assertion() == null)
         .when("mds[r].halted", m -> m.halted())

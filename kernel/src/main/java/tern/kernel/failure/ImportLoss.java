@@ -15,12 +15,13 @@ import tern.kernel.Step;
 import tern.kernel.importing.Abort;
 import tern.kernel.importing.Import;
 
-/// What becomes of an import when another rank is gone.
+/// Updates an import after another rank has failed or stopped.
 final class ImportLoss {
   private ImportLoss() {}
 
-  /// An import that waits for a finish is left waiting for a resolve, which a rank that has stopped
-  /// will never send. TLA+: `ImportWithout`.
+  /// Updates the import of `d` after the loss of rank `who`. An import that waited for the
+  /// exporter's finish message then waits for its resolve message, which a stopped rank never
+  /// sends. TLA+: `ImportWithout`.
   static Step importWithout(Step t, Dir d, Rank who) {
     var e = t.mds().importOf(d);
     return e.peer().equals(who) ? withoutExporter(t, d, e) : withoutBystander(t, d, e, who);
@@ -49,7 +50,8 @@ final class ImportLoss {
     };
   }
 
-  /// Whether a rank that is lost has stopped; it may have come back in a map that hides that.
+  /// Whether a lost rank stopped rather than failed. The MDS map may already show it starting or
+  /// active again.
   private static boolean hasStopped(Step t, Rank who) {
     var state = t.mds().map().stateOf(who);
     return state == State.STOPPED || state == State.STARTING || state == State.ACTIVE;

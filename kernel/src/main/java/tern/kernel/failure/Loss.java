@@ -15,12 +15,12 @@ import tern.kernel.pinning.RemotePinning;
 import tern.kernel.recovery.Opening;
 import tern.kernel.recovery.Recovery;
 
-/// What becomes of a rank's migrations when another rank has failed or stopped.
+/// Updates a rank's migrations and requests after another rank has failed or stopped.
 public final class Loss {
   private Loss() {}
 
-  /// A rank has failed: its word on who owns and who holds what is waited for again, and it needs
-  /// this rank's again. Its requests end here, and this rank's do not wait for it. TLA+:
+  /// Handles the failure of rank `who`. Resolve and rejoin messages must be exchanged with it
+  /// again. Its requests here end, and this rank's requests stop waiting for it. TLA+:
   /// `HandleMdsFailure`. Ceph: `MDCache::handle_mds_failure`.
   public static Step handleMdsFailure(Step t, Rank who) {
     boolean forgets = t.rules().repairs(Repair.ForgetRejoinedCaps);
@@ -41,9 +41,10 @@ public final class Loss {
         .withRejoinAckGather(recovery.rejoinAckGather().remove(who));
   }
 
-  /// While exports are cancelled one by one, no freeze may complete in between: every one that is
-  /// FREEZING gets a pin first and loses it at the end. Requests that wait for the rank come last.
-  /// TLA+: `HandleMdsFailureOrStop`. Ceph: `Migrator::handle_mds_failure_or_stop`.
+  /// Updates all exports and imports after rank `who` has failed or stopped, then ends the requests
+  /// that wait for it. Each export in FREEZING holds an extra auth pin meanwhile, so that no freeze
+  /// completes between two cancellations. TLA+: `HandleMdsFailureOrStop`. Ceph:
+  /// `Migrator::handle_mds_failure_or_stop`.
   public static Step handleMdsFailureOrStop(Step t, Rank who) {
     var exports = t.mds().exports();
     var freezing = dirs(exports.filterValues(e -> e instanceof Export.Freezing));

@@ -1,4 +1,4 @@
-/// Ranks that fail: what is left of one, and what the others make of it.
+/// The failure of a rank: which of its state survives, and how the other ranks react.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

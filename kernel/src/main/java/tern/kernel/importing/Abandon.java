@@ -18,12 +18,13 @@ import tern.kernel.cache.Pin;
 import tern.kernel.session.Client;
 import tern.kernel.session.Sessions;
 
-/// Importer, before LOGGINGSTART → end.
+/// Ends an import that has not reached LOGGINGSTART.
 public final class Abandon {
   private Abandon() {}
 
-  /// The exporter has turned back. Neither the sender nor the attempt is compared, and there must
-  /// be something to cancel. TLA+: `HandleExportCancel`. Ceph: `Migrator::handle_export_cancel`.
+  /// Handles the exporter's cancellation. Ceph Nautilus checks neither the sender nor the attempt
+  /// id, and asserts that there is an import to cancel. TLA+: `HandleExportCancel`. Ceph:
+  /// `Migrator::handle_export_cancel`.
   public static Step handleExportCancel(Step t, Rank from, Message.MExportDirCancel message) {
     var d = message.dir();
     boolean known = t.mds().imports().containsKey(d);
@@ -58,50 +59,52 @@ public final class Abandon {
     return Abort.importReverseUnfreeze(adjustSubtreeAuth(unpinned, d, DirAuth.sole(e.peer())), d);
   }
 
-  /// The sessions of a tree's clients are marked as importing once less. TLA+: `Unmark`. Ceph:
+  /// Removes one import's mark from the sessions of the subtree's clients. TLA+: `Unmark`. Ceph:
   /// `Session::dec_importing`.
   static Step unmark(Step t, TreeMap<Client, Integer> sessions) {
     return Sessions.release(
         t.with(m -> m.withImporting(m.importing() - 1)), TreeSet.ofAll(sessions.keySet()));
   }
 
-  /// The same where the import is reversed. TLA+: `UnmarkReversed`.
+  /// Removes a reversed import's mark from the sessions, and closes unused ones under the repair
+  /// `CloseForcedSessions`. TLA+: `UnmarkReversed`.
   static Step unmarkReversed(Step t, TreeMap<Client, Integer> sessions) {
     return Sessions.closeForced(unmark(t, sessions), TreeSet.ofAll(sessions.keySet()));
   }
 
-  /// Forgets an import's entry. TLA+: `Erase`.
+  /// Removes the import of `d`. TLA+: `Erase`.
   static Step erase(Step t, Dir d) {
     return t.with(m -> m.withImports(m.imports().remove(d)));
   }
 
-  /// Forgets an import that looks for its inode; what waited for that goes on waiting. TLA+:
-  /// `ImportReverseDiscovering`. Ceph: `Migrator::import_reverse_discovering`.
+  /// Ends an import that is still looking up its inode. The continuation of the look-up keeps
+  /// waiting. TLA+: `ImportReverseDiscovering`. Ceph: `Migrator::import_reverse_discovering`.
   public static Step importReverseDiscovering(Step t, Dir d) {
     return t.rules().repairs(Repair.SendPendingResolves) ? importReverseFinal(t, d) : erase(t, d);
   }
 
-  /// Forgets an import that has its inode. TLA+: `ImportReverseDiscovered`. Ceph:
-  /// `Migrator::import_reverse_discovered`.
+  /// Ends an import that has found its inode, and unpins the inode. TLA+:
+  /// `ImportReverseDiscovered`. Ceph: `Migrator::import_reverse_discovered`.
   public static Step importReverseDiscovered(Step t, Dir d) {
     return importReverseDiscovering(t.with(m -> m.unpin(d, Pin.IMPORTING)), d);
   }
 
-  /// Forgets an import that has turned back; what waited for that goes out. TLA+:
-  /// `ImportReverseFinal`. Ceph: `Migrator::import_reverse_final`.
+  /// Removes a reversed import, and sends the resolve messages that were waiting for it to end.
+  /// TLA+: `ImportReverseFinal`. Ceph: `Migrator::import_reverse_final`.
   static Step importReverseFinal(Step t, Dir d) {
     return maybeSendPendingResolves(erase(t, d));
   }
 
-  /// Turns an import back that opens its bounds. TLA+: `ImportReversePrepping`. Ceph:
+  /// Reverses an import that is still fetching its bounds. TLA+: `ImportReversePrepping`. Ceph:
   /// `Migrator::import_reverse_prepping`.
   public static Step importReversePrepping(Step t, Dir d, Import.Prepping e) {
     return importReverseFinal(
         importRemovePins(t, d, e, e.bounds().filter(b -> t.mds().holds(b))), d);
   }
 
-  /// Lets go of the root, of the bounds' inodes and of the bounds; past PREPPING all of them are
-  /// marked. TLA+: `ImportRemovePins`. Ceph: `Migrator::import_remove_pins`.
+  /// Clears an import's flags and pins on the root, the bounds and their inodes. After PREPPING,
+  /// every bound must have its flag. TLA+: `ImportRemovePins`. Ceph:
+  /// `Migrator::import_remove_pins`.
   static Step importRemovePins(Step t, Dir d, Import.Named e, TreeSet<Dir> bounds) {
     boolean strict = !(e instanceof Import.Prepping);
     return t.with(m -> m.withDirfrag(d, f -> f.unflag(Flag.IMPORTING)))

@@ -19,15 +19,15 @@ import tern.kernel.cache.Trimming;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 
-/// Importer, PREPPED, LOGGINGSTART or ACKING → ABORTING → end: the exporter is gone, and the tree
-/// is its own as it was.
+/// Aborts an import in PREPPED, LOGGINGSTART or ACKING after the loss of its exporter, which keeps
+/// the subtree. The import waits in ABORTING for its bystanders.
 public final class Abort {
-  /// The nonce of a replica that was the original.
+  /// The nonce of a dirfrag that becomes a replica again.
   private static final int EXPORT_NONCE = 1;
 
   private Abort() {}
 
-  /// The tree has not come. TLA+: `ImportReversePrepped`. Ceph:
+  /// Aborts an import whose data has not arrived. TLA+: `ImportReversePrepped`. Ceph:
   /// `Migrator::handle_mds_failure_or_stop`.
   public static Step importReversePrepped(Step t, Dir d, Import.Prepped e) {
     var bounds = bounds(t.tree(), t.mds(), d);
@@ -36,9 +36,10 @@ public final class Abort {
     return importNotifyAbort(theirs, d, aborting(e), bounds).killAt(KillPoint.ImportAborting);
   }
 
-  /// The tree has come, but the exporter was not told, or has come back with it: gives it back, and
-  /// logs that. What lets the sessions of an acknowledged import go asks for its state when that is
-  /// ABORTING already, so it never does. TLA+: `ImportReverse`. Ceph: `Migrator::import_reverse`.
+  /// Aborts an import whose data has arrived, and journals that. Either the exporter was never sent
+  /// an acknowledgement, or it has recovered and claims the subtree. Ceph Nautilus never releases
+  /// the sessions of an acknowledged import here, because it tests the phase after setting it to
+  /// ABORTING. TLA+: `ImportReverse`. Ceph: `Migrator::import_reverse`.
   public static Step importReverse(Step t, Dir d, Import.Taken e) {
     var bounds = bounds(t.tree(), t.mds(), d);
     var aborting = t.with(m -> m.withImport(d, aborting(e)));
@@ -52,8 +53,9 @@ public final class Abort {
     return importNotifyAbort(reversed, d, aborting(e), bounds);
   }
 
-  /// What the seed means to do: the files' pins go and, of an acknowledged import, the caps and the
-  /// marks on the sessions; those of one that is not are its journal entry's.
+  /// Does the clean-up that Ceph Nautilus intends: unpins the files and, for an acknowledged
+  /// import, removes its caps and session marks. Before the acknowledgement, the completion of the
+  /// journal entry removes the marks.
   private static Step release(Step t, Import.Taken e) {
     var unpinned = Caps.unpin(t, e.peerExports());
     return e instanceof Import.Acking acking
@@ -66,7 +68,7 @@ public final class Abort {
     return new Import.Aborting(e.peer(), e.tid(), e.bounds(), e.bystanders());
   }
 
-  /// What came is a replica again. Ceph: `CDir::abort_import`.
+  /// Turns the imported dirfrags back into replicas. Ceph: `CDir::abort_import`.
   private static Step giveBack(Step t, Dir d) {
     return t.then(x ->
         x.foldDown(
@@ -74,9 +76,9 @@ public final class Abort {
             (y, z) -> y.with(m -> m.withDirfrag(z, f -> f.handedOver(EXPORT_NONCE)))));
   }
 
-  /// Tells the bystanders that the exporter alone answers, and waits until they have heard; those
-  /// that are gone themselves are not waited for. TLA+: `ImportNotifyAbort`. Ceph:
-  /// `Migrator::import_notify_abort`.
+  /// Notifies the bystanders that the exporter is the only authority again, and waits for their
+  /// acknowledgements. It skips bystanders that are down in a degraded cluster. TLA+:
+  /// `ImportNotifyAbort`. Ceph: `Migrator::import_notify_abort`.
   private static Step importNotifyAbort(Step t, Dir d, Import.Aborting e, TreeSet<Dir> bounds) {
     var m = t.mds();
     var told = e.withBystanders(e.bystanders().filter(m.map()::serves));
@@ -87,14 +89,14 @@ public final class Abort {
     return told.bystanders().isEmpty() ? notified : notified.killAt(KillPoint.ImportAborting);
   }
 
-  /// Notes who is still waited for; with nobody left it is over.
+  /// Stores the aborting import, and ends it if no acknowledgement is outstanding.
   private static Step endUnlessAwaited(Step t, Dir d, Import.Aborting e) {
     var noted = t.with(m -> m.withImport(d, e));
     return e.bystanders().isEmpty() ? importReverseUnfreeze(noted, d) : noted;
   }
 
-  /// A bystander has heard that an import is aborted; to any other import its answer is nothing.
-  /// TLA+: `ImportAbortHeard`. Ceph: `Migrator::handle_export_notify_ack`.
+  /// Handles a bystander's acknowledgement of an aborted import. An import in any other phase
+  /// ignores it. TLA+: `ImportAbortHeard`. Ceph: `Migrator::handle_export_notify_ack`.
   public static Step handleExportNotifyAck(Step t, Rank from, Dir d) {
     return t.mds().imports().get(d).getOrNull() instanceof Import.Aborting e
         ? t.check(e.bystanders().contains(from), Assertion.HandleExportNotifyAckBystander)
@@ -102,12 +104,13 @@ public final class Abort {
         : t;
   }
 
-  /// A bystander has heard, or never will. TLA+: `ImportWithoutBystander`.
+  /// Stops waiting for a bystander that has acknowledged the abort or is gone. TLA+:
+  /// `ImportWithoutBystander`.
   public static Step withoutBystander(Step t, Dir d, Import.Aborting e, Rank who) {
     return endUnlessAwaited(t, d, e.withBystanders(e.bystanders().remove(who)));
   }
 
-  /// Thaws a tree that did not come, or went back, and forgets the import. TLA+:
+  /// Unfreezes the subtree of a reversed import, and removes the import. TLA+:
   /// `ImportReverseUnfreeze`. Ceph: `Migrator::import_reverse_unfreeze`.
   static Step importReverseUnfreeze(Step t, Dir d) {
     var checked = t.check(x -> !x.mds().dirfrag(d).auth(), Assertion.ImportReverseUnfreezeAuth);

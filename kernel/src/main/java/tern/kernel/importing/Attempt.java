@@ -4,11 +4,11 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
 
-/// Whether what comes in belongs to the attempt that is under way.
+/// Checks whether a message or continuation belongs to the current import of a subtree.
 final class Attempt {
   private Attempt() {}
 
-  /// Whether the entry is of this attempt of this exporter. TLA+: `Current`.
+  /// Whether the import of `d` is attempt `tid` of the exporter `from`. TLA+: `Current`.
   static boolean isCurrent(Mds m, Dir d, Rank from, int tid) {
     return m.imports().get(d).exists(e -> e.peer().equals(from) && e.tid() == tid);
   }

@@ -20,13 +20,13 @@ import tern.kernel.exporting.EmptyImport;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 
-/// Importer, ACKING → FINISHING → end.
+/// The importer's last steps, from ACKING through FINISHING to the end of the import.
 public final class Conclude {
   private Conclude() {}
 
-  /// The exporter has let go. The early word, which comes while bystanders are still to be told,
-  /// lets clients in; the last word ends the import. TLA+: `HandleExportFinish`. Ceph:
-  /// `Migrator::handle_export_finish`.
+  /// Handles the exporter's finish message. The first, sent while bystanders are still being
+  /// notified, lets this rank serve clients; the last ends the import. TLA+: `HandleExportFinish`.
+  /// Ceph: `Migrator::handle_export_finish`.
   public static Step handleExportFinish(Step t, Rank from, Message.MExportDirFinish message) {
     var m = t.mds();
     var d = message.dir();
@@ -41,8 +41,9 @@ public final class Conclude {
         : t.die(Assertion.HandleExportFinishTid);
   }
 
-  /// Ends an import or, before the last word, lets clients in; tells the bystanders if the exporter
-  /// can't. TLA+: `ImportFinish`. Ceph: `Migrator::import_finish`.
+  /// Takes over the subtree and, if `last`, ends the import. With `notify` it also notifies the
+  /// bystanders, in place of an exporter that cannot. TLA+: `ImportFinish`. Ceph:
+  /// `Migrator::import_finish`.
   public static Step importFinish(Step t, Dir d, boolean notify, boolean last) {
     return switch (t.mds().importOf(d)) {
       case Import.Acking e when last -> conclude(takeOver(t, d, e), d, e, notify);
@@ -68,8 +69,8 @@ public final class Conclude {
         e.peerExports().mapValues(_ -> TreeMap.empty()));
   }
 
-  /// The exporter stands in the pair no more, the caps are this rank's, and the sessions are free
-  /// to go.
+  /// Removes the exporter from the authority pair, activates the imported caps, and unmarks their
+  /// sessions.
   private static Step takeOver(Step t, Dir d, Import.Acking e) {
     var itself = new DirAuth(t.mds().rank(), t.mds().rank());
     var mine =
@@ -84,8 +85,9 @@ public final class Conclude {
     return t.killAt(KillPoint.ImportFinishing);
   }
 
-  /// The end of it; with nothing in it the tree goes home in the same step. TLA+: `Conclude`. Ceph:
-  /// `Migrator::import_notify_finish` and the end of `import_finish`.
+  /// Ends a successful import. An empty subtree is exported to the authority of its inode in the
+  /// same step. TLA+: `Conclude`. Ceph: `Migrator::import_notify_finish` and the end of
+  /// `import_finish`.
   private static Step conclude(Step t, Dir d, Import.Taken e, boolean notify) {
     return t.then(x -> {
       var bounds = bounds(x.tree(), x.mds(), d);
@@ -103,18 +105,18 @@ public final class Conclude {
     });
   }
 
-  /// Whether what has come is empty, and somebody else owns its inode.
+  /// Whether the imported subtree is empty and another rank owns its inode.
   private static boolean isVain(Step t, Dir d) {
     return t.mds().dirfrag(d).isEmpty() && !Authority.isInodeAuth(t.tree(), t.mds(), d);
   }
 
-  /// The end of an import or the beginning of a segment is durable, for which nobody waits. TLA+:
-  /// `JournalSafe`. Ceph: `MDLog::submit_entry`.
+  /// Records that an entry without a completion is durable: the end of an import, or a subtree map.
+  /// TLA+: `JournalSafe`. Ceph: `MDLog::submit_entry`.
   public static Step journalSafe(Step t, Entry entry) {
     return t.replay(entry);
   }
 
-  /// Whether nobody waits for an entry to be durable.
+  /// Whether a journal entry has no completion to run when it becomes durable.
   public static boolean isAwaitedByNobody(Entry entry) {
     return switch (entry) {
       case Entry.EImportFinish _, Entry.ESubtreeMap _ -> true;

@@ -11,12 +11,13 @@ import tern.kernel.Step;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cache.Pin;
 
-/// Importer, DISCOVERING → DISCOVERED.
+/// The importer's first steps: it looks up the subtree's inode (DISCOVERING) and pins it
+/// (DISCOVERED).
 public final class Discover {
   private Discover() {}
 
-  /// Somebody wants to hand a tree over: makes an entry and looks for the inode. A rank that is not
-  /// active declines. TLA+: `HandleExportDiscover`. Ceph: `Migrator::handle_export_discover`.
+  /// Starts an import and looks up its inode. A rank that is not active declines. TLA+:
+  /// `HandleExportDiscover`. Ceph: `Migrator::handle_export_discover`.
   public static Step handleExportDiscover(Step t, Rank from, Message.MExportDirDiscover message) {
     var d = message.dir();
     boolean known = t.mds().imports().containsKey(d);
@@ -33,9 +34,9 @@ public final class Discover {
         .then(x -> findInode(x, from, message));
   }
 
-  /// The look-up of the inode has got further. Whether the rank is active comes first, so even an
-  /// attempt that is over is answered. TLA+: `ResumeExportDiscover`. Ceph:
-  /// `Migrator::handle_export_discover`.
+  /// Continues the look-up of the inode. A rank that is no longer active declines before it checks
+  /// the attempt id, so it replies even to an attempt that has ended. TLA+: `ResumeExportDiscover`.
+  /// Ceph: `Migrator::handle_export_discover`.
   public static Step resumeExportDiscover(Step t, Context.ResumeExportDiscover c) {
     var d = c.message().dir();
     boolean current = Attempt.isCurrent(t.mds(), d, c.from(), c.message().tid());
@@ -74,7 +75,8 @@ public final class Discover {
         .send(from, discoverAck(message, false));
   }
 
-  /// Asks for the inode, or pins it when it is there. TLA+: `FindInode`.
+  /// Requests the inode if it is not cached; otherwise pins it and acknowledges to the exporter.
+  /// TLA+: `FindInode`.
   private static Step findInode(Step t, Rank from, Message.MExportDirDiscover message) {
     var d = message.dir();
     var looking = t.killAt(KillPoint.ImportDiscovering);

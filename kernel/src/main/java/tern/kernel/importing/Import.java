@@ -8,52 +8,56 @@ import tern.kernel.Rank;
 import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 
-/// Where an importer stands with one tree; a phase carries just what it knows.
+/// The state of one import at the importer. Each phase is a record with only the data of that
+/// phase.
 ///
-/// TLA+: `mds[r].imports[d]`, the type's name in upper case being its `state`. Ceph:
+/// TLA+: `mds[r].imports[d]`, whose `state` is the name of the Java type in upper case. Ceph:
 /// `Migrator::import_state_t`.
 public sealed interface Import {
-  /// The rank that hands the tree over.
+  /// Returns the exporter.
   Rank peer();
 
-  /// The number of its attempt.
+  /// Returns the id of the exporter's attempt.
   int tid();
 
-  /// A phase that knows what the exporter named: from PREPPING on.
+  /// A phase from PREPPING on, in which the exporter has named the bounds and the bystanders.
   sealed interface Named extends Import {
-    /// The bounds of the tree.
+    /// Returns the bounds of the subtree.
     TreeSet<Dir> bounds();
 
-    /// The other ranks that hold a replica.
+    /// Returns the other ranks that hold a replica of the subtree's root.
     TreeSet<Rank> bystanders();
 
-    /// The same with other bystanders.
+    /// Returns a copy with other bystanders.
     Named withBystanders(TreeSet<Rank> next);
   }
 
-  /// A phase that knows which caps have come.
+  /// A phase in which the subtree's data and caps have arrived.
   sealed interface Taken extends Named {
-    /// The caps as the exporter had them.
+    /// Returns the caps as the exporter sent them, by dirfrag and client.
     TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports();
   }
 
-  /// It looks for the inode. Ceph: `IMPORT_DISCOVERING`.
+  /// The importer is looking up the subtree's inode. Ceph: `IMPORT_DISCOVERING`.
   record Discovering(Rank peer, int tid) implements Import {}
 
-  /// The inode is here and pinned. Ceph: `IMPORT_DISCOVERED`.
+  /// The importer has cached and pinned the inode, and waits for the prep message. Ceph:
+  /// `IMPORT_DISCOVERED`.
   record Discovered(Rank peer, int tid) implements Import {}
 
-  /// The bounds are being opened. Ceph: `IMPORT_PREPPING`.
+  /// The importer is fetching replicas of the subtree's bounds. Ceph: `IMPORT_PREPPING`.
   record Prepping(Rank peer, int tid, TreeSet<Dir> bounds, @With TreeSet<Rank> bystanders)
       implements Named {}
 
-  /// The bounds are open and the tree is frozen. Ceph: `IMPORT_PREPPED`.
+  /// The importer has the bounds and has frozen the subtree, and waits for its data. Ceph:
+  /// `IMPORT_PREPPED`.
   record Prepped(Rank peer, int tid, TreeSet<Dir> bounds, @With TreeSet<Rank> bystanders)
       implements Named {}
 
-  /// The tree has come; that is being logged. Ceph: `IMPORT_LOGGINGSTART`.
+  /// The subtree's data has arrived, and the importer is journalling it. Ceph:
+  /// `IMPORT_LOGGINGSTART`.
   ///
-  /// @param peerExports the caps as the exporter had them
+  /// @param peerExports the caps as the exporter sent them
   record LoggingStart(
       Rank peer,
       int tid,
@@ -61,16 +65,17 @@ public sealed interface Import {
       @With TreeSet<Rank> bystanders,
       TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports)
       implements Taken {
-    /// Of a tree without caps.
+    /// Creates the phase for a subtree without caps.
     public LoggingStart(Rank peer, int tid, TreeSet<Dir> bounds, TreeSet<Rank> bystanders) {
       this(peer, tid, bounds, bystanders, TreeMap.empty());
     }
   }
 
-  /// The exporter has been told. Ceph: `IMPORT_ACKING`.
+  /// The importer has acknowledged the data, and waits for the exporter to commit. Ceph:
+  /// `IMPORT_ACKING`.
   ///
-  /// @param peerExports the caps as the exporter had them
-  /// @param sessions the clients whose sessions it marks, as noted in the journal
+  /// @param peerExports the caps as the exporter sent them
+  /// @param sessions the clients whose sessions the import has marked, as in its journal entry
   record Acking(
       Rank peer,
       int tid,
@@ -79,15 +84,16 @@ public sealed interface Import {
       TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports,
       TreeMap<Client, Integer> sessions)
       implements Taken {
-    /// Of a tree without caps.
+    /// Creates the phase for a subtree without caps.
     public Acking(Rank peer, int tid, TreeSet<Dir> bounds, TreeSet<Rank> bystanders) {
       this(peer, tid, bounds, bystanders, TreeMap.empty(), TreeMap.empty());
     }
   }
 
-  /// The exporter has let go; the bystanders are being told. Ceph: `IMPORT_FINISHING`.
+  /// The exporter has committed, and the importer waits until it has notified the bystanders. Ceph:
+  /// `IMPORT_FINISHING`.
   ///
-  /// @param peerExports the files whose caps came, of which nothing more is to be known
+  /// @param peerExports the dirfrags whose caps were imported; the inner maps are empty
   record Finishing(
       Rank peer,
       int tid,
@@ -95,13 +101,14 @@ public sealed interface Import {
       @With TreeSet<Rank> bystanders,
       TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports)
       implements Taken {
-    /// Of a tree without caps.
+    /// Creates the phase for a subtree without caps.
     public Finishing(Rank peer, int tid, TreeSet<Dir> bounds, TreeSet<Rank> bystanders) {
       this(peer, tid, bounds, bystanders, TreeMap.empty());
     }
   }
 
-  /// The exporter is gone; the bystanders are told that it keeps the tree. Ceph: `IMPORT_ABORTING`.
+  /// The exporter is gone and keeps the subtree. The importer waits for bystanders to acknowledge
+  /// that. Ceph: `IMPORT_ABORTING`.
   record Aborting(Rank peer, int tid, TreeSet<Dir> bounds, @With TreeSet<Rank> bystanders)
       implements Named {}
 }

@@ -19,13 +19,14 @@ import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cache.Pin;
 
-/// Importer, DISCOVERED → PREPPING → PREPPED.
+/// The importer's steps from DISCOVERED through PREPPING to PREPPED, in which it fetches the
+/// subtree's bounds.
 public final class Open {
   private Open() {}
 
-  /// Takes the replicas of the tree's root and of what leads to its bounds, and opens the bounds.
-  /// Goes on to PREPPED at once if none is missing. The attempt is not compared. TLA+:
-  /// `HandleExportPrep`. Ceph: `Migrator::handle_export_prep`.
+  /// Caches the replicas of the subtree's root and of the paths to its bounds, and requests the
+  /// missing bounds. If none is missing, the import moves straight to PREPPED. The message's
+  /// attempt id is not checked. TLA+: `HandleExportPrep`. Ceph: `Migrator::handle_export_prep`.
   public static Step handleExportPrep(Step t, Rank from, Message.MExportDirPrep message) {
     var d = message.dir();
     if (!t.mds().imports().containsKey(d)) {
@@ -64,7 +65,8 @@ public final class Open {
     return assimilate(moved, from, message).then(x -> openBounds(x, prepping, from, message));
   }
 
-  /// The replicas that came along: the tree's spine down to the bounds. TLA+: `Assimilate`.
+  /// Caches the replicas on the paths from the subtree's root to its bounds, and pins the bounds'
+  /// inodes. TLA+: `Assimilate`.
   private static Step assimilate(Step t, Rank from, Message.MExportDirPrep message) {
     var d = message.dir();
     var inner =
@@ -81,8 +83,8 @@ public final class Open {
         .fold(() -> inode, nonce -> Discovery.addReplicaDir(inode, d, nonce, from));
   }
 
-  /// The bounds that were asked for are open. TLA+: `ResumeExportPrep`. Ceph:
-  /// `Migrator::handle_export_prep`.
+  /// Continues an import once the bounds that it requested are cached. TLA+: `ResumeExportPrep`.
+  /// Ceph: `Migrator::handle_export_prep`.
   public static Step resumeExportPrep(Step t, Context.ResumeExportPrep c) {
     var d = c.message().dir();
     boolean replaced = c.message().sender() != t.mds().map().incarnationOf(c.from());
@@ -112,8 +114,8 @@ public final class Open {
         .then(x -> openBounds(x, e, c.from(), c.message()));
   }
 
-  /// Marks the bounds that are here and asks for the others; goes on when all are. TLA+:
-  /// `OpenBounds`.
+  /// Flags the cached bounds and requests the others. Once all are cached, it replies to the
+  /// exporter. TLA+: `OpenBounds`.
   private static Step openBounds(
       Step t, Import.Prepping e, Rank from, Message.MExportDirPrep message) {
     var m = t.mds();
@@ -140,8 +142,8 @@ public final class Open {
     return answer(Abandon.importReversePrepping(t, message.dir(), e), from, message, false);
   }
 
-  /// All bounds are open: notes that two ranks answer for the tree, and freezes it. TLA+:
-  /// `Prepped`.
+  /// Records both ranks as the subtree's authority, freezes the subtree, and acknowledges to the
+  /// exporter. TLA+: `Prepped`.
   private static Step prepped(
       Step t, Import.Prepping e, Rank from, Message.MExportDirPrep message) {
     var d = message.dir();

@@ -23,17 +23,17 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 import tern.kernel.session.Sessions;
 
-/// Importer, PREPPED → LOGGINGSTART → ACKING.
+/// The importer's steps from PREPPED through LOGGINGSTART to ACKING, in which it receives and
+/// journals the subtree's data.
 public final class Take {
-  /// The nonce under which the exporter keeps what was the original.
+  /// The nonce of the replica that the exporter keeps.
   private static final int FIRST_NONCE = 1;
 
   private Take() {}
 
-  /// The tree has come: takes it, or with `mds_inject_migrator_session_race` lets it wait until a
-  /// client that has no session here connects. (With the option still in force it would wait again
-  /// then: whoever sets it takes it back before that.) TLA+: `HandleExportDir`. Ceph:
-  /// `Migrator::dispatch`.
+  /// Imports the subtree's data. With `mds_inject_migrator_session_race`, the message first waits
+  /// until a client without a session connects. The model assumes that the option is unset by then;
+  /// otherwise the message would wait again. TLA+: `HandleExportDir`. Ceph: `Migrator::dispatch`.
   public static Step handleExportDir(Step t, Rank from, Message.MExportDir message) {
     return t.rules().settings().injectSessionRace()
         ? t.waitFor(
@@ -41,16 +41,16 @@ public final class Take {
         : handleDir(t, from, message);
   }
 
-  /// A client has connected: the tree is dispatched once more, and lost if its sender is not up any
-  /// more or is another instance. TLA+: `RetryExportDir`. Ceph: `C_MDS_RetryMessage`.
+  /// Retries the subtree's data after a client has connected, unless the exporter is down or has
+  /// restarted. TLA+: `RetryExportDir`. Ceph: `C_MDS_RetryMessage`.
   public static Step retryExportDir(Step t, Context.RetryExportDir c) {
     var map = t.mds().map();
     boolean up = map.isUp(c.from()) && map.incarnationOf(c.from()) == c.message().sender();
     return up ? handleDir(t, c.from(), c.message()) : t;
   }
 
-  /// Takes the tree and logs it. This rank stands first in the pair now, and the sessions of the
-  /// tree's clients are marked as importing. TLA+: `HandleDir`. Ceph:
+  /// Imports the subtree's data and journals it. The authority pair now names this rank first, and
+  /// the sessions of the subtree's clients are marked as importing. TLA+: `HandleDir`. Ceph:
   /// `Migrator::handle_export_dir`.
   private static Step handleDir(Step received, Rank from, Message.MExportDir message) {
     var t = received.killAt(KillPoint.ImportDirReceived);
@@ -104,17 +104,18 @@ public final class Take {
         .submit(new Entry.EImportStart(d, message.bounds(), from, sessions));
   }
 
-  /// Makes what came this rank's own, and the inodes in it known. TLA+: `Decode`. Ceph:
-  /// `Migrator::decode_import_dir`.
+  /// Makes the received dirfrags authoritative, and caches the inodes in them. TLA+: `Decode`.
+  /// Ceph: `Migrator::decode_import_dir`.
   private static Step decode(Step t, Rank from, Message.MExportDir message) {
     var came = message.replicas();
     return FastPaths.deferToUnfreeze(t.with(m -> takeDirs(m, from, message)), came)
         .with(m -> FastPaths.addInodesIn(t.tree(), m, came));
   }
 
-  /// A dirfrag as it was here, and what came of it.
+  /// One imported dirfrag: its previous cache entry, and the data that the exporter sent for it.
   private record Arrival(Dirfrag here, TreeMap<Rank, Integer> holders, boolean empty) {
-    /// What came is part of the freeze, also what was not here before.
+    /// Returns the authoritative cache entry. It is frozen, even if the dirfrag was not cached
+    /// before.
     Dirfrag taken(Rank by, Rank from, Dir root) {
       var taken =
           here.withFreeze(here.inFreeze() ? here.freeze() : root, true)
@@ -133,9 +134,10 @@ public final class Take {
         arrival -> arrival.taken(m.rank(), from, message.dir()));
   }
 
-  /// The import is durable: tells the exporter. Which attempt the entry in the journal belongs to
-  /// is not compared. Of an import that has been aborted meanwhile only the mark on the sessions is
-  /// left, which goes now. TLA+: `ImportLoggedStart`. Ceph: `Migrator::import_logged_start`.
+  /// Acknowledges an import to the exporter once its journal entry is durable. Ceph Nautilus does
+  /// not check which attempt the entry belongs to. If the import has been aborted meanwhile, this
+  /// only removes its mark from the sessions. TLA+: `ImportLoggedStart`. Ceph:
+  /// `Migrator::import_logged_start`.
   public static Step importLoggedStart(Step t, Entry.EImportStart entry) {
     var d = entry.dir();
     var durable = t.replay(entry);
@@ -180,14 +182,15 @@ public final class Take {
         .killAt(KillPoint.ImportAckSent);
   }
 
-  /// The sessions open all the same, and are not marked any more.
+  /// Completes the journal entry of an aborted import: the sessions still open, and lose their
+  /// mark.
   private static Step aborted(Step t, Entry.EImportStart start) {
     return Sessions.finishForceOpenSessions(t, start.sessions())
         .then(x -> Abandon.unmarkReversed(x, start.sessions()));
   }
 
-  /// Whether a later import of the same directory has been logged, too; Ceph would have to keep the
-  /// position of an import's entry in the log. TLA+: `IsOfEarlier`.
+  /// Whether the journal has a pending entry for a later import of `d`. To know this, Ceph would
+  /// have to store the position of each import's entry. TLA+: `IsOfEarlier`.
   private static boolean isOfEarlier(Step t, Dir d) {
     return t.mds()
         .journal()

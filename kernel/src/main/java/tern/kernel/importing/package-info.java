@@ -1,4 +1,4 @@
-/// The rank that takes a tree, one file a step of the way.
+/// The importer: the rank that receives a subtree. Each file handles one stage of the import.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

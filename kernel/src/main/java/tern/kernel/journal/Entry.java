@@ -8,50 +8,55 @@ import tern.kernel.journal.Replay.Standing;
 import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 
-/// What a rank has submitted to its journal and is not durable yet.
+/// An entry that a rank has submitted to its journal.
 ///
-/// TLA+: a record of `journal`, the type's name being its `kind`. Ceph: `LogEvent`.
+/// TLA+: a record of `journal`, whose `kind` is the name of the Java type. Ceph: `LogEvent`.
 public sealed interface Entry {
-  /// A sync before the data goes; no entry of its own. Ceph: `export_go`.
+  /// A flush of the journal before an exporter sends a subtree's data. It writes nothing itself.
+  /// Ceph: `export_go`.
   record ExportGo(Dir dir, int tid) implements Entry {}
 
-  /// The tree has come, but may go back; and sessions of its clients open, of each of which the
-  /// number is noted that its state must have then, or 0. Ceph: `EImportStart`.
+  /// The start of an import, which may still be reversed. It also opens the sessions of the
+  /// subtree's clients: `sessions` holds the `stateSeq` that each must have on completion, or 0 if
+  /// it was already open. Ceph: `EImportStart`.
   record EImportStart(Dir dir, TreeSet<Dir> bounds, Rank from, TreeMap<Client, Integer> sessions)
       implements Entry {
-    /// Of a tree without caps.
+    /// Creates the entry for a subtree without caps.
     public EImportStart(Dir dir, TreeSet<Dir> bounds, Rank from) {
       this(dir, bounds, from, TreeMap.empty());
     }
   }
 
-  /// The tree is gone. Ceph: `EExport`.
+  /// The commit of an export: the rank no longer owns the subtree. Ceph: `EExport`.
   record EExport(Dir dir, TreeSet<Dir> bounds) implements Entry {}
 
-  /// The tree has come to stay or, without success, has gone back. Ceph: `EImportFinish`.
+  /// The end of an import: the rank keeps the subtree if `success`, and otherwise the exporter
+  /// does. Ceph: `EImportFinish`.
   record EImportFinish(Dir dir, TreeSet<Dir> bounds, boolean success) implements Entry {}
 
-  /// A session opens, or ends. Ceph: `ESession`.
+  /// The opening or the end of a client's session. Ceph: `ESession`.
   ///
-  /// @param stateSeq the number that its state must have still
+  /// @param stateSeq the `stateSeq` that the session must still have on completion
   record ESession(Client client, boolean open, int stateSeq) implements Entry {}
 
-  /// The sessions open of clients whose caps have come from a replica. Ceph: `ESessions`, and what
-  /// its completion knows.
+  /// The opening of sessions for clients whose caps have arrived from a replica, with the data that
+  /// its completion needs. Ceph: `ESessions`.
   ///
-  /// @param from who holds the replica
-  /// @param sessions the number that the state of each must have then, or 0
+  /// @param from the holder of the replica
+  /// @param sessions the `stateSeq` that each session must have on completion, or 0 if it was
+  ///   already open
   record ESessions(
       Dir dir, Rank from, TreeMap<Client, Integer> sessions, TreeMap<Client, Cap.Exported> caps)
       implements Entry {}
 
-  /// The sessions open of clients whose caps have come with rejoins, and of those that have come
-  /// back to this rank. Ceph: `ESessions`.
+  /// The opening of sessions for clients that have reconnected to this rank, or whose caps have
+  /// arrived in rejoin messages. Ceph: `ESessions`.
   ///
-  /// @param sessions the number that the state of each must have then, or 0
+  /// @param sessions the `stateSeq` that each session must have on completion, or 0 if it was
+  ///   already open
   record ERejoinSessions(TreeMap<Client, Integer> sessions) implements Entry {}
 
-  /// What is this rank's when a segment of the journal begins, and the roots of the imports that
-  /// are in doubt then. Ceph: `ESubtreeMap`.
+  /// The first entry of a journal segment: the dirfrags that the rank owns, and the roots of its
+  /// ambiguous imports. Ceph: `ESubtreeMap`.
   record ESubtreeMap(TreeMap<Dir, Standing> dirs, TreeSet<Dir> imports) implements Entry {}
 }

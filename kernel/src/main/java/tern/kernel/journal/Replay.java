@@ -8,15 +8,16 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.cache.Tree;
 
-/// What the replay of a rank's journal says about who owns what.
+/// Replays journal entries to find the dirfrags that a rank owns.
 ///
 /// TLA+: module `Journal`. Ceph: `LogEvent::replay` of each entry.
 public final class Replay {
-  /// How a dirfrag stands by the journal; one that is not this rank's is not in it.
+  /// A rank's ownership of a dirfrag according to its journal. Dirfrags of other ranks have no
+  /// value.
   public enum Standing {
-    /// It is this rank's.
+    /// The rank owns the dirfrag.
     OWNED,
-    /// It is this rank's or still the exporter's.
+    /// The dirfrag is in an import that has not ended, so either this rank or the exporter owns it.
     AMBIGUOUS;
 
     @Override
@@ -30,8 +31,8 @@ public final class Replay {
 
   private Replay() {}
 
-  /// What the replay comes to once an entry is durable, too. After an assertion nothing changes any
-  /// more. TLA+: `Replay`.
+  /// Returns the result of replaying one more entry. After a failed assertion the result no longer
+  /// changes. TLA+: `Replay`.
   public static Durable replay(Tree tree, Durable durable, Entry entry) {
     return durable.error() == null ? next(tree, durable, entry) : durable;
   }
@@ -68,20 +69,22 @@ public final class Replay {
         : durable.failed(Assertion.EImportFinishReplay);
   }
 
-  /// A subtree map that is not the first one replayed says nothing new. Ceph:
-  /// `ESubtreeMap::replay`.
+  /// Checks that a subtree map agrees with the replay so far, as every map but the first must.
+  /// Ceph: `ESubtreeMap::replay`.
   private static Durable verify(Durable durable, Entry.ESubtreeMap map) {
     return durable.standing().equals(map.dirs()) && durable.imports().equals(map.imports())
         ? durable
         : durable.failed(Assertion.ESubtreeMapReplay);
   }
 
-  /// What the replay would come to with all that has been submitted. TLA+: `Replayed`.
+  /// Returns the result that replay would have if all submitted entries were durable. TLA+:
+  /// `Replayed`.
   public static Durable replayed(Tree tree, Mds m) {
     return m.journal().foldLeft(m.durably(), (durable, entry) -> replay(tree, durable, entry));
   }
 
-  /// If most of the tree goes, it is quicker to collect what stays.
+  /// Removes an exported subtree from `durable`. If it is at least half of the tree, collecting the
+  /// remaining dirfrags is faster.
   private static TreeMap<Dir, Standing> without(
       Tree tree, TreeMap<Dir, Standing> durable, Dir dir, TreeSet<Dir> bounds) {
     var gone = covered(tree, dir, bounds);

@@ -1,4 +1,4 @@
-/// What a rank's journal holds and what its replay says about who owns what.
+/// A rank's journal: its entries, and the ownership of dirfrags that their replay yields.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

@@ -7,13 +7,14 @@ import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// A request that outlives its export, since somebody has not answered it.
+/// The request of an export that has ended, kept until all other ranks have replied to it.
 ///
 /// TLA+: `remoteRequests.aborted[tid]`. Ceph: an `MDRequestImpl` that is `aborted`.
 ///
-/// @param dir the tree that was to go
-/// @param pins the dirfrags on which it holds a pin here
-/// @param remote what it has at other ranks
-/// @param awaited the rank that has failed and is to be active again before it ends, or [Rank#NONE]
+/// @param dir the root of the subtree that was to be exported
+/// @param pins the dirfrags on which the request holds an auth pin at this rank
+/// @param remote the request's auth pins at other ranks
+/// @param awaited the failed rank that must become active again before the request ends, or
+///   [Rank#NONE]
 public record AbortedRequest(
     Dir dir, TreeSet<Dir> pins, @With Remote remote, @With(PACKAGE) Rank awaited) {}

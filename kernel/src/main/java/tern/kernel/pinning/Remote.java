@@ -5,50 +5,52 @@ import io.vavr.collection.TreeSet;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// The part of an export's request that is at other ranks.
+/// The auth pins that an export's request holds or has requested at other ranks.
 ///
 /// TLA+: `remote` of an export or of an aborted request. Ceph: `MDRequestImpl::More`.
 ///
-/// @param pinned what it has pinned at each rank that has answered, even if that is nothing; by
-///   dirfrag, whose inode it is
-/// @param asked all that it has asked pins for, which stays in the cache until it ends
-/// @param waitingOnSlave who has not answered
-/// @param aborted whether it is to end: a pin was refused, or its export is over
+/// @param pinned for each rank that has replied, the dirfrags whose inodes are pinned there
+///   (possibly none)
+/// @param asked the dirfrags whose inodes the request has asked to pin; they stay cached until it
+///   ends
+/// @param waitingOnSlave the ranks that have not replied yet
+/// @param aborted whether the request must end, because a pin was refused or its export has ended
 public record Remote(
     TreeMap<Rank, TreeSet<Dir>> pinned,
     TreeSet<Dir> asked,
     TreeSet<Rank> waitingOnSlave,
     boolean aborted) {
-  /// Nobody has been asked. TLA+: `NoRemote`.
+  /// The value for a request that has asked no other rank. TLA+: `NoRemote`.
   public static final Remote NONE =
       new Remote(TreeMap.empty(), TreeSet.empty(), TreeSet.empty(), false);
 
-  /// Whether a pin on an inode has been given. TLA+: `PinnedAfar`.
+  /// Whether some rank has granted an auth pin on the inode of `x`. TLA+: `PinnedAfar`.
   public boolean hasPinned(Dir x) {
     return pinned.values().exists(all -> all.contains(x));
   }
 
-  /// What it has pinned at a rank.
+  /// Returns the dirfrags whose inodes are pinned at rank `q`.
   TreeSet<Dir> pinnedAt(Rank q) {
     return pinned.getOrElse(q, TreeSet.empty());
   }
 
-  /// The same when a rank has been asked.
+  /// Returns a copy that records a request to rank `q`.
   Remote asking(Rank q, TreeSet<Dir> wants) {
     return new Remote(pinned, asked.addAll(wants), waitingOnSlave.add(q), aborted);
   }
 
-  /// The same when a rank has answered with what it has pinned now.
+  /// Returns a copy that records the reply of rank `q`, with the pins that the request now holds
+  /// there.
   public Remote answered(Rank q, TreeSet<Dir> now, boolean refused) {
     return new Remote(pinned.put(q, now), asked, waitingOnSlave.remove(q), aborted || refused);
   }
 
-  /// The same when it does not wait for a rank.
+  /// Returns a copy that no longer waits for rank `q`.
   Remote without(Rank q) {
     return new Remote(pinned, asked, waitingOnSlave.remove(q), aborted);
   }
 
-  /// The same when it is to end.
+  /// Returns a copy marked as aborted.
   Remote withAborted() {
     return new Remote(pinned, asked, waitingOnSlave, true);
   }

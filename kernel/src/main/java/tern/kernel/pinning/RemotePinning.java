@@ -18,18 +18,18 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Step;
 
-/// How the request of an export gets pins at other ranks, and how it ends.
+/// Acquires and releases the auth pins that an export needs at other ranks.
 ///
 /// TLA+: module `RemotePinning`.
 public final class RemotePinning {
   private RemotePinning() {}
 
-  /// Asks each owner in one message, once more also for what the request has there already. TLA+:
-  /// `AskOwners`. Ceph: `Locker::acquire_locks`.
+  /// Sends one request to the authority of each wanted inode. The request also repeats the pins
+  /// already held at that rank. TLA+: `AskOwners`. Ceph: `Locker::acquire_locks`.
   ///
-  /// @param d the tree that is to go
-  /// @param wanted the inodes to pin, none of them this rank's
-  /// @param noted notes with the export what has been asked
+  /// @param d the root of the subtree to export
+  /// @param wanted the inodes to pin, all of which belong to other ranks
+  /// @param noted stores the updated [Remote] in the export
   public static Step askOwners(
       Step t, Dir d, int tid, Remote remote, TreeSet<Dir> wanted, Noting noted) {
     boolean theirs = remote.pinned().forAll(at -> at._2.forAll(x -> owner(t, x).equals(at._1)));
@@ -49,10 +49,10 @@ public final class RemotePinning {
     return asked;
   }
 
-  /// Notes what a request has at other ranks where its export is.
+  /// A callback that stores a request's [Remote] in its export.
   @FunctionalInterface
   public interface Noting {
-    /// The step with it.
+    /// Returns the step with `remote` stored.
     Step note(Step t, Remote remote);
   }
 
@@ -60,8 +60,8 @@ public final class RemotePinning {
     return inodeAuthority(t.tree(), t.mds(), x).first();
   }
 
-  /// Ends a request: whoever has answered it lets go, and so does this rank. TLA+:
-  /// `RequestCleanup`. Ceph: `MDCache::request_cleanup`.
+  /// Ends an export's request: drops its local auth pins, and asks each rank that has replied to
+  /// drop theirs. TLA+: `RequestCleanup`. Ceph: `MDCache::request_cleanup`.
   public static Step requestCleanup(Step t, Dir d, int tid, TreeSet<Dir> pins, Remote remote) {
     return authUnpinAll(
         t.sendAll(
@@ -69,8 +69,8 @@ public final class RemotePinning {
         pins);
   }
 
-  /// Ends a request whose export is over, or lets it live on until the last has answered. TLA+:
-  /// `RequestKill`. Ceph: `MDCache::request_kill`.
+  /// Ends the request of an export that has ended, or keeps it as an [AbortedRequest] until all
+  /// ranks have replied. TLA+: `RequestKill`. Ceph: `MDCache::request_kill`.
   public static Step requestKill(Step t, Dir d, int tid, TreeSet<Dir> pins, Remote remote) {
     return remote.waitingOnSlave().isEmpty()
         ? requestCleanup(t, d, tid, pins, remote)
@@ -78,8 +78,8 @@ public final class RemotePinning {
             t, all -> all.abort(tid, new AbortedRequest(d, pins, remote.withAborted(), Rank.NONE)));
   }
 
-  /// Ends a request that has outlived its export, if there is one with this number and nobody is
-  /// waited for. TLA+: `KillAborted`. Ceph: `Migrator::dispatch_export_dir`.
+  /// Ends the [AbortedRequest] with this id, if there is one and no reply is outstanding. TLA+:
+  /// `KillAborted`. Ceph: `Migrator::dispatch_export_dir`.
   public static Step killAborted(Step t, int tid) {
     return t.mds()
         .remoteRequests()
@@ -96,8 +96,9 @@ public final class RemotePinning {
         .getOrElse(t);
   }
 
-  /// Gives all the pins that a request wants here, or takes back all that it has; it never waits
-  /// for a thaw. TLA+: `HandleExportAuthPin`. Ceph: `Server::handle_slave_auth_pin`.
+  /// Grants all the auth pins that another rank's export requests, or else withdraws all that it
+  /// has here. It never waits for a subtree to unfreeze. TLA+: `HandleExportAuthPin`. Ceph:
+  /// `Server::handle_slave_auth_pin`.
   public static Step handleExportAuthPin(Step t, Rank from, Message.MMDSExportAuthPin message) {
     var m = t.mds();
     int tid = message.tid();
@@ -125,15 +126,15 @@ public final class RemotePinning {
     return has.contains(x) || canAuthPin(t.mds(), t.tree().parentOf(x));
   }
 
-  /// A request has ended, so its pins here go, if it has any. TLA+: `HandleExportRequestFinish`.
-  /// Ceph: `Server::handle_slave_request`, `MDCache::request_finish`.
+  /// Drops the auth pins granted to another rank's request, which has ended. TLA+:
+  /// `HandleExportRequestFinish`. Ceph: `Server::handle_slave_request`, `MDCache::request_finish`.
   public static Step handleExportRequestFinish(
       Step t, Rank from, Message.MMDSExportRequestFinish message) {
     return endSlaveRequest(t, from, message.tid());
   }
 
-  /// The requests of a rank that is gone end here. TLA+: `EndSlaveRequestsOf`. Ceph:
-  /// `MDCache::handle_mds_failure`.
+  /// Drops the auth pins granted to all requests of a rank that has failed or stopped. TLA+:
+  /// `EndSlaveRequestsOf`. Ceph: `MDCache::handle_mds_failure`.
   public static Step endSlaveRequestsOf(Step t, Rank who) {
     return t.mds()
         .remoteRequests()
@@ -154,8 +155,9 @@ public final class RemotePinning {
     return authPinOn(with(t, all -> all.grant(pin)), t.tree().parentOf(pin.dir()));
   }
 
-  /// Who has failed will not answer; a request that waits for nobody else goes on when that rank is
-  /// active again. TLA+: `ForgetSlave`. Ceph: `MDCache::handle_mds_failure`.
+  /// Stops aborted requests waiting for a failed rank's reply. A request that waited for no other
+  /// rank continues when the failed rank is active again. TLA+: `ForgetSlave`. Ceph:
+  /// `MDCache::handle_mds_failure`.
   public static Step forgetSlave(Step t, Rank who) {
     return with(t, all -> all.withAborted(all.aborted().mapValues(r -> without(r, who))));
   }
@@ -168,7 +170,7 @@ public final class RemotePinning {
     return less.remote().waitingOnSlave().isEmpty() ? less.withAwaited(who) : less;
   }
 
-  /// These ranks are active again, and the requests that have waited for that go on. TLA+:
+  /// Queues the aborted requests that waited for the given ranks to become active again. TLA+:
   /// `RetryAborted`. Ceph: `MDSRank::handle_mds_recovery`.
   public static Step retryAborted(Step t, TreeSet<Rank> ranks) {
     return t.mds()

@@ -1,4 +1,4 @@
-/// What the request of an export pins at other ranks, and what other ranks' requests pin here.
+/// The auth pins that an export takes at other ranks, on both the requesting and the granting side.
 ///
 /// TLA+: module `RemotePinning`.
 ///

@@ -1,20 +1,20 @@
 package tern.kernel.queue;
 
-/// An entry of a dirfrag, as far as its size goes.
+/// A directory entry, reduced to the properties that determine its size in an export.
 ///
 /// Ceph: `CDentry` and its linkage.
 public sealed interface Dentry {
-  /// How many bytes its name has.
+  /// Returns the length of the entry's name in bytes.
   int nameLength();
 
-  /// Nothing has this name, and that is known. Ceph: a null linkage.
+  /// An entry that records that a name does not exist. Ceph: a null linkage.
   record Null(int nameLength) implements Dentry {}
 
-  /// Another name of an inode that lies elsewhere. Ceph: a remote linkage.
+  /// A hard link to an inode that is stored elsewhere. Ceph: a remote linkage.
   record Remote(int nameLength) implements Dentry {}
 
-  /// The inode lies here.
+  /// An entry that holds its inode.
   ///
-  /// @param caps how many clients hold a cap on it
+  /// @param caps the number of clients with a cap on the inode
   record Primary(int nameLength, int caps) implements Dentry {}
 }

@@ -2,7 +2,7 @@ package tern.kernel.queue;
 
 import io.vavr.collection.Seq;
 
-/// About how many bytes a dirfrag takes in an export, without what is nested in it.
+/// Estimates the size of a dirfrag in an export, in bytes and excluding its descendants.
 ///
 /// TLA+: `Weigh`, of a dirfrag whose dentries are all primary, with names of one letter and without
 /// caps. Ceph: `Migrator::maybe_split_export`.
@@ -15,7 +15,7 @@ public final class DirfragSize {
 
   private DirfragSize() {}
 
-  /// The size of a dirfrag with these entries.
+  /// Returns the estimated size of a dirfrag with these entries.
   public static int of(Seq<Dentry> dentries) {
     return dentries.foldLeft(DIRFRAG, (size, dentry) -> size + dentry.nameLength() + of(dentry));
   }

@@ -9,19 +9,21 @@ import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// What an exporter goes by in what to begin next.
+/// A rank's queued exports, and the counters that throttle and split them.
 ///
 /// TLA+: `mds[r].exportQueue`; module `ExportQueue`. Ceph: the members of `Migrator` and
-/// `export_state_t` that each names.
+/// `export_state_t` that the components name.
 ///
 /// @param entries the exports that wait for others to end. Ceph: `export_queue`
-/// @param gen how often it has been emptied, from 1 on. Ceph: `export_queue_gen`
-/// @param locking how many exports take their locks. Ceph: `num_locking_exports`
-/// @param exporting the sizes of all exports together. Ceph: `total_exporting_size`
-/// @param maxSize the size from which a tree is too large. Ceph: `max_export_size`
-/// @param sizes about how large each export is, where that is known. Ceph: `approx_size`
-/// @param parents which split an export is a part of. Ceph: `parent`
-/// @param splits the trees that are exported in parts, by the attempt that was split
+/// @param gen a generation number, which starts at 1 and rises whenever the queue is emptied. Ceph:
+///   `export_queue_gen`
+/// @param locking the number of exports in LOCKING. Ceph: `num_locking_exports`
+/// @param exporting the total size of the exports in progress. Ceph: `total_exporting_size`
+/// @param maxSize the size at which a subtree is too large to be exported whole. Ceph:
+///   `max_export_size`
+/// @param sizes the estimated size of each export, where it is known. Ceph: `approx_size`
+/// @param parents for each export that is part of a split, the key of that split. Ceph: `parent`
+/// @param splits the subtrees being exported in parts, by the id of the attempt that was split
 @With(PRIVATE)
 public record ExportQueue(
     Vector<Queued> entries,
@@ -34,7 +36,7 @@ public record ExportQueue(
     TreeMap<Integer, ExportBase> splits) {
   private static final int FIRST_GEN = 1;
 
-  /// Nothing is under way. TLA+: `NoQueue`.
+  /// Returns an empty queue with the given size limit. TLA+: `NoQueue`.
   public static ExportQueue of(int maxSize) {
     return new ExportQueue(
         Vector.empty(),
@@ -47,62 +49,67 @@ public record ExportQueue(
         TreeMap.empty());
   }
 
-  /// Whether the next may begin. TLA+: `Admits`.
+  /// Whether the throttle allows the next export to start. TLA+: `Admits`.
   public boolean admits() {
     return Admission.admits(maxSize, exporting, locking);
   }
 
-  /// Whether an export is a part of a split. TLA+: `IsPart`.
+  /// Whether the export of `d` is part of a split. TLA+: `IsPart`.
   public boolean isPart(Dir d) {
     return parents.containsKey(d);
   }
 
-  /// An export is queued. TLA+: `Enqueue`. Ceph: `Migrator::export_dir_nicely`.
+  /// Returns a copy with an export appended. TLA+: `Enqueue`. Ceph: `Migrator::export_dir_nicely`.
   public ExportQueue enqueue(Dir d, Rank dest) {
     return withEntries(entries.append(new Queued(d, dest)));
   }
 
-  /// The next is taken out.
+  /// Returns a copy without its first export.
   public ExportQueue taken() {
     return withEntries(entries.tail());
   }
 
-  /// What has been queued is forgotten. TLA+: `EmptyQueue`. Ceph: `Migrator::clear_export_queue`.
+  /// Returns a copy without queued exports, in the next generation. TLA+: `EmptyQueue`. Ceph:
+  /// `Migrator::clear_export_queue`.
   public ExportQueue emptied() {
     return withEntries(Vector.empty()).withGen(gen + 1);
   }
 
-  /// An export begins. TLA+: `CountLocking`, with 0.
+  /// Returns a copy that counts one more export in LOCKING. TLA+: `CountLocking`, with 0.
   public ExportQueue countLocking() {
     return withLocking(locking + 1);
   }
 
-  /// An export begins, as a part of a split. TLA+: `CountLocking`.
+  /// Returns a copy that counts one more export in LOCKING, as part of a split. TLA+:
+  /// `CountLocking`.
   public ExportQueue countLocking(Dir d, int split) {
     return countLocking().withParents(parents.put(d, split));
   }
 
-  /// An export has its locks, or gives up on them. TLA+: `CountLocked`.
+  /// Returns a copy that counts one export fewer in LOCKING. TLA+: `CountLocked`.
   public ExportQueue countLocked() {
     return withLocking(locking - 1);
   }
 
-  /// An export with its locks has a size. TLA+: `CountSize`.
+  /// Returns a copy that counts the size of an export that has acquired its locks. TLA+:
+  /// `CountSize`.
   public ExportQueue countSize(Dir d, int size) {
     return size == 0 ? this : withExporting(exporting + size).withSizes(sizes.put(d, size));
   }
 
-  /// An export is split into `n` others. TLA+: `CountParts`. Ceph: `Migrator::dispatch_export_dir`.
+  /// Returns a copy that records the split of an export into `n` parts. TLA+: `CountParts`. Ceph:
+  /// `Migrator::dispatch_export_dir`.
   public ExportQueue countParts(Dir d, Rank dest, int split, int n) {
     var base = isPart(d) ? splits.get(split).get().plus(n) : new ExportBase(d, dest, n, gen, false);
     return withSplits(splits.put(split, base));
   }
 
-  /// The entry of an export is erased. The tree that it was a part of comes to the front, if it was
-  /// the last, and if it was for anything. TLA+: `CountEnd`.
+  /// Returns a copy that no longer counts the export of `d`. If that was the last part of a split
+  /// that needs a restart, the rest of the split subtree goes to the front of the queue. TLA+:
+  /// `CountEnd`.
   ///
-  /// @param success whether the tree is gone
-  /// @param isHere whether a dirfrag is in the cache and this rank's
+  /// @param success whether the export succeeded
+  /// @param isHere whether this rank owns a dirfrag
   public ExportQueue countEnd(Dir d, boolean success, Predicate<Dir> isHere) {
     var ended =
         withExporting(exporting - sizes.getOrElse(d, 0))
@@ -111,7 +118,8 @@ public record ExportQueue(
     return isPart(d) ? ended.childExportFinish(parents.get(d).get(), success, isHere) : ended;
   }
 
-  /// A part of a split has ended. TLA+: `ChildExportFinish`. Ceph: `Migrator::child_export_finish`.
+  /// Returns a copy in which one part of a split has ended. TLA+: `ChildExportFinish`. Ceph:
+  /// `Migrator::child_export_finish`.
   private ExportQueue childExportFinish(int split, boolean success, Predicate<Dir> isHere) {
     var base = splits.get(split).get().ended(success);
     if (base.pending() > 0) {

@@ -3,15 +3,15 @@ package tern.kernel.queue;
 import io.vavr.collection.TreeSet;
 import tern.kernel.Dir;
 
-/// What a split has to know of a tree: what is nested in what, how large it is, and what is under
-/// way already.
+/// The view of a directory tree that [Split] needs: its structure, its sizes, and its exports in
+/// progress.
 ///
 /// Ceph: `CDir`, `CInode::get_nested_dirfrags`.
 public interface Nesting {
-  /// The dirfrags of the directories in a dirfrag that are no subtree roots. TLA+: `Nested`.
+  /// Returns the children of a dirfrag that are not subtree roots. TLA+: `Nested`.
   TreeSet<Dir> nested(Dir d);
 
-  /// The size of a dirfrag without what is nested in it. TLA+: `Size`.
+  /// Returns the size of a dirfrag, excluding its descendants. TLA+: `Size`.
   int size(Dir d);
 
   /// Whether a dirfrag is being exported. TLA+: `Busy`.

@@ -3,22 +3,23 @@ package tern.kernel.queue;
 import io.vavr.collection.Vector;
 import tern.kernel.Dir;
 
-/// The search through a tree for what to export of it.
+/// The depth-first search that chooses which parts of a subtree to export. A dirfrag is *busy* if
+/// it is being exported, and *complete* if none of its descendants is busy.
 ///
-/// @param tree the tree
-/// @param maxSize the size from which a tree is too large
+/// @param tree the tree to search
+/// @param maxSize the size at which a subtree is too large to be exported whole
 record Search(Nesting tree, int maxSize) {
-  /// What has been seen so far, and of the dirfrag that is looked at. TLA+: the `s` of `Look`.
+  /// The search's totals so far, and its state in the current dirfrag. TLA+: the `s` of `Look`.
   /// Ceph: `LevelData`.
   ///
-  /// @param found the own sizes of all complete dirfrags
-  /// @param skipped the own sizes of all others
-  /// @param results what will be exported on its own in any case
-  /// @param stopped whether it has seen enough
-  /// @param complete whether nothing is busy in this dirfrag
-  /// @param parts what is complete in this one, as large as it can be; once stopped, also in those
-  ///   inside it that are not done
-  /// @param size the size of this one, with its parts
+  /// @param found the total size of the complete dirfrags visited
+  /// @param skipped the total size of the other dirfrags visited
+  /// @param results the dirfrags that will be exported separately in any case
+  /// @param stopped whether the search has found enough for one export
+  /// @param complete whether nothing below the current dirfrag is busy
+  /// @param parts the largest complete subtrees in the current dirfrag; once stopped, also those in
+  ///   its unfinished descendants
+  /// @param size the size of the current dirfrag plus its parts
   record Seen(
       int found,
       int skipped,
@@ -50,8 +51,8 @@ record Search(Nesting tree, int maxSize) {
     }
   }
 
-  /// Looks at a dirfrag and what is nested in it. One that is too large with what it has is not
-  /// taken as a whole if half of that much has been found already. TLA+: `Look`.
+  /// Searches a dirfrag and its descendants. A subtree that is too large is not taken whole if more
+  /// than half of the limit has been found already. TLA+: `Look`.
   Seen look(Dir d, Seen before) {
     int own = tree.size(d);
     var all = tree.nested(d).foldLeft(before.enter(own), this::take);
@@ -65,7 +66,7 @@ record Search(Nesting tree, int maxSize) {
     return tooLarge ? all.stop() : all.count(own);
   }
 
-  /// Goes on with a dirfrag that is nested in the one that is looked at. TLA+: `take` of `Look`.
+  /// Continues the search with one child of the current dirfrag. TLA+: `take` of `Look`.
   private Seen take(Seen outer, Dir nested) {
     if (outer.stopped()) {
       return outer;
@@ -73,7 +74,8 @@ record Search(Nesting tree, int maxSize) {
     return tree.busy(nested) ? outer.unfinished() : leave(outer, nested, look(nested, outer));
   }
 
-  /// Comes back from there, and stops if it has found enough. TLA+: `leave` of `Look`.
+  /// Merges a child's result into its parent's, and stops the search if it has found enough. TLA+:
+  /// `leave` of `Look`.
   private Seen leave(Seen outer, Dir nested, Seen inner) {
     var whole = !inner.stopped() && inner.complete();
     var parts =

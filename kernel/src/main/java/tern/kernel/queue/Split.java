@@ -3,24 +3,25 @@ package tern.kernel.queue;
 import io.vavr.collection.Vector;
 import tern.kernel.Dir;
 
-/// What is exported of a tree: all of it, or some of what is nested in it, each on its own.
+/// The decision whether to export a subtree whole, or some of its descendants separately.
 ///
 /// TLA+: `MaybeSplitExport`. Ceph: `Migrator::maybe_split_export`.
 public sealed interface Split {
-  /// All of it.
+  /// The whole subtree is exported.
   ///
-  /// @param size about how large that is
+  /// @param size its estimated size
   record Whole(int size) implements Split {}
 
-  /// These, and not the rest for now. None, if all of it that is not busy hangs on what is.
+  /// Only these descendants are exported for now. The list is empty if every dirfrag that is not
+  /// being exported has a descendant that is.
   record Parts(Vector<Dir> dirs) implements Split {}
 
-  /// Looks through a tree, depth first, until it has seen enough for one export or all there is.
-  /// What has something busy in it is not taken as a whole, for it would not freeze before that is
-  /// over. TLA+: `MaybeSplitExport`. Ceph: `Migrator::maybe_split_export`.
+  /// Searches a subtree depth first until it has found enough for one export. A dirfrag with a
+  /// descendant that is being exported is not taken whole, since it could not freeze until that
+  /// export ends. TLA+: `MaybeSplitExport`. Ceph: `Migrator::maybe_split_export`.
   ///
-  /// @param maxSize the size from which a tree is too large
-  /// @param nullOkay whether there may be nothing to export, as for a part of a split
+  /// @param maxSize the size at which a subtree is too large to be exported whole
+  /// @param nullOkay whether the result may be empty, as it may for a part of an earlier split
   static Split maybeSplitExport(Nesting tree, Dir d, int maxSize, boolean nullOkay) {
     var end = new Search(tree, maxSize).look(d, Search.Seen.NOTHING);
     var dirs = end.stopped() ? end.results().appendAll(end.parts()) : end.results();

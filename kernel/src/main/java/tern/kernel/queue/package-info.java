@@ -1,5 +1,4 @@
-/// What may begin, and how much at a time: the queue of exports, and the split of a tree that is
-/// too large.
+/// The export queue, its throttle, and the splitting of subtrees that are too large for one export.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

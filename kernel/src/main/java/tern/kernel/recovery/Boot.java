@@ -17,14 +17,14 @@ import tern.kernel.journal.Durable;
 import tern.kernel.session.Reconnecting;
 import tern.kernel.session.SessionMap;
 
-/// The beginning of an instance.
+/// The start of a new incarnation of a rank.
 public final class Boot {
   private static final Durable NOTHING = new Durable(TreeMap.empty(), TreeSet.empty(), null);
 
   private Boot() {}
 
-  /// An instance begins with a map that gives it its rank; the cluster has skipped those before it.
-  /// Nothing that the one before it has written and that is not durable yet will ever be. TLA+:
+  /// Starts a new incarnation with the MDS map that assigns it the rank; earlier pending maps are
+  /// skipped. Journal entries of the previous incarnation that are not durable yet are lost. TLA+:
   /// `BootStart`. Ceph: `MDSRank::boot_start`.
   public static Transition bootStart(Turn turn, Input input) {
     return switch (input) {
@@ -51,9 +51,10 @@ public final class Boot {
     return t.mds().state() == State.REPLAY ? replay(t) : restart(t);
   }
 
-  /// Reads the journal, and asks to settle with the others what it leaves in doubt; alone, to
-  /// serve, and what is in doubt stays so. In the seed it is not alone while another rank starts,
-  /// with which it has nothing to settle. Ceph: `MDSRank::replay_start`, `replay_done`.
+  /// Replays the journal and asks for the state resolve. A rank that is alone skips resolve, and
+  /// its ambiguous imports stay ambiguous. In Ceph Nautilus a rank does not count as alone while
+  /// another is starting, although they have nothing to resolve. Ceph: `MDSRank::replay_start`,
+  /// `replay_done`.
   private static Step replay(Step t) {
     var error = t.mds().durableError();
     if (error != null) {
@@ -80,23 +81,23 @@ public final class Boot {
         .withSessionMap(m.sessionMap().replayed());
   }
 
-  /// The other ranks in a map that take part in a recovery: all but those that have stopped or
-  /// start. TLA+: `Others`. Ceph: `MDSMap::get_recovery_mds_set`.
+  /// Returns the ranks other than `r` that take part in a recovery: all that are not stopped or
+  /// starting. TLA+: `Others`. Ceph: `MDSMap::get_recovery_mds_set`.
   public static TreeSet<Rank> others(MdsMap map, Rank r) {
     return TreeSet.ofAll(
             map.state().filterValues(s -> s != State.STOPPED && s != State.STARTING).keySet())
         .remove(r);
   }
 
-  /// A rank that comes back after it has stopped has nothing, and its journal begins anew; it asks
-  /// to serve. TLA+: `Starting`. Ceph: `MDSRank::starting_done`.
+  /// Starts a rank that had stopped, with an empty cache and a new journal, and asks for the state
+  /// active. TLA+: `Starting`. Ceph: `MDSRank::starting_done`.
   private static Step restart(Step t) {
     return t.with(m ->
             m.withInodes(TreeMap.of(Dir.ROOT, TreeSet.empty()))
                 .withDurably(NOTHING)
                 .withSessionMap(SessionMap.NONE)
                 .withAskedToStop(false))
-        // Else a client would wait for this instance for ever.
+        // Otherwise a client would wait for this incarnation forever.
         .then(x -> x.rules().repairs(Repair.AwaitInstance) ? Reconnecting.reconnectClients(x) : x)
         .owe(new Effect.Ask(State.ACTIVE));
   }

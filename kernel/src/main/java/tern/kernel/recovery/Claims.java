@@ -16,12 +16,12 @@ import tern.kernel.importing.Abort;
 import tern.kernel.importing.Conclude;
 import tern.kernel.importing.Import;
 
-/// What another rank says to be its own.
+/// Handles the resolve message in which another rank claims its subtrees.
 public final class Claims {
   private Claims() {}
 
-  /// Another rank says what is its own: this one now knows what has become of an import from it,
-  /// and who answers for what. TLA+: `HandleResolve`. Ceph: `MDCache::handle_resolve`.
+  /// Handles another rank's resolve message: settles the ambiguous imports from that rank, and
+  /// records its subtrees. TLA+: `HandleResolve`. Ceph: `MDCache::handle_resolve`.
   public static Step handleResolve(Step t, Rank from, Message.MMDSResolve message) {
     var m = t.mds();
     if (!m.state().isAtLeast(State.RESOLVE)) {
@@ -34,7 +34,7 @@ public final class Claims {
         .then(Disambiguate::maybeResolveFinish);
   }
 
-  /// Each import that waits for this word ends one way or the other.
+  /// Finishes or reverses each ambiguous import from the sender of a resolve message.
   private static Step judge(Step t, Rank from, Message.MMDSResolve message) {
     return t.foldDown(
         TreeSet.ofAll(t.mds().ambiguousImports().keySet()), (x, d) -> judge(x, d, from, message));
@@ -65,7 +65,8 @@ public final class Claims {
         : Conclude.importFinish(settled, d, true, true);
   }
 
-  /// Whether a tree is in one that the sender claims, above its bounds. TLA+: `Claimed`.
+  /// Whether `d` lies in a subtree that the sender claims, and not at or below one of its bounds.
+  /// TLA+: `Claimed`.
   private static boolean isClaimed(Step t, Dir d, Message.MMDSResolve message) {
     return message
         .subtrees()
@@ -75,12 +76,12 @@ public final class Claims {
                 && !subtree._2.exists(b -> t.tree().isWithin(d, b)));
   }
 
-  /// Believes what the sender says.
+  /// Records the sender as the authority of a subtree that it claims, if its root is cached.
   private static Step note(Step t, Dir d, Rank from, Message.MMDSResolve message) {
     return t.mds().holds(d) ? assign(t, d, message.subtrees().get(d).get(), from) : t;
   }
 
-  /// A rank alone answers for a tree down to its bounds, as far as those are here.
+  /// Makes `owner` the only authority of a subtree, down to those of its bounds that are cached.
   static Step assign(Step t, Dir d, TreeSet<Dir> bounds, Rank owner) {
     var have = bounds.filter(t.mds()::holds);
     return trySubtreeMerge(adjustBoundedSubtreeAuth(t, d, have, DirAuth.sole(owner)), d);

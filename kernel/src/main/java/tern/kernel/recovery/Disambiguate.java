@@ -16,13 +16,14 @@ import tern.kernel.cache.Tree;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Reconnecting;
 
-/// All have said what is their own: what nobody claims belongs to the one who does not know.
+/// Settles ambiguous imports once all resolve messages have arrived. A subtree that no other rank
+/// claims belongs to its importer.
 final class Disambiguate {
   private Disambiguate() {}
 
-  /// Everybody's word has come: a rank that resolves knows what is its own, and drops the rest; any
-  /// other one goes on with what it holds if that has been waiting. TLA+: `MaybeResolveFinish`.
-  /// Ceph: `MDCache::maybe_resolve_finish`.
+  /// Ends resolve if all resolve messages have arrived. A recovering rank settles which subtrees it
+  /// owns and trims the rest; a surviving rank sends its pending rejoin messages. TLA+:
+  /// `MaybeResolveFinish`. Ceph: `MDCache::maybe_resolve_finish`.
   static Step maybeResolveFinish(Step t) {
     if (!t.mds().recovery().resolveGather().isEmpty()) {
       return t;
@@ -42,8 +43,8 @@ final class Disambiguate {
             .with(m -> recalcAuthBits(t.tree(), m)));
   }
 
-  /// What another rank does not know to be its own is its own if nobody else has claimed it. TLA+:
-  /// `DisambiguateOtherImports`. Ceph: `MDCache::disambiguate_other_imports`.
+  /// Assigns each ambiguous import of another rank to that rank, unless a third has claimed the
+  /// subtree. TLA+: `DisambiguateOtherImports`. Ceph: `MDCache::disambiguate_other_imports`.
   static Step disambiguateOtherImports(Step t) {
     var others = t.mds().recovery().otherAmbiguousImports();
     var settled =
@@ -97,8 +98,9 @@ final class Disambiguate {
     return decided.submit(new Entry.EImportFinish(d, bounds, mine));
   }
 
-  /// Its own is what it stands first for; the rest goes, without a word. TLA+: `RecalcAuthBits`.
-  /// Ceph: `MDCache::recalc_auth_bits`, `trim_non_auth`.
+  /// Sets the auth bit of the dirfrags whose authority pair names this rank first. Replicas that
+  /// those do not need are dropped without a cache expire message. TLA+: `RecalcAuthBits`. Ceph:
+  /// `MDCache::recalc_auth_bits`, `trim_non_auth`.
   private static Mds recalcAuthBits(Tree tree, Mds m) {
     var own =
         TreeSet.ofAll(

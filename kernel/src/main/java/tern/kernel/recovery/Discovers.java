@@ -13,14 +13,14 @@ import tern.kernel.Step;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
-/// Questions that are asked again: what was asked an instance that is gone is answered by nobody.
+/// Repeats requests for replicas that a crashed rank will never answer.
 final class Discovers {
   private Discovers() {}
 
-  /// Ceph repeats the requests that it had sent to the ranks in `back`. One about the root went to
-  /// its rank, since the root never migrates. Of any other the model does not record the receiver,
-  /// so the rank repeats it to the current authority. TLA+: `KickDiscovers`. Ceph:
-  /// `MDCache::kick_discovers`.
+  /// Repeats the pending requests that may have gone to the recovered ranks in `back`. A request
+  /// about the root went to rank 0, since the root never migrates. For any other request the model
+  /// does not record the receiver, so it is repeated to the current authority. TLA+:
+  /// `KickDiscovers`. Ceph: `MDCache::kick_discovers`.
   static Step kickDiscovers(Step t, TreeSet<Rank> back) {
     var m = t.mds();
     Predicate<Dir> mayBeLost = base -> !base.equals(Dir.ROOT) || back.contains(Rank.ROOT);

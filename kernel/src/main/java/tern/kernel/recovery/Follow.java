@@ -11,17 +11,18 @@ import tern.kernel.pinning.RemotePinning;
 import tern.kernel.session.Reconnecting;
 import tern.kernel.session.RejoinedCaps;
 
-/// What a rank does for a recovery, its own or another's, when a new map says that it goes on.
+/// Advances a recovery, this rank's or another's, when a new MDS map arrives.
 public final class Follow {
   private Follow() {}
 
-  /// First its own state; then its resolves and rejoins, once all who recover have got that far;
-  /// then what it had asked whoever has got far enough to answer, and what waits until a rank is
-  /// active again. TLA+: `EnterState`, `JoinResolve`, `JoinRejoin`, `SeeRecovered`, `SeeActive`.
-  /// Ceph: `MDSRankDispatcher::handle_mds_map`.
+  /// Reacts to a new MDS map. It first enters this rank's new state. It then sends resolve and
+  /// rejoin messages once all recovering ranks are ready for them, repeats requests to ranks that
+  /// can answer again, and retries work that waited for a rank to become active. TLA+:
+  /// `EnterState`, `JoinResolve`, `JoinRejoin`, `SeeRecovered`, `SeeActive`. Ceph:
+  /// `MDSRankDispatcher::handle_mds_map`.
   ///
-  /// @param before the map that it had seen before this one
-  /// @param restarted whether some rank is another instance now
+  /// @param before the rank's previous MDS map
+  /// @param restarted whether some rank has a new incarnation
   public static Step followRecovery(Step t, MdsMap before, boolean restarted) {
     boolean changed = t.mds().state() != before.stateOf(t.mds().rank());
     var gone = gone(t);
@@ -41,7 +42,8 @@ public final class Follow {
         .then(x -> retry(x, before));
   }
 
-  /// Who has stopped; in the seed, whoever waits for it goes on waiting. TLA+: `Gone`.
+  /// Returns the stopped ranks to drop from the recovery, under the repair `ForgetStopped`. Ceph
+  /// Nautilus drops none and keeps waiting for them. TLA+: `Gone`.
   private static TreeSet<Rank> gone(Step t) {
     var map = t.mds().map();
     return forgets(t)
@@ -49,8 +51,9 @@ public final class Follow {
         : TreeSet.empty();
   }
 
-  /// A rank that was stopped or starting is in no recovery set. Once it has failed, a rank that
-  /// recovers has to wait for it again. TLA+: `Recall`.
+  /// Adds failed and recovering ranks to a recovering rank's recovery set, under the repair
+  /// `ForgetStopped`. A rank that was stopped or starting is not in the set, and must be waited for
+  /// again once it fails. TLA+: `Recall`.
   private static Step recall(Step t) {
     var m = t.mds();
     if (!forgets(t) || !m.state().isRecovering()) {
@@ -90,8 +93,8 @@ public final class Follow {
     return RejoinedCaps.forgetRejoin(Rejoins.answerOwed(t)).wakeAll(On.Active);
   }
 
-  /// A rank that has not waited for its clients, as it had no sessions, has called on them, too:
-  /// its map goes through reconnect, which takes no time. TLA+: `EnterRejoin`.
+  /// Asks the clients to reconnect if this rank skipped the state reconnect for lack of sessions.
+  /// In Ceph the rank passes through that state instantly. TLA+: `EnterRejoin`.
   private static Step called(Step t, MdsMap before) {
     return before.stateOf(t.mds().rank()) == State.RECONNECT ? t : Reconnecting.reconnectClients(t);
   }
@@ -124,8 +127,8 @@ public final class Follow {
         : t;
   }
 
-  /// Look-ups by inode number go on when a rank can answer that could not, or is forgotten. TLA+:
-  /// `SeePeers`.
+  /// Continues the look-ups by inode number when another rank becomes able to answer, or is dropped
+  /// from the recovery. TLA+: `SeePeers`.
   private static Step seePeers(Step t, MdsMap before) {
     if (before.stateOf(t.mds().rank()) != State.REJOIN) {
       return t;
@@ -151,7 +154,7 @@ public final class Follow {
     return now.isActiveOrStopping(t.mds().rank()) ? RemotePinning.retryAborted(t, back) : t;
   }
 
-  /// Whether a rank that was known to have failed or to recover can answer now.
+  /// Whether a rank that had failed or was recovering in the previous map can answer requests now.
   private static boolean answersAgain(Rank q, MdsMap before, MdsMap now) {
     var state = before.stateOf(q);
     boolean lost =

@@ -4,11 +4,11 @@ import io.vavr.collection.TreeSet;
 import tern.kernel.Dir;
 import tern.kernel.cache.Tree;
 
-/// What a rank holds for the sake of what is its own.
+/// The dirfrags that a rank must keep cached for the sake of those that it owns.
 final class Keep {
   private Keep() {}
 
-  /// Its own, what is directly in that, what leads there, and the root. Ceph:
+  /// Returns the dirfrags in `own`, their children and ancestors, and the root. Ceph:
   /// `MDCache::trim_non_auth`.
   static TreeSet<Dir> held(Tree tree, TreeSet<Dir> own) {
     return own.foldLeft(

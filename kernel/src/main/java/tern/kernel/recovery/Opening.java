@@ -12,15 +12,16 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 
-/// A recovering rank looks for the owners of files that it does not hold, and on which clients have
-/// reported caps.
+/// A recovering rank's search for the authorities of uncached files on which reconnecting clients
+/// have reported caps.
 ///
 /// TLA+: module `Opening`. Ceph: `MDCache::open_ino`.
 public final class Opening {
   private Opening() {}
 
-  /// Until it has found all files, the rank counts its own rejoin as missing. TLA+:
-  /// `OpenMissingInos`. Ceph: `MDCache::rejoin_start`, `process_imported_caps`.
+  /// Starts a search for each such uncached file. Until all are found, the rank counts its own
+  /// rejoin as outstanding. TLA+: `OpenMissingInos`. Ceph: `MDCache::rejoin_start`,
+  /// `process_imported_caps`.
   static Step openMissingInos(Step t) {
     var m = t.mds();
     var missing = TreeSet.ofAll(m.sessionMap().reconnected().keySet()).reject(m::holds);
@@ -32,8 +33,8 @@ public final class Opening {
         .foldDown(missing, (x, d) -> doOpenInoPeer(x, d, TreeSet.empty(), Rank.NONE));
   }
 
-  /// Asks the rank of the hint, or else the lowest one that has not answered. Only ranks that have
-  /// reached rejoin are asked. When all have denied it, the next round begins. TLA+:
+  /// Asks the hinted rank, or else the lowest rank that has not replied. Only ranks that have
+  /// reached rejoin are asked. When all have denied having the file, the next round begins. TLA+:
   /// `DoOpenInoPeer`. Ceph: `MDCache::do_open_ino_peer`.
   private static Step doOpenInoPeer(Step t, Dir d, TreeSet<Rank> answered, Rank named) {
     var map = t.mds().map();
@@ -52,13 +53,13 @@ public final class Opening {
             .send(ready.head(), new Message.MMDSOpenIno(d));
   }
 
-  /// Whether a rank rejoins or serves. TLA+: `AtLeastRejoin`.
+  /// Whether rank `q` is in rejoin, active or stopping. TLA+: `AtLeastRejoin`.
   static boolean canAnswer(MdsMap map, Rank q) {
     return map.stateOf(q) == State.REJOIN || map.isActiveOrStopping(q);
   }
 
-  /// A rank has failed, or can answer now. TLA+: `KickOpenInoPeers`. Ceph:
-  /// `MDCache::kick_open_ino_peers`.
+  /// Continues the searches that wait for rank `who` or for any rank, after `who` has failed or
+  /// become able to answer. TLA+: `KickOpenInoPeers`. Ceph: `MDCache::kick_open_ino_peers`.
   public static Step kickOpenInoPeers(Step t, Rank who) {
     return t.foldDown(
         t.mds().recovery().unopened(),
@@ -69,8 +70,8 @@ public final class Opening {
         });
   }
 
-  /// A rank with the auth bit answers that the file is its own. The holder of a replica names the
-  /// authority. TLA+: `HandleOpenIno`. Ceph: `MDCache::handle_open_ino`.
+  /// Replies whether this rank is the authority of a file. The holder of a replica names the
+  /// authority as a hint. TLA+: `HandleOpenIno`. Ceph: `MDCache::handle_open_ino`.
   public static Step handleOpenIno(Step t, Rank from, Message.MMDSOpenIno message) {
     var m = t.mds();
     var d = message.dir();
@@ -79,8 +80,8 @@ public final class Opening {
     return t.send(from, new Message.MMDSOpenInoReply(d, found, hint));
   }
 
-  /// The rank asks the next one, or has found the owner of the file. TLA+: `HandleOpenInoReply`.
-  /// Ceph: `MDCache::handle_open_ino_reply`.
+  /// Records the file's authority if the reply names it, and otherwise asks the next rank. TLA+:
+  /// `HandleOpenInoReply`. Ceph: `MDCache::handle_open_ino_reply`.
   public static Step handleOpenInoReply(Step t, Rank from, Message.MMDSOpenInoReply message) {
     var m = t.mds();
     var d = message.dir();
@@ -98,8 +99,8 @@ public final class Opening {
     return doOpenInoPeer(t, d, lookUp(m, d).checked().add(from).remove(hint), hint);
   }
 
-  /// After the last file the rank sends the rejoins that have waited. TLA+: `RejoinOpenInoFinish`.
-  /// Ceph: `MDCache::rejoin_open_ino_finish`.
+  /// Sends the pending rejoin messages once the last file has been found. TLA+:
+  /// `RejoinOpenInoFinish`. Ceph: `MDCache::rejoin_open_ino_finish`.
   private static Step rejoinOpenInoFinish(Step t) {
     var recovery = t.mds().recovery();
     if (!recovery.unopened().isEmpty()) {

@@ -6,21 +6,22 @@ import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// Where a rank stands in settling who owns and who holds what, its own recovery or another's.
+/// A rank's progress through resolve and rejoin, in its own recovery or another rank's.
 ///
 /// TLA+: `mds[r].recovery`. Ceph: the members of `MDCache` of the same names.
 ///
-/// @param recoverySet the ranks that take part
-/// @param resolveGather those whose resolve has not come
-/// @param otherAmbiguousImports the imports that each of them does not know to be its own, with
-///   their bounds
-/// @param resolvesPending whether its own resolves wait for its migrations to end
-/// @param rejoinsPending whether its own rejoins wait for the others' resolves
-/// @param rejoinGather those whose rejoin has not come; itself while it looks for files
-/// @param rejoinSent those that it has sent a rejoin
-/// @param rejoinAckGather those whose answer to its rejoin has not come
-/// @param rejoinAckSent those whose rejoin it has answered
-/// @param openInos the look-ups of files by their inode numbers, by dirfrag
+/// @param recoverySet the other ranks that take part in the recovery
+/// @param resolveGather the ranks whose resolve message has not arrived
+/// @param otherAmbiguousImports the ambiguous imports that each other rank has reported, with their
+///   bounds
+/// @param resolvesPending whether this rank's resolve messages wait for its migrations to end
+/// @param rejoinsPending whether this rank's rejoin messages wait for the others' resolve messages
+/// @param rejoinGather the ranks whose rejoin message has not arrived, including this rank while it
+///   searches for files
+/// @param rejoinSent the ranks to which this rank has sent a rejoin message
+/// @param rejoinAckGather the ranks that have not acknowledged this rank's rejoin message
+/// @param rejoinAckSent the ranks whose rejoin message this rank has acknowledged
+/// @param openInos the searches for files by inode number, by dirfrag
 @With
 public record Recovery(
     TreeSet<Rank> recoverySet,
@@ -34,7 +35,7 @@ public record Recovery(
     TreeSet<Rank> rejoinAckSent,
     TreeMap<Dir, OpenIno> openInos) {
 
-  /// Nobody recovers, or has.
+  /// The value before any recovery.
   public static final Recovery NONE =
       new Recovery(
           TreeSet.empty(),
@@ -47,7 +48,7 @@ public record Recovery(
           TreeSet.empty(),
           TreeSet.empty());
 
-  /// Without look-ups.
+  /// Creates a value without searches for files.
   public Recovery(
       TreeSet<Rank> recoverySet,
       TreeSet<Rank> resolveGather,
@@ -71,17 +72,17 @@ public record Recovery(
         TreeMap.empty());
   }
 
-  /// The dirfrags whose file has no known owner yet. TLA+: `Unopened`.
+  /// Returns the dirfrags whose file has no known authority yet. TLA+: `Unopened`.
   public TreeSet<Dir> unopened() {
     return foundAt(Rank.NONE);
   }
 
-  /// The dirfrags whose file a rank has called its own. TLA+: `FoundAt`.
+  /// Returns the dirfrags whose file was found at rank `q`. TLA+: `FoundAt`.
   TreeSet<Dir> foundAt(Rank q) {
     return TreeSet.ofAll(openInos.filterValues(info -> info.owner().equals(q)).keySet());
   }
 
-  /// The same without some ranks, which take no part any more. TLA+: `Forget`.
+  /// Returns a copy that no longer waits for the given ranks. TLA+: `Forget`.
   Recovery without(TreeSet<Rank> gone) {
     return withRecoverySet(recoverySet.diff(gone))
         .withResolveGather(resolveGather.diff(gone))

@@ -23,14 +23,14 @@ import tern.kernel.session.Rejoin;
 import tern.kernel.session.RejoinedCaps;
 import tern.kernel.session.Sessions;
 
-/// Who holds a replica of what: after a recovery each replica map is what the holders say.
+/// The rejoin phase of a recovery, which rebuilds each replica map from the holders' reports.
 public final class Rejoins {
   private Rejoins() {}
 
-  /// Says to each other rank what this one holds of that rank's: one that recovers to all who take
-  /// part, any other one to those that rejoin. Waits until all have said what is their own; no
-  /// migration must be under way then. TLA+: `RejoinSendRejoins`. Ceph:
-  /// `MDCache::rejoin_send_rejoins`.
+  /// Sends each rank a list of this rank's replicas of its dirfrags. A recovering rank sends to all
+  /// ranks in the recovery, and a surviving rank to those in rejoin. Sending is put off until all
+  /// resolve messages have arrived; no migration may be in progress then. TLA+:
+  /// `RejoinSendRejoins`. Ceph: `MDCache::rejoin_send_rejoins`.
   public static Step rejoinSendRejoins(Step t) {
     return t.then(x -> {
       boolean pending =
@@ -60,7 +60,7 @@ public final class Rejoins {
     });
   }
 
-  /// The ranks that get a rejoin now: not those that have one. TLA+: `Unsent`.
+  /// Returns the ranks that need a rejoin message and have not been sent one. TLA+: `Unsent`.
   private static TreeSet<Rank> unsent(Mds m) {
     var unsent = m.recovery().recoverySet().diff(m.recovery().rejoinSent());
     return m.state() == State.REJOIN
@@ -68,9 +68,9 @@ public final class Rejoins {
         : unsent.filter(q -> m.map().stateOf(q) == State.REJOIN);
   }
 
-  /// A subtree may have two authorities only if the first, its exporter, gets a rejoin now, and the
-  /// second does not. In the seed that fails when the exporter got its own before another failure.
-  /// Every subtree must have a known owner. TLA+: `CheckSubtrees`.
+  /// Asserts that every subtree has a known authority, and that an ambiguous one has an exporter
+  /// that is sent a rejoin message now and an importer that is not. In Ceph Nautilus this fails if
+  /// the exporter was sent its message before another failure. TLA+: `CheckSubtrees`.
   private static Step checkSubtrees(Step t, TreeSet<Rank> to) {
     boolean counts = t.rules().repairs(Repair.CountSentRejoins);
     var rejoining = counts ? to.addAll(t.mds().recovery().rejoinSent()) : to;
@@ -85,8 +85,8 @@ public final class Rejoins {
         .check(!pairs.contains(DirAuth.UNDEF), Assertion.RejoinSendRejoinsOwner);
   }
 
-  /// A survivor has replicas with the nonces that the instance before has given them; who recovers
-  /// has nothing but names.
+  /// Sends one rejoin message. A survivor includes the nonces that the receiver's previous
+  /// incarnation gave it; a recovering rank has only names.
   private static Step sendRejoin(Step t, Rank q, boolean strong) {
     var replicas = replicasOf(t, q);
     return with(
@@ -106,8 +106,8 @@ public final class Rejoins {
                         t.mds(), t.mds().recovery().foundAt(q).addAll(replicas.keySet()))));
   }
 
-  /// What this rank holds of another's, with its nonces. What is still ambiguous belongs to a
-  /// survivor, whose word is to come.
+  /// Returns this rank's replicas of the dirfrags of rank `q`, with their nonces. Ambiguous
+  /// subtrees are left out: they belong to a survivor whose message is still to come.
   private static TreeMap<Dir, Integer> replicasOf(Step t, Rank q) {
     var m = t.mds();
     return m.cache()
@@ -115,9 +115,10 @@ public final class Rejoins {
         .mapValues(f -> f.nonce());
   }
 
-  /// Another rank says what it holds: the replica maps are to say the same. One that recovers waits
-  /// for all before it answers; who recovers, too, may have spoken before it failed. TLA+:
-  /// `HandleCacheRejoin`. Ceph: `MDCache::handle_cache_rejoin`.
+  /// Updates the replica maps to match another rank's rejoin message. A recovering rank
+  /// acknowledges only when all such messages have arrived; a sender that is recovering too may
+  /// have sent one before it failed. TLA+: `HandleCacheRejoin`. Ceph:
+  /// `MDCache::handle_cache_rejoin`.
   public static Step handleCacheRejoin(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return switch (t.mds().state()) {
       case ACTIVE, STOPPING -> insist(t, message).then(x -> survive(x, from, message));
@@ -127,21 +128,21 @@ public final class Rejoins {
     };
   }
 
-  /// What comes with caps must be this rank's.
+  /// Asserts that this rank owns every dirfrag for which a rejoin message carries caps.
   private static Step insist(Step t, Message.MMDSCacheRejoin message) {
     return t.check(
         own(t.mds()).containsAll(message.caps().keySet()), Assertion.HandleCacheRejoinCaps);
   }
 
-  /// A rank that serves answers at once. TLA+: `SurviveRejoin`. Ceph:
-  /// `MDCache::handle_cache_rejoin_weak`.
+  /// Handles a rejoin message at a surviving rank, which acknowledges it immediately. TLA+:
+  /// `SurviveRejoin`. Ceph: `MDCache::handle_cache_rejoin_weak`.
   private static Step survive(Step t, Rank from, Message.MMDSCacheRejoin message) {
     var others = own(t.mds()).reject(message.dirs()::containsKey);
     return gathered(weak(forget(t, others, from), from, message), from)
         .then(x -> answer(x, from, message.caps()));
   }
 
-  /// The sender is one of those whose rejoin is missing.
+  /// Stops waiting for a rank's rejoin message, and asserts that it was expected.
   private static Step gathered(Step t, Rank from) {
     return t.check(
             t.mds().recovery().rejoinGather().contains(from), Assertion.HandleCacheRejoinGather)
@@ -157,8 +158,8 @@ public final class Rejoins {
         : answer(noteAnswer(t, from), TreeSet.of(from), Rejoin.of(from, caps), met(t.mds()));
   }
 
-  /// A rank that still owes answers from its own rejoin must not repeat this one. TLA+:
-  /// `NoteAnswer`.
+  /// Records an acknowledgement, so that a rank that still has some to send from its own rejoin
+  /// does not repeat this one. TLA+: `NoteAnswer`.
   private static Step noteAnswer(Step t, Rank to) {
     boolean owes = t.mds().recovery().rejoinAckGather().contains(t.mds().rank());
     return owes && t.rules().repairs(Repair.OpenRejoinSessions)
@@ -176,12 +177,14 @@ public final class Rejoins {
         (x, d) -> x.with(m -> m.withDirfrag(d, f -> f.withReplicas(f.replicas().remove(holder)))));
   }
 
-  /// Each replica that is declared gets a fresh nonce. Ceph: `MDCache::handle_cache_rejoin_weak`.
+  /// Gives each replica in a weak rejoin message a new nonce. Ceph:
+  /// `MDCache::handle_cache_rejoin_weak`.
   private static Step weak(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return t.foldDown(declared(t, message), (x, d) -> Discovery.replicateDir(x, d, from));
   }
 
-  /// Each replica that is declared keeps its nonce. Ceph: `MDCache::handle_cache_rejoin_strong`.
+  /// Records each replica in a strong rejoin message with its existing nonce. Ceph:
+  /// `MDCache::handle_cache_rejoin_strong`.
   private static Step strong(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return t.foldDown(
         declared(t, message),
@@ -209,10 +212,10 @@ public final class Rejoins {
         .then(x -> x.mds().recovery().rejoinGather().isEmpty() ? rejoinGatherFinish(x) : x);
   }
 
-  /// All have said what they hold. Before they hear which nonces that has, the sessions open of
-  /// those who have come back, and of whose caps have come; this rank waits for that as for one
-  /// more answer. But if it is done once more, since somebody has failed in between, no more are
-  /// opened. TLA+: `RejoinGatherFinish`. Ceph: `MDCache::rejoin_gather_finish`.
+  /// Continues once all rejoin messages have arrived. Before it acknowledges them, the rank opens
+  /// sessions for the clients that have reconnected or whose caps have arrived, and waits for that
+  /// as for one more acknowledgement. If a further failure makes this run again, Ceph Nautilus
+  /// opens no more sessions. TLA+: `RejoinGatherFinish`. Ceph: `MDCache::rejoin_gather_finish`.
   static Step rejoinGatherFinish(Step t) {
     var rejoin = t.mds().sessionMap().rejoin();
     boolean again = t.rules().repairs(Repair.OpenSessionsAgain);
@@ -243,8 +246,8 @@ public final class Rejoins {
     return recovery.recoverySet().diff(recovery.rejoinAckSent());
   }
 
-  /// Ranks hear which nonces has what they hold, and what has become of their caps; of those who
-  /// are not met none is taken. TLA+: `SendAcks`. Ceph: `MDCache::rejoin_send_acks`.
+  /// Acknowledges rejoin messages, with the replicas' nonces and the imported caps. Only the caps
+  /// of the clients in `met` are imported. TLA+: `SendAcks`. Ceph: `MDCache::rejoin_send_acks`.
   private static Step answer(Step t, TreeSet<Rank> to, Rejoin came, TreeSet<Client> met) {
     var imported = RejoinedCaps.importRejoinedCaps(t, came, met);
     return to.foldLeft(
@@ -262,9 +265,9 @@ public final class Rejoins {
         .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, m.dirfrag(d).replicas().get(q).get()));
   }
 
-  /// The sessions are open of the clients whose caps have come with rejoins: if nobody is missing,
-  /// all are answered. In the seed a rank dies of that which has answered in the meantime, as
-  /// another one had failed and rejoined once more, or which serves by then. TLA+:
+  /// Acknowledges the rejoin messages, if none is outstanding, once the sessions for their caps are
+  /// durable. In Ceph Nautilus this fails an assertion if the rank is active by then, or has
+  /// already acknowledged because another rank failed and rejoined again. TLA+:
   /// `RejoinOpenSessionsFinish`. Ceph: `MDCache::rejoin_open_sessions_finish`.
   public static Step rejoinOpenSessionsFinish(Step t, Entry.ERejoinSessions entry) {
     var opened = Sessions.openedByForce(t.replay(entry), entry.sessions());
@@ -297,8 +300,8 @@ public final class Rejoins {
         : answer(RejoinedCaps.told(settled), owed.union(rejoin.ranks()), rejoin, met(t.mds()));
   }
 
-  /// A rank that becomes active may have put off answers until a rejoin that is still missing. In
-  /// Nautilus it never sends them. TLA+: `AnswerOwed`.
+  /// Sends the acknowledgements that a newly active rank had put off until an outstanding rejoin
+  /// message arrived. Ceph Nautilus never sends them. TLA+: `AnswerOwed`.
   static Step answerOwed(Step t) {
     if (!t.rules().repairs(Repair.AnswerWhenActive) || owed(t).isEmpty()) {
       return t;
@@ -310,12 +313,14 @@ public final class Rejoins {
     return opens ? RejoinedCaps.openSessions(owing) : answerNoted(owing);
   }
 
-  /// The ranks whose rejoin has arrived and is not answered. TLA+: `Owed`.
+  /// Returns the ranks whose rejoin message has arrived and has not been acknowledged. TLA+:
+  /// `Owed`.
   private static TreeSet<Rank> owed(Step t) {
     return unanswered(t).diff(t.mds().recovery().rejoinGather());
   }
 
-  /// An authority has heard what this rank holds. TLA+: `HandleCacheRejoinAck`. Ceph:
+  /// Handles an authority's acknowledgement of this rank's rejoin message: updates the nonces, and
+  /// notifies clients whose caps have moved. TLA+: `HandleCacheRejoinAck`. Ceph:
   /// `MDCache::handle_cache_rejoin_ack`.
   public static Step handleCacheRejoinAck(Step t, Rank from, Message.MMDSCacheRejoinAck message) {
     var renewed =
@@ -338,8 +343,9 @@ public final class Rejoins {
         : t;
   }
 
-  /// All is settled: asks to serve or, where the instance before this one had got rid of all, to be
-  /// let go. TLA+: `RejoinMaybeDone`. Ceph: `MDSRank::rejoin_done`.
+  /// Ends rejoin if no message is outstanding. The rank asks to become active, or to stop if its
+  /// previous incarnation had already asked for that. TLA+: `RejoinMaybeDone`. Ceph:
+  /// `MDSRank::rejoin_done`.
   private static Step rejoinMaybeDone(Step t) {
     var m = t.mds();
     boolean done =

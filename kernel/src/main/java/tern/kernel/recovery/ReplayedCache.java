@@ -11,33 +11,33 @@ import tern.kernel.cache.Tree;
 import tern.kernel.journal.Durable;
 import tern.kernel.journal.Replay.Standing;
 
-/// What the replay of a journal leaves in the cache.
+/// Builds the cache that a rank has after replaying its journal.
 ///
 /// TLA+: `CacheAfterReplay`. Ceph: `ESubtreeMap::replay` and what is replayed after it.
 ///
 /// @param tree the directory tree
-/// @param rank whose journal it is
-/// @param durable what the replay comes to
+/// @param rank the rank that replays
+/// @param durable the result of the replay
 record ReplayedCache(Tree tree, Rank rank, Durable durable) {
 
-  /// What is this rank's, what is directly in that, and what leads there.
+  /// Returns the rank's own dirfrags, with their children and ancestors.
   TreeMap<Dir, Dirfrag> cache() {
     return held().foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, dirfrag(d)));
   }
 
-  /// The inodes of those, which nothing pins.
+  /// Returns the inodes of the cached dirfrags, without pins.
   TreeMap<Dir, TreeSet<Pin>> inodes() {
     return held().foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, TreeSet.empty()));
   }
 
-  /// The imports that are in doubt, with their bounds.
+  /// Returns the ambiguous imports, with their bounds.
   TreeMap<Dir, TreeSet<Dir>> ambiguousImports() {
     return durable
         .imports()
         .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, bounds(TreeSet.empty(), d)));
   }
 
-  /// The dirfrags directly below what came with an import.
+  /// Adds to `found` the bounds of the ambiguous import below `d`.
   private TreeSet<Dir> bounds(TreeSet<Dir> found, Dir d) {
     var all = found;
     for (var x : tree.childrenOf(d)) {
@@ -60,8 +60,8 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
     return durable.standing().containsKey(d);
   }
 
-  /// The root of an import in doubt has a pair of its own, and so has what is otherwise than what
-  /// is around it.
+  /// Returns the authority pair of a dirfrag that the rank owns. It is a subtree root if it is the
+  /// root of an ambiguous import, or if its ownership differs from its parent's.
   private DirAuth ownAuth(Dir d) {
     if (durable.imports().contains(d)) {
       return new DirAuth(rank, rank);
@@ -70,7 +70,7 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
     return durable.standing().get(d).equals(around) ? DirAuth.INHERIT : DirAuth.sole(rank);
   }
 
-  /// Whose the others are is not in the journal.
+  /// Returns the authority pair of another rank's dirfrag, whose owner the journal does not record.
   private DirAuth otherAuth(Dir d) {
     return d.equals(Dir.ROOT) || isOwn(tree.parentOf(d)) ? DirAuth.UNDEF : DirAuth.INHERIT;
   }

@@ -13,13 +13,14 @@ import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Tree;
 
-/// What a rank says about its own when another recovers, or itself does.
+/// Sends the resolve messages in which a rank claims its subtrees, during its own recovery or
+/// another rank's.
 public final class Resolves {
   private Resolves() {}
 
-  /// Says what is its own as soon as none of its migrations is under way: a rank that recovers to
-  /// all who take part, any other one to those that resolve. TLA+: `SendSubtreeResolves`. Ceph:
-  /// `MDCache::send_subtree_resolves`.
+  /// Sends resolve messages, or puts that off until this rank has no migration in progress. A
+  /// recovering rank sends to all ranks in the recovery, and a surviving rank to those in resolve.
+  /// TLA+: `SendSubtreeResolves`. Ceph: `MDCache::send_subtree_resolves`.
   public static Step sendSubtreeResolves(Step t) {
     return t.then(x -> {
       var m = x.mds();
@@ -37,14 +38,14 @@ public final class Resolves {
     return m.state() == State.RESOLVE ? all : all.filter(q -> m.map().stateOf(q) == State.RESOLVE);
   }
 
-  /// The same if that has been waiting for a migration to end. TLA+: `MaybeSendPendingResolves`.
-  /// Ceph: `MDCache::maybe_send_pending_resolves`.
+  /// Sends the resolve messages that were waiting for a migration to end, if any. TLA+:
+  /// `MaybeSendPendingResolves`. Ceph: `MDCache::maybe_send_pending_resolves`.
   public static Step maybeSendPendingResolves(Step t) {
     return t.then(x -> x.mds().recovery().resolvesPending() ? sendSubtreeResolves(x) : x);
   }
 
-  /// The largest trees that are this rank's and nobody else's, each down to what is not. TLA+:
-  /// `ClaimRoots`, `ClaimBounds`.
+  /// Returns the largest subtrees of which this rank is the only authority, each with its bounds.
+  /// TLA+: `ClaimRoots`, `ClaimBounds`.
   private static TreeMap<Dir, TreeSet<Dir>> subtrees(Tree tree, Mds m) {
     var mine = TreeSet.ofAll(m.cache().keysIterator().filter(d -> isMine(tree, m, d)));
     return mine.filter(d -> !mine.contains(tree.parentOf(d)))

@@ -13,12 +13,12 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
 
-/// The beginning of a segment of the journal.
+/// The start of a journal segment.
 public final class Segment {
   private Segment() {}
 
-  /// A segment begins with what the subtree map says. TLA+: `StartSegment`. Ceph:
-  /// `MDLog::start_segment`, `MDCache::create_subtree_map`.
+  /// Starts a journal segment by submitting the rank's current subtree map. TLA+: `StartSegment`.
+  /// Ceph: `MDLog::start_segment`, `MDCache::create_subtree_map`.
   public static Transition startSegment(Turn turn) {
     return turn.serving()
         .when("~IsCapped(m)", m -> !m.isCapped())
@@ -39,8 +39,8 @@ public final class Segment {
     return new Entry.ESubtreeMap(dirs, imports);
   }
 
-  /// Whether a subtree has come and may still go back. TLA+: `unsure` of `StartSegment`. Ceph:
-  /// `Migrator::is_ambiguous_import`, `MDCache::my_ambiguous_imports`.
+  /// Whether a subtree has been imported and the import may still be reversed. TLA+: `unsure` of
+  /// `StartSegment`. Ceph: `Migrator::is_ambiguous_import`, `MDCache::my_ambiguous_imports`.
   public static boolean isInDoubt(Mds m, Dir root) {
     return m.ambiguousImports().containsKey(root)
         || m.imports().get(root).exists(Segment::isJournaled);

@@ -1,5 +1,5 @@
-/// A rank that comes back: what it reads from its journal, how it settles with the others who owns
-/// what and who holds what; and how the others take part in that.
+/// The recovery of a failed rank, and the other ranks' part in it: journal replay, resolve (which
+/// settles authority) and rejoin (which rebuilds the replica maps).
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

@@ -6,14 +6,14 @@ import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 
-/// What a rank does about a client that is barred from the cluster.
+/// A rank's reaction to a client being blacklisted, that is, barred from the cluster.
 ///
 /// TLA+: module `Blacklisting`. Ceph: `Server`.
 public final class Blacklisting {
   private Blacklisting() {}
 
-  /// Kills the client's session, unless an import marks it, and waits no longer for its reconnect.
-  /// TLA+: `ApplyBlacklist`. Ceph: `Server::apply_blacklist`.
+  /// Kills the client's session unless an import has marked it, and stops waiting for the client to
+  /// reconnect. TLA+: `ApplyBlacklist`. Ceph: `Server::apply_blacklist`.
   public static Transition applyBlacklist(Turn turn, Client c, Input input) {
     return turn.when("IsBlacklisted(clients[c])", _ -> input instanceof Input.Blacklisted)
         .when("MayApplyBlacklist(mds[r], c)", m -> mayApplyBlacklist(m, c))

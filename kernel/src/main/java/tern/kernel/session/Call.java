@@ -3,73 +3,78 @@ package tern.kernel.session;
 import io.vavr.collection.TreeMap;
 import tern.kernel.Dir;
 
-/// What a rank and a client say to each other on their connection.
+/// A message between a rank and a client.
 ///
-/// TLA+: a record of `calls[c][r]`, the type's name being its `type`. Ceph: `MClientSession`,
-/// `MClientCaps`.
+/// TLA+: a record of `calls[c][r]`, whose `type` is the name of the Java type. Ceph:
+/// `MClientSession`, `MClientCaps`.
 public sealed interface Call {
-  /// To a client, about its session.
+  /// A message to a client about its session.
   sealed interface OfSession extends Call {}
 
-  /// To a client, about a cap.
+  /// A message to a client about a cap.
   sealed interface OfCap extends Call {}
 
-  /// From a client.
+  /// A message from a client to a rank.
   sealed interface FromClient extends Call {}
 
-  /// The session is open. Ceph: `CEPH_SESSION_OPEN`.
+  /// A rank's notice that the client's session is open. Ceph: `CEPH_SESSION_OPEN`.
   record SessionOpen() implements OfSession {}
 
-  /// The session is closed. Ceph: `CEPH_SESSION_CLOSE`.
+  /// A rank's notice that the client's session is closed. Ceph: `CEPH_SESSION_CLOSE`.
   record SessionClose() implements OfSession {}
 
-  /// Say when all that was sent before has come. Ceph: `CEPH_SESSION_FLUSHMSG`.
+  /// A rank's request that the client confirm it has received all earlier messages. Ceph:
+  /// `CEPH_SESSION_FLUSHMSG`.
   ///
-  /// @param seq how many messages about caps that is
+  /// @param seq the number of cap messages sent so far in the session
   record FlushMsg(int seq) implements OfSession {}
 
-  /// Another instance of the rank waits for its clients. Ceph: the map.
+  /// A new incarnation's request that the client reconnect. In Ceph, the client learns this from
+  /// the MDS map. Ceph: the map.
   ///
-  /// @param instance its incarnation
+  /// @param instance the rank's new incarnation
   record Reconnect(int instance) implements Call {}
 
-  /// The cap has gone to another rank. Ceph: `CEPH_CAP_OP_EXPORT`.
+  /// The exporter's notice that a cap has moved to another rank. Ceph: `CEPH_CAP_OP_EXPORT`.
   record CapExport(Dir dir, int capId, int mseq, Cap.Peer peer) implements OfCap {}
 
-  /// The cap has come from another rank. Ceph: `CEPH_CAP_OP_IMPORT`.
+  /// The importer's notice that a cap has arrived from another rank. Ceph: `CEPH_CAP_OP_IMPORT`.
   ///
-  /// @param release whether to give that of the other rank back: `CEPH_CAP_FLAG_RELEASE`
+  /// @param release whether the client must release its cap from the other rank, as
+  ///   `CEPH_CAP_FLAG_RELEASE` asks
   record CapImport(Dir dir, int capId, int seq, int mseq, Cap.Peer peer, boolean release)
       implements OfCap {
-    /// Of one that the other rank gives away itself.
+    /// Creates the notice for a cap that the other rank gives up itself, without a release.
     public CapImport(Dir dir, int capId, int seq, int mseq, Cap.Peer peer) {
       this(dir, capId, seq, mseq, peer, false);
     }
   }
 
-  /// Open a session, on a new connection. Ceph: `CEPH_SESSION_REQUEST_OPEN`.
+  /// A client's request to open a session, on a new connection. Ceph: `CEPH_SESSION_REQUEST_OPEN`.
   record RequestOpen() implements FromClient {}
 
-  /// Close the session. Ceph: `CEPH_SESSION_REQUEST_CLOSE`.
+  /// A client's request to close its session. Ceph: `CEPH_SESSION_REQUEST_CLOSE`.
   ///
-  /// @param seq how many messages about caps the client has seen in it
+  /// @param seq the number of cap messages that the client has received in the session
   record RequestClose(int seq) implements FromClient {}
 
-  /// All has come. Ceph: `CEPH_SESSION_FLUSHMSG_ACK`.
+  /// A client's acknowledgement of a [FlushMsg]. Ceph: `CEPH_SESSION_FLUSHMSG_ACK`.
   record FlushMsgAck(int seq) implements FromClient {}
 
-  /// A new connection for a session that there is. Ceph: `ms_handle_accept`.
+  /// A client's new connection to a rank. Ceph: `ms_handle_accept`.
   record Accept() implements FromClient {}
 
-  /// The cap is not held any more. How often it has migrated is said, too, but not looked at. Ceph:
-  /// `MClientCapRelease`.
+  /// A client's release of a cap. Ceph's message also has the cap's migration count, which the
+  /// model omits since it is not checked. Ceph: `MClientCapRelease`.
   ///
-  /// @param seq how often it was sent
+  /// @param seq the sequence number of the latest message that the client has about the cap
   record CapRelease(Dir dir, int capId, int seq) implements FromClient {}
 
-  /// These caps the client has from the rank, by their numbers. Ceph: `MClientReconnect`.
+  /// A client's reconnect to a new incarnation, with the ids of the caps that it holds from that
+  /// rank. Ceph: `MClientReconnect`.
   record ClientReconnect(TreeMap<Dir, Integer> caps) implements FromClient {}
 
-  /// The client has no session with the rank, and the time passes in which it would say so.
+  /// A placeholder for the reconnect that a client without a session never sends. Its delivery
+  /// stands for the rank's time-out.
   record Silence() implements FromClient {}
 }

@@ -25,16 +25,16 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap.Exported;
 import tern.kernel.session.Cap.Imported;
 
-/// Caps that a rank has on a file in a dirfrag of which it holds only a replica: it hands them over
-/// to the authority. No cap is marked as on its way but those of a tree of which this rank has the
-/// auth bit still, so the mark is not looked at.
+/// Hands caps that a rank has issued on a replica over to the authority. Ceph's mark for caps that
+/// are being exported is not checked, since it is set only in subtrees for which the rank still has
+/// the auth bit.
 ///
-/// TLA+: module `CapExports`. Ceph: what of `Migrator` has `export_caps` or `import_caps` in its
-/// name.
+/// TLA+: module `CapExports`. Ceph: the functions of `Migrator` with `export_caps` or `import_caps`
+/// in their name.
 public final class CapExports {
   private CapExports() {}
 
-  /// The authority wants the caps of who holds a replica. TLA+: `GatherCaps`. Ceph:
+  /// Asks all holders of a replica of `d` to hand over their caps. TLA+: `GatherCaps`. Ceph:
   /// `MDCache::broadcast_quota_to_client`.
   public static Transition gatherCaps(Turn turn, Dir d) {
     return turn.serving()
@@ -47,7 +47,7 @@ public final class CapExports {
                 TreeSet.ofAll(t.mds().dirfrag(d).replicas().keySet()), new Message.MGatherCaps(d)));
   }
 
-  /// Hands its caps over to the authority that it knows, if it is not that itself. TLA+:
+  /// Hands this rank's caps in a dirfrag to its authority, if that is a single other rank. TLA+:
   /// `HandleGatherCaps`. Ceph: `Migrator::handle_gather_caps`.
   public static Step handleGatherCaps(Step t, Rank from, Message.MGatherCaps message) {
     var m = t.mds();
@@ -60,8 +60,8 @@ public final class CapExports {
         : t;
   }
 
-  /// Nothing is noted, so a second gather sends the same again. TLA+: `ExportCaps`. Ceph:
-  /// `Migrator::export_caps`.
+  /// Sends the caps in `d` to its authority. Nothing is recorded, so a second request sends the
+  /// same caps again. TLA+: `ExportCaps`. Ceph: `Migrator::export_caps`.
   static Step exportCaps(Step t, Dir d) {
     var m = t.mds();
     var authority = authorityOf(t.tree(), m, d);
@@ -75,8 +75,8 @@ public final class CapExports {
                 : x);
   }
 
-  /// Pins the file and logs that the sessions of the clients open. If it cannot be pinned, as its
-  /// tree freezes, the message is lost, and nobody says so. TLA+: `HandleExportCaps`. Ceph:
+  /// Pins the file and journals the opening of the clients' sessions. If the subtree is freezing or
+  /// frozen, the message is silently dropped. TLA+: `HandleExportCaps`. Ceph:
   /// `Migrator::handle_export_caps`.
   public static Step handleExportCaps(Step t, Rank from, Message.MExportCaps message) {
     var m = t.mds();
@@ -97,9 +97,9 @@ public final class CapExports {
         .submit(new Entry.ESessions(d, from, expected, message.caps()));
   }
 
-  /// The sessions are open: the clients are told of their caps here, and give those back that they
-  /// have from the replica; of those who have no connection yet the replica is told. TLA+:
-  /// `LoggedImportCaps`. Ceph: `Migrator::logged_import_caps`.
+  /// Issues the received caps once their sessions are durable, and asks the clients to release
+  /// their caps from the replica. Clients without a connection are reported to the holder of the
+  /// replica. TLA+: `LoggedImportCaps`. Ceph: `Migrator::logged_import_caps`.
   public static Step loggedImportCaps(Step t, Entry.ESessions entry) {
     var d = entry.dir();
     var unmet =
@@ -120,7 +120,8 @@ public final class CapExports {
         .then(x -> authUnpinOn(x, d));
   }
 
-  /// A cap is made here, or goes on. Ceph: `Migrator::finish_import_inode_caps`.
+  /// Creates or reuses a client's cap here, and sends the client an import message. Ceph:
+  /// `Migrator::finish_import_inode_caps`.
   private static Step take(Step t, Dir d, Client c, Rank from, Exported export) {
     var map = t.mds().sessionMap();
     var known = map.capsOn(d).get(c);
@@ -145,8 +146,8 @@ public final class CapExports {
         unmet.mapValues(Exported::capId));
   }
 
-  /// These clients are to hear from this rank who has their caps. TLA+: `HandleExportCapsAck`.
-  /// Ceph: `Migrator::handle_export_caps_ack`.
+  /// Sends an export message to each client that the authority could not reach, and drops its cap
+  /// here. TLA+: `HandleExportCapsAck`. Ceph: `Migrator::handle_export_caps_ack`.
   public static Step handleExportCapsAck(Step t, Rank from, Message.MExportCapsAck message) {
     var d = message.dir();
     if (!t.mds().holds(d)) {

@@ -13,25 +13,26 @@ import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 import tern.kernel.journal.Entry;
 
-/// Caps that clients give back.
+/// Handles the release of caps by clients.
 ///
 /// TLA+: module `CapExports`. Ceph: `Locker`.
 public final class CapReleases {
   private CapReleases() {}
 
-  /// A client gives a cap back. TLA+: `HandleCapRelease`. Ceph: `Locker::_do_cap_release`.
+  /// Handles a client's release of a cap. TLA+: `HandleCapRelease`. Ceph:
+  /// `Locker::_do_cap_release`.
   public static Step handleCapRelease(Step t, Client c, Call.FromClient call) {
     return call instanceof Call.CapRelease message ? release(t, c, message) : t;
   }
 
-  /// The tree has thawed that it waited for. TLA+: `RetryCapRelease`. Ceph:
-  /// `C_Locker_RetryCapRelease`.
+  /// Retries a client's release of a cap, after the subtree has unfrozen. TLA+: `RetryCapRelease`.
+  /// Ceph: `C_Locker_RetryCapRelease`.
   public static Step retryCapRelease(Step t, Context.RetryCapRelease context) {
     return release(t, context.client(), context.message());
   }
 
-  /// By its number, and unless it has been sent once more since. In a frozen tree that waits for
-  /// the thaw; in one that freezes, unless the file is pinned. TLA+: `Release`.
+  /// Removes the cap with the released id, unless it has been sent again since. The release waits
+  /// if the subtree is frozen, or if it is freezing and the file is not pinned. TLA+: `Release`.
   private static Step release(Step t, Client c, Call.CapRelease message) {
     var m = t.mds();
     var d = message.dir();
@@ -48,7 +49,7 @@ public final class CapReleases {
         : t;
   }
 
-  /// Whether caps that come pin the file. TLA+: `IsPinned`.
+  /// Whether the file in `d` is pinned by caps that are arriving from a replica. TLA+: `IsPinned`.
   private static boolean isPinned(Mds m, Dir d) {
     return m.journal().exists(entry -> entry instanceof Entry.ESessions e && e.dir().equals(d));
   }

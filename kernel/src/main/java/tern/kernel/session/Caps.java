@@ -16,14 +16,15 @@ import tern.kernel.Step;
 import tern.kernel.session.Cap.Exported;
 import tern.kernel.session.Cap.Imported;
 
-/// How caps migrate: what goes with a tree, what the importer answers, and who is told.
+/// The migration of caps with a subtree: the exporter sends them, the importer recreates them, and
+/// both notify the clients.
 ///
-/// TLA+: module `Sessions`. Ceph: what of `Migrator` has `caps` in its name.
+/// TLA+: module `Sessions`. Ceph: the functions of `Migrator` with `caps` in their name.
 public final class Caps {
   private Caps() {}
 
-  /// The caps on what is in some dirfrags as they go. TLA+: `ExportedCaps`. Ceph:
-  /// `Migrator::encode_export_inode_caps`.
+  /// Returns the caps in the given dirfrags, in the form that is sent to the importer. TLA+:
+  /// `ExportedCaps`. Ceph: `Migrator::encode_export_inode_caps`.
   public static TreeMap<Dir, TreeMap<Client, Exported>> exportedCaps(Mds m, TreeSet<Dir> dirs) {
     return m.sessionMap()
         .caps()
@@ -31,18 +32,18 @@ public final class Caps {
         .mapValues(caps -> caps.mapValues(cap -> cap.exported(m.incarnation())));
   }
 
-  /// The clients whose caps come.
+  /// Returns the clients that hold any of the exported caps.
   public static TreeSet<Client> clients(TreeMap<Dir, TreeMap<Client, Exported>> exports) {
     return exports.values().foldLeft(TreeSet.empty(), (all, caps) -> all.addAll(caps.keySet()));
   }
 
-  /// Files are pinned while their caps come. TLA+: `PinImportingCaps`. Ceph:
+  /// Pins the files whose caps are being imported. TLA+: `PinImportingCaps`. Ceph:
   /// `Migrator::decode_import_inode_caps`.
   public static Step pin(Step t, TreeMap<Dir, ?> exports) {
     return t.foldDown(dirs(exports), (x, d) -> with(x, map -> map.pin(d)));
   }
 
-  /// Their caps have come, or gone back. TLA+: `UnpinImportingCaps`.
+  /// Unpins the files whose caps were being imported. TLA+: `UnpinImportingCaps`.
   public static Step unpin(Step t, TreeMap<Dir, ?> exports) {
     return t.foldDown(dirs(exports), (x, d) -> with(x, map -> map.unpin(d)));
   }
@@ -51,14 +52,15 @@ public final class Caps {
     return TreeSet.ofAll(exports.keySet());
   }
 
-  /// The caps of those clients for which sessions were opened. TLA+: `Admitted`.
+  /// Returns the exported caps of only those clients for which sessions were opened. TLA+:
+  /// `Admitted`.
   public static TreeMap<Dir, TreeMap<Client, Exported>> admitted(
       TreeMap<Dir, TreeMap<Client, Exported>> exports, TreeMap<Client, Integer> sessions) {
     return exports.mapValues(caps -> caps.filterKeys(sessions::containsKey));
   }
 
-  /// The import is durable: clients that have no cap here get one. TLA+: `AddImportedCaps`. Ceph:
-  /// `Migrator::finish_import_inode_caps`.
+  /// Creates a cap for each exported one whose client has none here, once the import is durable.
+  /// TLA+: `AddImportedCaps`. Ceph: `Migrator::finish_import_inode_caps`.
   public static Step addImportedCaps(Step t, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
     return t.foldDown(
         dirs(exports),
@@ -70,13 +72,13 @@ public final class Caps {
                     with(y, map -> map.capsOn(d).containsKey(c) ? map : map.withNewCap(d, c))));
   }
 
-  /// What the exporter is told of them, if no client is blacklisted.
+  /// Returns the imported caps as reported to the exporter, assuming that no client is blacklisted.
   public static TreeMap<Dir, TreeMap<Client, Imported>> importedCaps(
       Mds m, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
     return importedCaps(m, exports, clients(exports));
   }
 
-  /// What the exporter is told of them. TLA+: `ImportedCaps`.
+  /// Returns the imported caps as reported to the exporter. TLA+: `ImportedCaps`.
   ///
   /// @param admitted the clients for which sessions were opened
   public static TreeMap<Dir, TreeMap<Client, Imported>> importedCaps(
@@ -92,8 +94,9 @@ public final class Caps {
                         : Imported.none(m.incarnation())))));
   }
 
-  /// The exporter has let go: the caps are this rank's, and the clients are told whose they were.
-  /// TLA+: `FinishImportedCaps`. Ceph: `Migrator::import_finish`, `MDCache::do_cap_import`.
+  /// Activates the imported caps once the exporter has committed, and sends each client an import
+  /// message. TLA+: `FinishImportedCaps`. Ceph: `Migrator::import_finish`,
+  /// `MDCache::do_cap_import`.
   public static Step finishImportedCaps(
       Step t, Rank from, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
     return t.foldDown(
@@ -114,7 +117,7 @@ public final class Caps {
     return tellCounted(with(t, map -> map.withCaps(d, map.capsOn(d).put(c, cap))), c, told);
   }
 
-  /// Caps that came and are not this rank's after all. TLA+: `RemoveImportingCaps`. Ceph:
+  /// Removes the caps that a reversed import had created. TLA+: `RemoveImportingCaps`. Ceph:
   /// `Migrator::import_reverse`.
   public static Step removeImportingCaps(Step t, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
     return t.foldDown(
@@ -130,8 +133,8 @@ public final class Caps {
                                 cap.importing() && exports.get(d).get().containsKey(c)))));
   }
 
-  /// The tree is the importer's: the clients are told who has their caps now. TLA+:
-  /// `FinishExportInodeCaps`. Ceph: `Migrator::finish_export_inode_caps`.
+  /// Drops the exporter's caps in `d`, and sends each client an export message that names the
+  /// importer. TLA+: `FinishExportInodeCaps`. Ceph: `Migrator::finish_export_inode_caps`.
   public static Step finishExportInodeCaps(
       Step t, Dir d, Rank to, TreeMap<Dir, TreeMap<Client, Imported>> imported) {
     var caps = t.mds().sessionMap().capsOn(d);

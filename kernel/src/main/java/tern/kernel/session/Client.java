@@ -1,6 +1,6 @@
 package tern.kernel.session;
 
-/// A client, by its name.
+/// The name of a client.
 ///
 /// TLA+: a member of `Clients`. Ceph: `client_t`.
 public record Client(String name) implements Comparable<Client> {

@@ -6,20 +6,21 @@ import tern.kernel.Flush;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 
-/// The flush that an exporter asks of clients: the last message about a cap that was said to them
-/// has come.
+/// The flush of client sessions, by which an exporter confirms that its clients have received all
+/// its cap messages.
 ///
 /// TLA+: module `Sessions`.
 public final class Flushing {
   private Flushing() {}
 
-  /// The clients that a flush of some dirfrags asks. TLA+: `FlushClientSessions`. Ceph:
-  /// `Migrator::get_export_client_set`.
+  /// Returns the clients that a flush of the given dirfrags must ask, without repairs. TLA+:
+  /// `FlushClientSessions`. Ceph: `Migrator::get_export_client_set`.
   public static TreeSet<Client> asked(SessionMap clients, TreeSet<Dir> dirs) {
     return clients.clientsIn(dirs).filter(c -> clients.session(c).isFlushable());
   }
 
-  /// The same under the repairs in force. TLA+: `Flushable`.
+  /// Returns the clients that a flush of the given dirfrags must ask, with the enabled repairs.
+  /// TLA+: `Flushable`.
   public static TreeSet<Client> asked(Step t, TreeSet<Dir> dirs) {
     var clients = t.mds().sessionMap();
     boolean awaits = t.rules().repairs(Repair.FlushUnconnected);
@@ -29,14 +30,16 @@ public final class Flushing {
             c -> clients.session(c).isFlushable() || (awaits && queuesImport(clients.session(c))));
   }
 
-  /// The exporter of a tree has sent the client here, so it will connect. The sender of a cap from
-  /// a replica may fail before it does that. TLA+: `QueuesImport`.
+  /// Whether a session has a queued import message from a migration, so that its client is sure to
+  /// connect: the exporter has sent it here. A cap from a replica gives no such guarantee, since
+  /// its sender may fail first. TLA+: `QueuesImport`.
   private static boolean queuesImport(Session session) {
     return session.state() == Session.State.OPEN
         && session.outbox().exists(call -> call instanceof Call.CapImport it && !it.release());
   }
 
-  /// Asks a client. TLA+: `FlushSession`. Ceph: `Server::flush_session`.
+  /// Sends a client a flush message on behalf of attempt `tid` to export `d`. TLA+: `FlushSession`.
+  /// Ceph: `Server::flush_session`.
   public static Step flushSession(Step t, Client c, Dir d, int tid) {
     int seq = t.mds().sessionMap().session(c).pushSeq();
     var waiting = new Session.Waiting(seq, d, tid);
@@ -46,8 +49,8 @@ public final class Flushing {
         new Call.FlushMsg(seq));
   }
 
-  /// A client has got so many messages about caps: flushes are over of which it was the last. TLA+:
-  /// `FinishFlush`. Ceph: `Session::clear_flush_waiters`.
+  /// Records that a client has received `seq` cap messages, and ends each flush that waited only
+  /// for this client. TLA+: `FinishFlush`. Ceph: `Session::clear_flush_waiters`.
   static Step finishFlush(Step t, Client c, int seq) {
     var over = t.mds().sessionMap().session(c).flushes().filter(f -> f.seq() <= seq);
     var left = Sessions.change(t, c, s -> s.withFlushes(s.flushes().removeAll(over)));
@@ -66,7 +69,8 @@ public final class Flushing {
         .exists(s -> s.flushes().exists(f -> f.flush().equals(flush)));
   }
 
-  /// Asks again what a session still owes. TLA+: `FlushAgain`.
+  /// Repeats a client's unacknowledged flush message, under the repair `ResendFlush`. TLA+:
+  /// `FlushAgain`.
   static Step again(Step t, Client c) {
     var owed = t.mds().sessionMap().session(c).flushes();
     return t.rules().repairs(Repair.ResendFlush) && !owed.isEmpty()

@@ -14,14 +14,16 @@ import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 
-/// After a failure the new instance waits for every client whose session its journal has.
+/// The reconnect phase of a recovery, in which a new incarnation waits for every client that has a
+/// session in its journal.
 ///
 /// TLA+: module `Reconnecting`. Ceph: `Server`.
 public final class Reconnecting {
   private Reconnecting() {}
 
-  /// What a rank asks for when it knows what is its own: to hear its clients, if it has any; else
-  /// the state is left out, in which it does no more than call on them. TLA+: `AfterResolve`.
+  /// Asks for the state after resolve: reconnect if the rank has sessions, and otherwise rejoin.
+  /// Without sessions, reconnect would only announce the new incarnation to the clients. TLA+:
+  /// `AfterResolve`.
   public static Step goOn(Step t) {
     return t.then(x ->
         x.owe(
@@ -29,7 +31,8 @@ public final class Reconnecting {
                 x.mds().sessionMap().sessions().isEmpty() ? State.REJOIN : State.RECONNECT)));
   }
 
-  /// The map calls on all clients. TLA+: `ReconnectClients`. Ceph: `Server::reconnect_clients`.
+  /// Asks all clients to reconnect, and starts to wait for those with a session. TLA+:
+  /// `ReconnectClients`. Ceph: `Server::reconnect_clients`.
   public static Step reconnectClients(Step t) {
     return fold(
         with(t, map -> map.withReconnectGather(TreeSet.ofAll(map.sessions().keySet()))),
@@ -37,16 +40,17 @@ public final class Reconnecting {
         (x, c) -> x.owe(new Effect.Say(c, new Call.Reconnect(x.mds().incarnation()))));
   }
 
-  /// A client is back: its session goes on, if the journal has it and the rank still waits. TLA+:
-  /// `HandleClientReconnect`. Ceph: `Server::handle_client_reconnect`.
+  /// Resumes a reconnecting client's session if the journal has it and the rank is still waiting;
+  /// otherwise denies the reconnect. TLA+: `HandleClientReconnect`. Ceph:
+  /// `Server::handle_client_reconnect`.
   public static Step handleClientReconnect(Step t, Client c, Call.FromClient call) {
     return call instanceof Call.ClientReconnect(var caps) && awaits(t.mds(), c)
         ? back(Sessions.accept(t, c), c, caps)
         : deny(Sessions.accept(t, c), c);
   }
 
-  /// The client is told that its session is closed. One that the rank has opened since is killed;
-  /// not if it is not open yet, or marked as importing. TLA+: `Deny`.
+  /// Denies a reconnect by sending the client a close message. A session that the rank has opened
+  /// since is killed, unless it is still opening or is marked as importing. TLA+: `Deny`.
   private static Step deny(Step t, Client c) {
     return t.then(x -> {
       var closed = x.owe(new Effect.Say(c, new Call.SessionClose()));
@@ -70,20 +74,21 @@ public final class Reconnecting {
     return m.state() == State.RECONNECT && awaits(m, c);
   }
 
-  /// The rank waits no longer for this client. TLA+: `ReconnectGathered`.
+  /// Stops waiting for a client, and asks for the state rejoin if it was the last. TLA+:
+  /// `ReconnectGathered`.
   static Step gathered(Step t, Client c) {
     var waited = t.mds().sessionMap().reconnectGather();
     var heard = with(t, map -> map.withReconnectGather(waited.remove(c)));
     return waited.size() == 1 ? heard.owe(new Effect.Ask(State.REJOIN)) : heard;
   }
 
-  /// The time is over and a client that is there has not come back. TLA+: `ReconnectTick`. Ceph:
+  /// Times out the reconnect of a live client that has not sent one. TLA+: `ReconnectTick`. Ceph:
   /// `Server::reconnect_tick`.
   public static Step reconnectTick(Step t, Client c, Call.FromClient call) {
     return evict(t, c, true);
   }
 
-  /// The same for one that is gone.
+  /// Times out the reconnect of a client that has disappeared.
   public static Transition reconnectTick(Turn turn, Client c, boolean gone) {
     return turn.idle()
         .when("clients[c].gone", _ -> gone)
@@ -91,7 +96,8 @@ public final class Reconnecting {
         .act(t -> evict(t, c, false));
   }
 
-  /// Its session is killed and it is evicted. TLA+: `Evict`.
+  /// Kills the session of a client that did not reconnect, and records a live client as evicted.
+  /// TLA+: `Evict`.
   private static Step evict(Step t, Client c, boolean lives) {
     if (!awaits(t.mds(), c)) {
       return t;

@@ -8,29 +8,30 @@ import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// What a rank has noted of caps that came with rejoins and of which it has not told yet.
+/// The caps that a rank has received in rejoin messages and not yet acknowledged, and the sessions
+/// that they need.
 ///
 /// TLA+: `mds[r].sessionMap.rejoin`. Ceph: `MDCache::rejoin_client_map`, `rejoin_session_map`,
 /// `cap_imports`.
 ///
-/// @param clients whose sessions it is to open
-/// @param sessions whose sessions it has opened, of those that it was to last
-/// @param capImports by clients and ranks, the numbers that the caps had there
+/// @param clients the clients whose sessions the rank still has to open
+/// @param sessions the clients whose sessions the rank has opened, from the latest batch
+/// @param capImports the ids that the caps had at their old ranks, by dirfrag, client and rank
 @With(PACKAGE)
 public record Rejoin(
     TreeSet<Client> clients,
     TreeSet<Client> sessions,
     TreeMap<Dir, TreeMap<Client, TreeMap<Rank, Integer>>> capImports) {
 
-  /// Nothing. TLA+: `NoRejoin`.
+  /// The value with no caps and no sessions. TLA+: `NoRejoin`.
   public static final Rejoin NONE = new Rejoin(TreeSet.empty(), TreeSet.empty(), TreeMap.empty());
 
-  /// Caps that came from one rank.
+  /// Returns a value with only the caps from one rank.
   public static Rejoin of(Rank from, TreeMap<Dir, TreeMap<Client, Integer>> caps) {
     return NONE.noted(from, caps);
   }
 
-  /// The same with caps that came from a rank. TLA+: `NoteCapImports`.
+  /// Returns a copy that also records the caps from a rank. TLA+: `NoteCapImports`.
   Rejoin noted(Rank from, TreeMap<Dir, TreeMap<Client, Integer>> caps) {
     return withCapImports(
         caps.foldLeft(
@@ -46,7 +47,7 @@ public record Rejoin(
         (all, cap) -> all.put(cap._1, all.getOrElse(cap._1, TreeMap.empty()).put(from, cap._2)));
   }
 
-  /// The same without the caps that came from a rank. TLA+: `ForgetCapImports`.
+  /// Returns a copy without the caps from a rank. TLA+: `ForgetCapImports`.
   Rejoin without(Rank who) {
     return withCapImports(
         capImports
@@ -55,14 +56,14 @@ public record Rejoin(
             .filterValues(caps -> !caps.isEmpty()));
   }
 
-  /// The clients whose caps came from a rank, by dirfrags.
+  /// Returns the clients whose caps came from a rank, by dirfrag.
   TreeMap<Dir, TreeSet<Client>> from(Rank r) {
     return capImports
         .mapValues(caps -> TreeSet.ofAll(caps.filterValues(from -> from.containsKey(r)).keySet()))
         .filterValues(clients -> !clients.isEmpty());
   }
 
-  /// The ranks from which caps came.
+  /// Returns the ranks from which caps have come.
   public TreeSet<Rank> ranks() {
     return capImports
         .valuesIterator()

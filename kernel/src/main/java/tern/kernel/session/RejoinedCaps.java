@@ -19,23 +19,24 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap.Imported;
 import tern.kernel.session.Cap.Peer;
 
-/// The caps that clients have said to have from a rank that recovers: those on what it owns are
-/// made anew, the others go with its rejoin to whoever owns it now.
+/// The caps that reconnecting clients report to a recovering rank. The rank recreates those on its
+/// own dirfrags, and sends the others to their authority in its rejoin message.
 ///
 /// TLA+: module `Reconnecting`. Ceph: `MDCache`.
 public final class RejoinedCaps {
-  /// What is told of a cap that is the same as before.
+  /// The `peer` in the import message of a cap that has not changed rank.
   private static final Peer NOWHERE = new Peer(0, 0, 0, Rank.NONE, 0);
 
   private RejoinedCaps() {}
 
-  /// Those on what it owns are there again. TLA+: `ReconnectCaps`. Ceph:
+  /// Recreates the reported caps on the dirfrags that this rank owns. TLA+: `ReconnectCaps`. Ceph:
   /// `Server::handle_client_reconnect`.
   public static Step reconnectCaps(Step t, TreeSet<Dir> own) {
     return eachOwn(t, own, RejoinedCaps::reclaim);
   }
 
-  /// Their clients hear of them once more. TLA+: `ReissueCaps`. Ceph: `MDCache::reissue_all_caps`.
+  /// Sends the recreated caps to their clients again. TLA+: `ReissueCaps`. Ceph:
+  /// `MDCache::reissue_all_caps`.
   public static Step reissueCaps(Step t, TreeSet<Dir> own) {
     return back(t, own)
         .foldLeft(
@@ -61,7 +62,7 @@ public final class RejoinedCaps {
     return with(t, map -> map.withoutReconnected(d));
   }
 
-  /// A cap goes on under its number, or as the one that is there. TLA+: `Reclaim`. Ceph:
+  /// Creates a cap with its old id, unless the client already has one here. TLA+: `Reclaim`. Ceph:
   /// `CInode::reconnect_cap`.
   private static Step reclaim(Step t, Dir d, Client c, int capId) {
     return t.mds().sessionMap().capsOn(d).containsKey(c)
@@ -81,18 +82,18 @@ public final class RejoinedCaps {
         new Call.CapImport(d, cap.capId(), cap.seq(), cap.mseq(), peer));
   }
 
-  /// Those on what another rank owns. TLA+: `CapExports`. Ceph: `MDCache::rejoin_send_rejoins`.
+  /// Returns the reported caps on the given dirfrags of another rank. TLA+: `CapExports`. Ceph:
+  /// `MDCache::rejoin_send_rejoins`.
   public static TreeMap<Dir, TreeMap<Client, Integer>> capExports(Mds m, Iterable<Dir> theirs) {
     return m.sessionMap().reconnected().filterKeys(TreeSet.ofAll(theirs)::contains);
   }
 
-  /// The clients whose caps come with a rejoin. TLA+: `ClientsOf`.
+  /// Returns the clients that hold the caps in a rejoin message. TLA+: `ClientsOf`.
   public static TreeSet<Client> clients(TreeMap<Dir, TreeMap<Client, Integer>> caps) {
     return caps.values().foldLeft(TreeSet.empty(), (all, on) -> all.addAll(on.keySet()));
   }
 
-  /// Notes caps that come with a rejoin, and that their clients' sessions are to open. TLA+:
-  /// `NoteCaps`.
+  /// Records the caps in a rejoin message, and that their clients need sessions. TLA+: `NoteCaps`.
   public static Step note(Step t, Rank from, TreeMap<Dir, TreeMap<Client, Integer>> caps) {
     return change(
         t, rejoin -> rejoin.withClients(rejoin.clients().addAll(clients(caps))).noted(from, caps));
@@ -102,12 +103,12 @@ public final class RejoinedCaps {
     return with(t, map -> map.withRejoin(change.apply(map.rejoin())));
   }
 
-  /// What has become of all that were noted is told. TLA+: `capImports` in `AnswerRejoins`.
+  /// Clears the recorded caps, which are being acknowledged. TLA+: `capImports` in `AnswerRejoins`.
   public static Step told(Step t) {
     return change(t, rejoin -> rejoin.withCapImports(TreeMap.empty()));
   }
 
-  /// The sessions of those whose caps have come are to open; that is logged. TLA+:
+  /// Starts to open sessions for the recorded clients, and journals that. TLA+:
   /// `OpenRejoinedSessions`. Ceph: `MDCache::process_imported_caps`.
   public static Step openSessions(Step t) {
     var clients = t.mds().sessionMap().rejoin().clients();
@@ -117,35 +118,35 @@ public final class RejoinedCaps {
         .submit(new Entry.ERejoinSessions(expected));
   }
 
-  /// Whether that is under way. TLA+: `OpensRejoined`.
+  /// Whether the journal entry of [#openSessions] is still pending. TLA+: `OpensRejoined`.
   public static boolean opensSessions(Mds m) {
     return m.journal().exists(Entry.ERejoinSessions.class::isInstance);
   }
 
-  /// Keeps for whom it has opened sessions by now. TLA+: `keep` in `SessionsOpened`.
+  /// Records the clients whose sessions have been opened. TLA+: `keep` in `SessionsOpened`.
   public static Step keep(Step t, TreeSet<Client> clients) {
     boolean again = t.rules().repairs(Repair.OpenSessionsAgain);
     return change(
         t, rejoin -> rejoin.withSessions(again ? rejoin.sessions().addAll(clients) : clients));
   }
 
-  /// Whether these clients' sessions are durable. TLA+: `Opened`.
+  /// Whether all these clients have an open or stale session. TLA+: `Opened`.
   public static boolean isOpened(Mds m, TreeSet<Client> clients) {
     return clients.forAll(
         c -> m.sessionMap().sessions().get(c).exists(session -> session.state().isOpened()));
   }
 
-  /// A rank serves again: what has not been imported by now never will be. The clients are told of
-  /// a cap without a number, which none has, so that it is left out here. TLA+: `ForgetRejoin`.
-  /// Ceph: `MDCache::export_remaining_imported_caps`.
+  /// Discards the caps that are still not imported when the rank becomes active. Ceph sends their
+  /// clients an export message with cap id 0, which matches no cap, so the model omits it. TLA+:
+  /// `ForgetRejoin`. Ceph: `MDCache::export_remaining_imported_caps`.
   public static Step forgetRejoin(Step t) {
     boolean answers = t.rules().repairs(Repair.OpenRejoinSessions) && opensSessions(t.mds());
     return change(
         t, rejoin -> answers ? Rejoin.NONE.withCapImports(rejoin.capImports()) : Rejoin.NONE);
   }
 
-  /// They have come to their owner; who is not met there gets none. TLA+: `ImportRejoinedCaps`.
-  /// Ceph: `MDCache::process_imported_caps`, `rejoin_import_cap`.
+  /// Imports the caps from rejoin messages, for the clients in `met` only. TLA+:
+  /// `ImportRejoinedCaps`. Ceph: `MDCache::process_imported_caps`, `rejoin_import_cap`.
   public static Step importRejoinedCaps(Step t, Rejoin came, TreeSet<Client> met) {
     return t.foldDown(
         TreeSet.ofAll(came.capImports().keySet()),
@@ -159,15 +160,16 @@ public final class RejoinedCaps {
         });
   }
 
-  /// One that is new here has migrated; the client hears of it, or of the one that was there. TLA+:
-  /// `ImportCap`.
+  /// Imports one cap from a rejoin message, or reuses the client's existing cap, and sends the
+  /// client an import message. TLA+: `ImportCap`.
   private static Step importCap(Step t, Dir d, Client c, Rank from, int capId) {
     var peer = new Peer(capId, 0, 0, from, t.mds().map().incarnationOf(from));
     var made = reclaim(t, d, c, capId);
     return tell(made, d, c, capOf(made, d, c).migrated(), peer);
   }
 
-  /// What a rank is told of those that have come from it. TLA+: `RejoinedCaps`.
+  /// Returns the caps imported from rank `from`, as reported in the acknowledgement of its rejoin.
+  /// TLA+: `RejoinedCaps`.
   public static TreeMap<Dir, TreeMap<Client, Imported>> rejoinedCaps(
       Mds m, Rejoin came, Rank from, TreeSet<Client> met) {
     return came.from(from)
@@ -185,8 +187,9 @@ public final class RejoinedCaps {
         : Imported.none(m.incarnation());
   }
 
-  /// The clients hear who has their caps, which must be those that were sent. TLA+:
-  /// `ExportRejoinedCaps`. Ceph: `MDCache::handle_cache_rejoin_ack`.
+  /// Sends export messages for the caps that an authority has acknowledged, and asserts that they
+  /// are the caps that were sent to it. TLA+: `ExportRejoinedCaps`. Ceph:
+  /// `MDCache::handle_cache_rejoin_ack`.
   public static Step exportRejoinedCaps(
       Step t, Rank to, TreeMap<Dir, TreeMap<Client, Imported>> imported) {
     var reconnected = t.mds().sessionMap().reconnected();

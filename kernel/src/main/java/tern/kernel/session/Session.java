@@ -12,14 +12,15 @@ import tern.kernel.Flush;
 ///
 /// TLA+: `mds[r].sessionMap.sessions[c]`. Ceph: `Session`.
 ///
-/// @param state its state
-/// @param stateSeq how often that has changed
-/// @param importing how many imports mark it, which keeps it from being killed
+/// @param state the session's state
+/// @param stateSeq the number of state changes so far
+/// @param importing the number of imports that have marked the session, which keeps it from being
+///   killed
 /// @param connected whether the client has a connection
-/// @param outbox what is to be said to the client when it has
-/// @param pushSeq how many messages about caps were said to it
-/// @param flushes the flushes that wait for it
-/// @param closeDeferred whether the client has asked to close it while an import marked it; only
+/// @param outbox the messages to send when the client connects
+/// @param pushSeq the number of cap messages sent to the client
+/// @param flushes the flushes that wait for the client's acknowledgement
+/// @param closeDeferred whether the client asked to close the session while it was marked; set only
 ///   under the repair `DeferClose`
 @With(PACKAGE)
 public record Session(
@@ -32,7 +33,7 @@ public record Session(
     TreeSet<Waiting> flushes,
     boolean closeDeferred) {
 
-  /// One that its client has not asked to close.
+  /// Creates a session without a deferred close request.
   public Session(
       State state,
       int stateSeq,
@@ -44,27 +45,29 @@ public record Session(
     this(state, stateSeq, importing, connected, outbox, pushSeq, flushes, false);
   }
 
-  /// Ceph: `Session::STATE_...`.
+  /// The state of a session. Ceph: `Session::STATE_...`.
   public enum State {
-    /// There is none.
+    /// The session does not exist.
     CLOSED,
-    /// That it opens is being logged.
+    /// The opening of the session is being journalled.
     OPENING,
-    /// It is open.
+    /// The session is open.
     OPEN,
     /// The client has not renewed its lease.
     STALE,
-    /// That it ends is being logged, as the rank stops or the client has asked for it.
+    /// The end of the session is being journalled, because the rank is stopping or the client asked
+    /// for it.
     CLOSING,
-    /// That it ends is being logged, as the client is gone or blacklisted.
+    /// The end of the session is being journalled, because the client has disappeared or is
+    /// blacklisted.
     KILLING;
 
-    /// Whether it is open, or was.
+    /// Whether the session is open or stale.
     boolean isOpened() {
       return this == OPEN || this == STALE;
     }
 
-    /// Whether it is open, or was, or will be. TLA+: `Opens`.
+    /// Whether the session is opening, open or stale. TLA+: `Opens`.
     boolean opens() {
       return this == OPENING || isOpened();
     }
@@ -82,7 +85,7 @@ public record Session(
     }
   }
 
-  /// A flush that waits until the client has got so many messages about caps.
+  /// A flush that waits until the client has acknowledged `seq` cap messages.
   public record Waiting(int seq, Dir dir, int tid) implements Comparable<Waiting> {
     @Override
     public int compareTo(Waiting other) {
@@ -90,52 +93,54 @@ public record Session(
       return bySeq != 0 ? bySeq : flush().compareTo(other.flush());
     }
 
-    /// What it is a part of.
+    /// Returns the export's flush that this wait belongs to.
     Flush flush() {
       return new Flush(dir, tid);
     }
   }
 
-  /// No session. TLA+: `NewSession`.
+  /// The value for a client that has no session. TLA+: `NewSession`.
   static final Session NEW =
       new Session(State.CLOSED, 0, 0, false, Vector.empty(), 0, TreeSet.empty());
 
-  /// The session of a client that has a cap at the start. TLA+: `FirstSessionMap`.
+  /// Returns an open, connected session, for the initial state. TLA+: `FirstSessionMap`.
   public static Session first() {
     return new Session(State.OPEN, 1, 0, true, Vector.empty(), 0, TreeSet.empty());
   }
 
-  /// The session that a new instance finds in the journal. TLA+: `ReplayedSessions`.
+  /// Returns a session as journal replay restores it: open, but not connected. TLA+:
+  /// `ReplayedSessions`.
   static Session replayed() {
     return new Session(State.OPEN, 1, 0, false, Vector.empty(), 0, TreeSet.empty());
   }
 
-  /// Whether a flush asks it. TLA+: `Flushable`.
+  /// Whether a flush includes this session: it is open and connected. TLA+: `Flushable`.
   boolean isFlushable() {
     return state == State.OPEN && connected;
   }
 
-  /// The same in another state. TLA+: `Enter`.
+  /// Returns a copy in another state, with the next `stateSeq`. TLA+: `Enter`.
   Session enter(State next) {
     return withState(next).withStateSeq(stateSeq + 1);
   }
 
-  /// The same with one import more or less. Ceph: `Session::inc_importing`, `dec_importing`.
+  /// Returns a copy with `more` import marks added, or removed if `more` is negative. Ceph:
+  /// `Session::inc_importing`, `dec_importing`.
   Session marked(int more) {
     return withImporting(importing + more);
   }
 
-  /// The same with a connection, and nothing more to be said.
+  /// Returns a connected copy with an empty outbox.
   Session accepted() {
     return withConnected(true).withOutbox(Vector.empty());
   }
 
-  /// The same with more to be said when there is a connection.
+  /// Returns a copy with a message appended to the outbox.
   Session saying(Call call) {
     return withOutbox(outbox.append(call));
   }
 
-  /// The same after one more message about a cap.
+  /// Returns a copy that counts one more cap message.
   Session counted() {
     return withPushSeq(pushSeq + 1);
   }

@@ -11,21 +11,21 @@ import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 
-/// What a rank knows of its clients.
+/// A rank's client sessions and caps.
 ///
 /// TLA+: `mds[r].sessionMap`. Ceph: `SessionMap`, `CInode::client_caps`.
 ///
 /// @param sessions the clients' sessions
-/// @param caps the caps that it has issued on the file in a dirfrag
-/// @param lastCapId the number of the last cap that it has made
-/// @param importingCaps how many imports pin the file in a dirfrag
-/// @param durable whose sessions the durable journal has, and whether nothing but an import has
-///   opened them
-/// @param reconnectGather whose word is missing after a failure
-/// @param reconnected the numbers of the caps that they have said to have
-/// @param rejoin the caps that came with other ranks' rejoins, and whose sessions open for them
-/// @param evicted the clients that were there and were evicted
-/// @param blacklist the clients that it knows to be blacklisted
+/// @param caps the caps that the rank has issued on the file in each dirfrag
+/// @param lastCapId the id of the latest cap that the rank has created
+/// @param importingCaps the number of imports that pin the file in each dirfrag
+/// @param durable the clients with a session in the durable journal, and whether only an import has
+///   opened it
+/// @param reconnectGather the clients that have yet to reconnect after a failure
+/// @param reconnected the ids of the caps that reconnecting clients have reported
+/// @param rejoin the caps from other ranks' rejoin messages, and the sessions that they need
+/// @param evicted the live clients that the rank has evicted
+/// @param blacklist the clients that the rank knows to be blacklisted
 @With(PRIVATE)
 public record SessionMap(
     TreeMap<Client, Session> sessions,
@@ -39,7 +39,7 @@ public record SessionMap(
     @With TreeSet<Client> evicted,
     @With TreeSet<Client> blacklist) {
 
-  /// Without a blacklisted client.
+  /// Creates a session map without blacklisted clients.
   public SessionMap(
       TreeMap<Client, Session> sessions,
       TreeMap<Dir, TreeMap<Client, Cap>> caps,
@@ -63,7 +63,7 @@ public record SessionMap(
         TreeSet.empty());
   }
 
-  /// Without a failure.
+  /// Creates a session map without durable sessions or any state of recovery.
   public SessionMap(
       TreeMap<Client, Session> sessions,
       TreeMap<Dir, TreeMap<Client, Cap>> caps,
@@ -81,41 +81,42 @@ public record SessionMap(
         TreeSet.empty());
   }
 
-  /// There are no clients. TLA+: `NoSessions`.
+  /// The session map without clients. TLA+: `NoSessions`.
   public static final SessionMap NONE =
       new SessionMap(TreeMap.empty(), TreeMap.empty(), 0, TreeMap.empty());
 
-  /// Whether there is a session. TLA+: `HasSession`.
+  /// Whether the client has a session. TLA+: `HasSession`.
   boolean has(Client c) {
     return sessions.containsKey(c);
   }
 
-  /// A session that there is. TLA+: `Sessions(m)[c]`.
+  /// Returns a client's session, which must exist. TLA+: `Sessions(m)[c]`.
   Session session(Client c) {
     return sessions.get(c).get();
   }
 
-  /// A session, or a new one. TLA+: `Known`.
+  /// Returns a client's session, or [Session#NEW] if it has none. TLA+: `Known`.
   Session known(Client c) {
     return sessions.getOrElse(c, Session.NEW);
   }
 
-  /// Whether a session is open, or was or will be, and no import marks it. TLA+: `IsKillable`.
+  /// Whether a client's session is opening, open or stale, and no import has marked it. TLA+:
+  /// `IsKillable`.
   public boolean isKillable(Client c) {
     return known(c).state().opens() && known(c).importing() == 0;
   }
 
-  /// The caps on the file in a dirfrag. TLA+: `CapsOn`.
+  /// Returns the caps on the file in a dirfrag. TLA+: `CapsOn`.
   public TreeMap<Client, Cap> capsOn(Dir d) {
     return caps.getOrElse(d, TreeMap.empty());
   }
 
-  /// The clients with caps on something in some dirfrags. TLA+: `ClientsIn`.
+  /// Returns the clients with a cap in any of the given dirfrags. TLA+: `ClientsIn`.
   TreeSet<Client> clientsIn(TreeSet<Dir> dirs) {
     return dirs.foldLeft(TreeSet.empty(), (all, d) -> all.addAll(capsOn(d).keySet()));
   }
 
-  /// The numbers of the caps that clients have.
+  /// Returns the ids of all issued caps, by client and dirfrag.
   public TreeMap<Client, TreeMap<Dir, Integer>> issued() {
     return caps.foldLeft(
         TreeMap.empty(),
@@ -127,83 +128,85 @@ public record SessionMap(
                         cap._1, x.getOrElse(cap._1, TreeMap.empty()).put(on._1, cap._2.capId()))));
   }
 
-  /// Whether the file in a dirfrag is held. TLA+: `Unused`.
+  /// Whether caps, or an import of caps, keep a dirfrag in the cache. TLA+: `Unused`.
   public boolean keeps(Dir d) {
     return caps.containsKey(d) || importingCaps.containsKey(d);
   }
 
-  /// Whether a client has yet to answer a flush that is about a dirfrag. TLA+: `IsAwaited`.
+  /// Whether a client has yet to acknowledge a flush for the export of `d`. TLA+: `IsAwaited`.
   public boolean owesFlush(Dir d) {
     return sessions.values().exists(s -> s.flushes().exists(f -> f.dir().equals(d)));
   }
 
-  /// The same with a session entered. TLA+: `WithSession`.
+  /// Returns a copy with a session added or replaced. TLA+: `WithSession`.
   SessionMap put(Client c, Session session) {
     return withSessions(sessions.put(c, session));
   }
 
-  /// The same with a session changed.
+  /// Returns a copy with an existing session changed.
   SessionMap change(Client c, UnaryOperator<Session> change) {
     return put(c, change.apply(session(c)));
   }
 
-  /// The same without a session.
+  /// Returns a copy without a client's session.
   SessionMap remove(Client c) {
     return withSessions(sessions.remove(c));
   }
 
-  /// The same with other caps on the file in a dirfrag. TLA+: `WithCaps`.
+  /// Returns a copy with other caps on the file in a dirfrag. TLA+: `WithCaps`.
   SessionMap withCaps(Dir d, TreeMap<Client, Cap> next) {
     return withCaps(next.isEmpty() ? caps.remove(d) : caps.put(d, next));
   }
 
-  /// The same with a cap that came with a tree.
+  /// Returns a copy with a new cap that has arrived with an import.
   SessionMap withNewCap(Dir d, Client c) {
     int id = lastCapId + 1;
     return withCaps(d, capsOn(d).put(c, Cap.importing(id))).withLastCapId(id);
   }
 
-  /// The same with a session that a client has at the start.
+  /// Returns a copy with an open, durable session, for the initial state.
   public SessionMap withFirstSession(Client c) {
     return put(c, Session.first()).withDurable(durable.put(c, false));
   }
 
-  /// The same with a cap that a client has at the start.
+  /// Returns a copy with a cap and its session, for the initial state.
   public SessionMap withFirstCap(Dir d, Client c) {
     return withFirstSession(c).withReclaimed(d, c, new Cap(lastCapId + 1, 1, 0, false), true);
   }
 
-  /// The same with one import more that pins the file in a dirfrag. TLA+: `PinImportingCaps`.
+  /// Returns a copy in which one more import pins the file in a dirfrag. TLA+: `PinImportingCaps`.
   SessionMap pin(Dir d) {
     int pins = importingCaps.getOrElse(d, 0);
     return withImportingCaps(importingCaps.put(d, pins + 1));
   }
 
-  /// The same with one import less. TLA+: `UnpinImportingCaps`.
+  /// Returns a copy in which one import fewer pins the file in a dirfrag. TLA+:
+  /// `UnpinImportingCaps`.
   SessionMap unpin(Dir d) {
     int pins = importingCaps.get(d).get();
     return withImportingCaps(pins == 1 ? importingCaps.remove(d) : importingCaps.put(d, pins - 1));
   }
 
-  /// The same with a cap that is made anew, or goes on. TLA+: `Reclaim`.
+  /// Returns a copy with a cap stored. If `anew`, the cap is new and `lastCapId` advances. TLA+:
+  /// `Reclaim`.
   SessionMap withReclaimed(Dir d, Client c, Cap cap, boolean anew) {
     var next = withCaps(d, capsOn(d).put(c, cap));
     return anew ? next.withLastCapId(lastCapId + 1) : next;
   }
 
-  /// What is left when the instance ends. TLA+: `Halted`.
+  /// Returns the part that survives a crash: the durable sessions. TLA+: `Halted`.
   public SessionMap halted() {
     return NONE.withDurable(durable);
   }
 
-  /// What a new instance makes of that: sessions of which the clients may know nothing. TLA+:
-  /// `ReplayedSessions`.
+  /// Returns the session map after journal replay. Its clients may not know of their sessions.
+  /// TLA+: `ReplayedSessions`.
   public SessionMap replayed() {
     return durable.keySet().foldLeft(halted(), (map, c) -> map.put(c, Session.replayed()));
   }
 
-  /// The same once an entry is durable, too. TLA+: `ReplaySessions`. Ceph: `ESession::replay`,
-  /// `ESessions::replay`, `EImportStart::replay`.
+  /// Returns a copy in which one more journal entry is durable. TLA+: `ReplaySessions`. Ceph:
+  /// `ESession::replay`, `ESessions::replay`, `EImportStart::replay`.
   public SessionMap replay(Entry entry) {
     return switch (entry) {
       case Entry.EImportStart start -> withDurable(forced(start.sessions()));
@@ -224,7 +227,7 @@ public record SessionMap(
         (all, session) -> all.containsKey(session._1) ? all : all.put(session._1, session._2 > 0));
   }
 
-  /// The same with a client that is back, and the caps that it has said to have.
+  /// Returns a copy that records a reconnecting client and the caps that it has reported.
   SessionMap withReconnected(Client c, TreeMap<Dir, Integer> said) {
     var noted =
         said.foldLeft(
@@ -236,12 +239,12 @@ public record SessionMap(
         .withRejoin(rejoin.withClients(rejoin.clients().add(c)));
   }
 
-  /// The same without what was said of caps on the file in a dirfrag.
+  /// Returns a copy without the reported caps on the file in a dirfrag.
   SessionMap withoutReconnected(Dir d) {
     return withReconnected(reconnected.remove(d));
   }
 
-  /// The same without the caps that came with the rejoin of a rank.
+  /// Returns a copy without the caps from one rank's rejoin message.
   public SessionMap withoutRejoined(Rank who) {
     return withRejoin(rejoin.without(who));
   }

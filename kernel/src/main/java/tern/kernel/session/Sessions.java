@@ -15,7 +15,7 @@ import tern.kernel.Turn;
 import tern.kernel.Waiter;
 import tern.kernel.journal.Entry;
 
-/// How sessions open and end.
+/// Opens and ends client sessions.
 ///
 /// TLA+: module `Sessions`. Ceph: `Server`.
 public final class Sessions {
@@ -29,7 +29,7 @@ public final class Sessions {
     return with(t, clients -> clients.change(c, change));
   }
 
-  /// Goes on through clients in the order of their names. TLA+: `FoldClients`.
+  /// Applies `next` to each client in name order. TLA+: `FoldClients`.
   static Step fold(Step t, Iterable<Client> clients, BiFunction<Step, Client, Step> next) {
     var step = t;
     for (var c : clients) {
@@ -38,7 +38,7 @@ public final class Sessions {
     return step;
   }
 
-  /// Says something to a client, now or when it connects. TLA+: `TellClient`. Ceph:
+  /// Sends a message to a client, or queues it until the client connects. TLA+: `TellClient`. Ceph:
   /// `MDSRank::send_message_client`.
   static Step tellClient(Step t, Client c, Call call) {
     return t.then(x ->
@@ -47,15 +47,16 @@ public final class Sessions {
             : change(x, c, session -> session.saying(call)));
   }
 
-  /// Says something about a cap to a client that has a session. TLA+: `TellCounted`. Ceph:
+  /// Sends and counts a cap message, if the client has a session. TLA+: `TellCounted`. Ceph:
   /// `MDSRank::send_message_client_counted`.
   static Step tellCounted(Step t, Client c, Call.OfCap call) {
     return t.then(
         x -> x.mds().sessionMap().has(c) ? tellClient(change(x, c, Session::counted), c, call) : x);
   }
 
-  /// Opens the sessions of clients whose caps come, if they are not, and marks them as importing.
-  /// TLA+: `PrepareForceOpenSessions`. Ceph: `Server::prepare_force_open_sessions`.
+  /// Starts to open sessions for clients whose caps are being imported, where needed, and marks the
+  /// sessions as importing. TLA+: `PrepareForceOpenSessions`. Ceph:
+  /// `Server::prepare_force_open_sessions`.
   public static Step prepareForceOpenSessions(Step t, TreeSet<Client> clients) {
     return fold(
         t,
@@ -63,7 +64,7 @@ public final class Sessions {
         (x, c) -> with(x, map -> map.put(c, opened(map.known(c)).marked(1))));
   }
 
-  /// No session is opened by force for a blacklisted client.
+  /// Returns the clients that are not blacklisted. Only they have sessions opened for them.
   private static TreeSet<Client> admitted(Mds m, TreeSet<Client> clients) {
     return clients.diff(m.sessionMap().blacklist());
   }
@@ -72,8 +73,8 @@ public final class Sessions {
     return session.state().opens() ? session : session.enter(Session.State.OPENING);
   }
 
-  /// Which number the state of each session must have when it has been logged that it opens; 0 for
-  /// one that was open, or about to be. TLA+: `Expected`.
+  /// Returns the `stateSeq` that each client's session must have when its opening is durable, or 0
+  /// if the session is already opening or open. TLA+: `Expected`.
   public static TreeMap<Client, Integer> expected(Mds m, TreeSet<Client> clients) {
     return admitted(m, clients)
         .foldLeft(TreeMap.empty(), (all, c) -> all.put(c, expected(m.sessionMap().known(c))));
@@ -83,7 +84,8 @@ public final class Sessions {
     return session.state().opens() ? 0 : session.stateSeq() + 1;
   }
 
-  /// Marks sessions once less. TLA+: `ReleaseSessionsOf`. Ceph: `Session::dec_importing`.
+  /// Removes one import mark from each client's session. TLA+: `ReleaseSessionsOf`. Ceph:
+  /// `Session::dec_importing`.
   public static Step release(Step t, TreeSet<Client> clients) {
     return fold(
         t,
@@ -91,8 +93,8 @@ public final class Sessions {
         (x, c) -> x.mds().sessionMap().has(c) ? endSpared(change(x, c, s -> s.marked(-1)), c) : x);
   }
 
-  /// Ends a session that only its marks have kept. In Nautilus nothing follows when the last mark
-  /// is removed. TLA+: `EndSpared`.
+  /// Ends a session that only import marks had kept alive. In Ceph Nautilus nothing happens when
+  /// the last mark is removed. TLA+: `EndSpared`.
   private static Step endSpared(Step t, Client c) {
     var map = t.mds().sessionMap();
     if (!map.isKillable(c)) {
@@ -106,13 +108,13 @@ public final class Sessions {
         : t;
   }
 
-  /// That sessions open has been logged with an import. TLA+: `FinishForceOpenSessions`. Ceph:
-  /// `Server::finish_force_open_sessions`.
+  /// Completes the opening of sessions once the import's journal entry is durable. TLA+:
+  /// `FinishForceOpenSessions`. Ceph: `Server::finish_force_open_sessions`.
   public static Step finishForceOpenSessions(Step t, TreeMap<Client, Integer> expected) {
     return fold(t, expected.keySet(), (x, c) -> finishForceOpen(x, c, expected.get(c).get()));
   }
 
-  /// The same, of sessions whose marks go with that. TLA+: `OpenedByForce`.
+  /// Completes the opening of sessions, and also removes their import marks. TLA+: `OpenedByForce`.
   public static Step openedByForce(Step t, TreeMap<Client, Integer> expected) {
     return finishForceOpenSessions(t, expected)
         .then(x -> release(x, TreeSet.ofAll(expected.keySet())));
@@ -131,8 +133,8 @@ public final class Sessions {
     return tellClient(change(t, c, s -> s.enter(Session.State.OPEN)), c, new Call.SessionOpen());
   }
 
-  /// A client opens or closes a session, or has got all that a flush asks for. TLA+:
-  /// `HandleClientSession`. Ceph: `Server::handle_client_session`.
+  /// Handles a client's request to open or close its session, or its acknowledgement of a flush.
+  /// TLA+: `HandleClientSession`. Ceph: `Server::handle_client_session`.
   public static Step handleClientSession(Step t, Client c, Call.FromClient call) {
     return switch (call) {
       case Call.RequestOpen _ -> openSession(accept(t, c), c);
@@ -162,8 +164,8 @@ public final class Sessions {
         .submit(new Entry.ESession(c, true, opening.stateSeq()));
   }
 
-  /// The request is ignored if an import marks the session, or if the client has not seen every
-  /// message about a cap. TLA+: `CloseSession`.
+  /// Closes a session at its client's request. The request is ignored if an import has marked the
+  /// session, or if the client has not received every cap message. TLA+: `CloseSession`.
   private static Step closeSession(Step t, Client c, int seq) {
     var session = t.mds().sessionMap().known(c);
     if (!session.state().opens()) {
@@ -177,16 +179,16 @@ public final class Sessions {
     return seq == session.pushSeq() ? logEnd(t, c, Session.State.CLOSING) : t;
   }
 
-  /// A client has a new connection: what was to be said to it goes out. What a flush said on the
-  /// one before is lost. Of one that has no session yet nothing is known; whoever has waited for
-  /// any client goes on. TLA+: `HandleAccept`. Ceph: `MDSDaemon::ms_handle_accept`.
+  /// Handles a client's new connection by sending its queued messages. A flush message sent on the
+  /// old connection stays lost. A client without a session only wakes the continuations that wait
+  /// for any connection. TLA+: `HandleAccept`. Ceph: `MDSDaemon::ms_handle_accept`.
   public static Step handleAccept(Step t, Client c, Call.FromClient call) {
     return t.mds().sessionMap().has(c)
         ? Flushing.again(accept(t, c), c)
         : t.wakeAll(Waiter.On.Connection);
   }
 
-  /// A client has connected. TLA+: `Accept`.
+  /// Marks a client's session as connected, and sends its queued messages. TLA+: `Accept`.
   static Step accept(Step t, Client c) {
     if (!t.mds().sessionMap().has(c)) {
       return t;
@@ -195,7 +197,7 @@ public final class Sessions {
     return outbox.foldLeft(change(t, c, Session::accepted), (x, call) -> tellClient(x, c, call));
   }
 
-  /// A client is gone and its lease is over: who waits for its flush goes on. TLA+:
+  /// Marks the session of a vanished client as stale, which ends the waits for its flush. TLA+:
   /// `FindIdleSessions`. Ceph: `Server::find_idle_sessions`.
   public static Transition findIdleSessions(Turn turn, Client c, boolean gone) {
     return turn.serving()
@@ -204,13 +206,13 @@ public final class Sessions {
         .act(t -> leave(t, c, Session.State.STALE));
   }
 
-  /// Whether a session is open. TLA+: `MayFindIdle`.
+  /// Whether the client has a session in the state open. TLA+: `MayFindIdle`.
   static boolean isOpen(Mds m, Client c) {
     return m.sessionMap().has(c) && m.sessionMap().session(c).state() == Session.State.OPEN;
   }
 
-  /// Nobody comes back to a stale session: its end is logged, unless it is marked as importing.
-  /// TLA+: `KillSession`. Ceph: `Server::kill_session`.
+  /// Journals the end of a stale session, unless an import has marked it. TLA+: `KillSession`.
+  /// Ceph: `Server::kill_session`.
   public static Transition killSession(Turn turn, Client c) {
     return turn.serving()
         .when("MayKill(mds[r], c)", m -> mayKill(m, c))
@@ -224,24 +226,25 @@ public final class Sessions {
         && m.sessionMap().session(c).importing() == 0;
   }
 
-  /// Closes all sessions of a rank that stops; marks are not looked at. TLA+: `TerminateSessions`.
+  /// Closes all sessions of a stopping rank, regardless of import marks. TLA+: `TerminateSessions`.
   /// Ceph: `Server::terminate_sessions`.
   public static Step terminateSessions(Step t) {
     return fold(t, opens(t.mds()), (x, c) -> logEnd(x, c, Session.State.CLOSING));
   }
 
-  /// The clients whose sessions are open, or were, or will be.
+  /// Returns the clients whose sessions are opening, open or stale.
   public static TreeSet<Client> opens(Mds m) {
     return TreeSet.ofAll(m.sessionMap().sessions().filterValues(s -> s.state().opens()).keySet());
   }
 
-  /// Whether an import marks a session.
+  /// Whether an import has marked any session.
   public static boolean isMarked(Mds m) {
     return m.sessionMap().sessions().values().exists(session -> session.importing() > 0);
   }
 
-  /// Closes the sessions that a reversed import has opened for clients that never hear of them.
-  /// TLA+: `CloseForced`. Ceph: `Server::find_idle_sessions` evicts these clients after minutes.
+  /// Closes the sessions that a reversed import opened for clients that will never learn of them,
+  /// under the repair `CloseForcedSessions`. TLA+: `CloseForced`. Ceph:
+  /// `Server::find_idle_sessions` evicts these clients after minutes.
   public static Step closeForced(Step t, TreeSet<Client> clients) {
     return t.rules().repairs(Repair.CloseForcedSessions)
         ? fold(
@@ -271,8 +274,8 @@ public final class Sessions {
     return change(Flushing.finishFlush(t, c, all), c, s -> s.enter(state));
   }
 
-  /// That a session opens or ends is durable: if its state is still the same, it is open, or gone
-  /// with all its caps. TLA+: `SessionLogged`. Ceph: `Server::_session_logged`.
+  /// Completes a durable session entry. If the session's state has not changed since, it becomes
+  /// open, or is removed with all its caps. TLA+: `SessionLogged`. Ceph: `Server::_session_logged`.
   public static Step sessionLogged(Step t, Entry.ESession entry) {
     var c = entry.client();
     var written = t.replay(entry);

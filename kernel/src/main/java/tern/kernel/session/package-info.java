@@ -1,7 +1,7 @@
-/// A rank and its clients: sessions and capabilities.
+/// A rank's side of its clients: sessions and capabilities (caps).
 ///
-/// TLA+: module `Sessions`. Ceph: `SessionMap`, `Capability`, and what of `Server` and `Migrator`
-/// is about them.
+/// TLA+: module `Sessions`. Ceph: `SessionMap`, `Capability`, and the parts of `Server` and
+/// `Migrator` that deal with them.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

@@ -15,12 +15,12 @@ import tern.kernel.Waiter.On;
 import tern.kernel.failure.Loss;
 import tern.kernel.recovery.Follow;
 
-/// Maps of the monitor at a rank.
+/// A rank's handling of the MDS maps that the monitor publishes.
 public final class Maps {
   private Maps() {}
 
-  /// A map arrives; the cluster has skipped those before it. TLA+: `HandleMdsMap`. Ceph:
-  /// `MDSRank::handle_mds_map`.
+  /// Handles the MDS map that the event selects; earlier pending maps are skipped. TLA+:
+  /// `HandleMdsMap`. Ceph: `MDSRank::handle_mds_map`.
   public static Transition handleMdsMap(Turn turn, Input input) {
     return switch (input) {
       case Input.Published(var map) -> turn.act(t -> seeMap(t, map));
@@ -34,8 +34,8 @@ public final class Maps {
     };
   }
 
-  /// A rank that starts or replays only takes note, and one that finds itself stopped only waits
-  /// for its end. TLA+: `SeeMap`.
+  /// Installs a new MDS map and reacts to it. A rank that is starting or in replay only stores it,
+  /// and a rank that it marks as stopped takes no further part. TLA+: `SeeMap`.
   private static Step seeMap(Step t, MdsMap map) {
     var before = t.mds().map();
     var seen = t.with(x -> x.withMap(map));
@@ -49,14 +49,15 @@ public final class Maps {
     };
   }
 
-  /// A rank that was starting then fails an assertion. One that was in rejoin calls the transition
-  /// invalid and respawns, which counts as the same. TLA+: `SkipsActive`.
+  /// Whether a map moves this rank to stopping without its having seen the state active. In Ceph a
+  /// starting rank then fails an assertion, and a rank in rejoin respawns; the model treats both as
+  /// that failure. TLA+: `SkipsActive`.
   private static boolean skipsActive(Mds m, MdsMap map) {
     return map.stateOf(m.rank()) == State.STOPPING && !m.map().isActiveOrStopping(m.rank());
   }
 
-  /// Ranks that have newly failed come first, then those that are another instance; then what this
-  /// rank does for a recovery; and last, if it serves, those that have newly stopped.
+  /// Reacts to the changes in a map, in this order: newly failed ranks, new incarnations, the
+  /// progress of a recovery and, if this rank is active or stopping, newly stopped ranks.
   private static Step follow(Step t, MdsMap before) {
     var m = t.mds();
     var now = m.map();
@@ -79,19 +80,19 @@ public final class Maps {
         now.state().filter((q, there) -> there == state && before.stateOf(q) != state).keySet());
   }
 
-  /// Whether a rank is not the instance that it was.
+  /// Whether rank `q` was down in the previous map, or has a new incarnation.
   private static boolean isAnother(MdsMap before, MdsMap now, Rank q) {
     return !before.isUp(q) || before.incarnationOf(q) != now.incarnationOf(q);
   }
 
-  /// Whether that concerns nobody: it had stopped, and comes back with nothing.
+  /// Whether rank `q` has restarted empty after a stop, which needs no recovery.
   private static boolean isNew(MdsMap before, MdsMap now, Rank q) {
     return !before.isUp(q) && (now.stateOf(q) == State.STARTING || now.isActiveOrStopping(q));
   }
 
-  /// A rank that has failed and come back in maps that this one has skipped, or has not, or has
-  /// stopped and come back; the second time that this one hears of a failure changes little. TLA+:
-  /// `SeeReplaced`, `SeeJoined`.
+  /// Handles a new incarnation of rank `q`, whose failure or stop this rank may have missed in
+  /// skipped maps. Handling the same failure twice changes little. TLA+: `SeeReplaced`,
+  /// `SeeJoined`.
   private static Step join(Step t, MdsMap before, Rank q) {
     return switch (t.mds().map().stateOf(q)) {
       case REPLAY, RESOLVE -> Loss.handleMdsFailure(t, q);

@@ -20,13 +20,13 @@ import tern.kernel.exporting.Queueing;
 import tern.kernel.exporting.Refusals;
 import tern.kernel.session.Sessions;
 
-/// A rank that stops, part by part: how it gets rid of what it has.
+/// The steps in which a stopping rank gives up its subtrees, replicas and sessions.
 public final class Shutdown {
   private Shutdown() {}
 
-  /// What has been queued is forgotten, and whatever it owns and is not on the move is queued anew,
-  /// to go home in its turn. TLA+: `ShutdownExport`. Ceph: `MDCache::shutdown_pass`,
-  /// `clear_export_queue`, `export_dir_nicely`.
+  /// Empties the export queue, then queues an export of each subtree that the rank owns and is not
+  /// migrating. TLA+: `ShutdownExport`. Ceph: `MDCache::shutdown_pass`, `clear_export_queue`,
+  /// `export_dir_nicely`.
   public static Transition shutdownExport(Turn turn) {
     var rules = turn.rules();
     return stopping(turn)
@@ -44,7 +44,7 @@ public final class Shutdown {
     return TreeSet.ofAll(m.cache().keySet()).filter(d -> mayDrain(rules, m, d));
   }
 
-  /// It drops a subtree root that nothing holds any more. TLA+: `ShutdownTrimDirfrag`. Ceph:
+  /// Drops an unused replica of a subtree root. TLA+: `ShutdownTrimDirfrag`. Ceph:
   /// `MDCache::shutdown_pass`, `trim`.
   public static Transition shutdownTrimDirfrag(Turn turn, Dir d) {
     return stopping(turn)
@@ -52,7 +52,7 @@ public final class Shutdown {
         .act(t -> Trimming.trimDirfragNow(t, d));
   }
 
-  /// It drops an inode that nothing holds any more. TLA+: `ShutdownTrimInode`. Ceph:
+  /// Drops an unused replica of an inode. TLA+: `ShutdownTrimInode`. Ceph:
   /// `MDCache::shutdown_pass`, `trim`.
   public static Transition shutdownTrimInode(Turn turn, Dir d) {
     return stopping(turn)
@@ -60,8 +60,8 @@ public final class Shutdown {
         .act(t -> Trimming.trimInodeNow(t, d));
   }
 
-  /// A tree with nothing in it goes home at once, past the queue. TLA+: `ShutdownTrimEmptyImport`.
-  /// Ceph: `MDCache::shutdown_pass`, `trim`.
+  /// Exports an empty subtree to the authority of its inode, bypassing the export queue. TLA+:
+  /// `ShutdownTrimEmptyImport`. Ceph: `MDCache::shutdown_pass`, `trim`.
   public static Transition shutdownTrimEmptyImport(Turn turn, Dir d) {
     var rules = turn.rules();
     return stopping(turn)
@@ -69,7 +69,7 @@ public final class Shutdown {
         .act(t -> EmptyImport.exportEmptyImport(t, d));
   }
 
-  /// With no subtree of its own left it closes all sessions. TLA+: `ShutdownSessions`. Ceph:
+  /// Closes all sessions, once the rank owns no subtree. TLA+: `ShutdownSessions`. Ceph:
   /// `MDCache::shutdown_pass`, `Server::terminate_sessions`.
   public static Transition shutdownSessions(Turn turn) {
     return stopping(turn)
@@ -77,7 +77,7 @@ public final class Shutdown {
         .act(Sessions::terminateSessions);
   }
 
-  /// Whether it owns nothing and has sessions. TLA+: `MayTerminate`.
+  /// Whether the rank owns nothing and still has sessions to close. TLA+: `MayTerminate`.
   private static boolean mayTerminate(Rules rules, Mds m) {
     return !m.cache().exists(held -> held._2.auth())
         && !Sessions.opens(m).isEmpty()
@@ -85,9 +85,8 @@ public final class Shutdown {
             && (!m.imports().isEmpty() || Sessions.isMarked(m)));
   }
 
-  /// Nothing is left but its own directory: there must be no migration left either. With the
-  /// journal empty it asks the monitor to let it go. TLA+: `ShutdownPass`. Ceph:
-  /// `MDCache::shutdown_pass`.
+  /// Asks the monitor to mark the rank as stopped, once its cache and journal are empty. Asserts
+  /// that no migration is left. TLA+: `ShutdownPass`. Ceph: `MDCache::shutdown_pass`.
   public static Transition shutdownPass(Turn turn) {
     return stopping(turn)
         .when("MayAskToStop(m)", m -> mayAskToStop(turn.rules(), m))
@@ -97,14 +96,16 @@ public final class Shutdown {
                 .owe(new Effect.Ask(State.STOPPED)));
   }
 
-  /// Whether a subtree is its own and not on the move. TLA+: `MayDrain`.
+  /// Whether `d` is the root of a subtree that this rank owns alone and may export now. TLA+:
+  /// `MayDrain`.
   public static boolean mayDrain(Rules rules, Mds m, Dir d) {
     return m.dirfrag(d).auth()
         && m.dirfrag(d).dirAuth().equals(DirAuth.sole(m.rank()))
         && Refusals.mayExport(rules, m, d, home(rules.tree(), m, d));
   }
 
-  /// Whether nothing is left but its own directory, and the journal is empty. TLA+: `MayAskToStop`.
+  /// Whether the rank may ask to stop: its cache, pending journal and session map are empty. TLA+:
+  /// `MayAskToStop`.
   public static boolean mayAskToStop(Rules rules, Mds m) {
     return m.cache().isEmpty()
         && !m.askedToStop()
@@ -113,7 +114,7 @@ public final class Shutdown {
         && (isFinished(m) || !rules.repairs(Repair.AwaitMigrations));
   }
 
-  /// Whether it has a subtree that it can hand over.
+  /// Whether the rank has a subtree that it can export now.
   public static boolean mayGiveAway(Rules rules, Mds m) {
     return m.cache()
         .keySet()
@@ -128,7 +129,8 @@ public final class Shutdown {
     return m.exports().isEmpty() && m.imports().isEmpty();
   }
 
-  /// The owner of a dirfrag's inode, if it can take it, else the root's owner. TLA+: `Home`.
+  /// Returns the rank to which a stopping rank exports `d`: the authority of its inode if that is
+  /// active, and otherwise rank 0. TLA+: `Home`.
   private static Rank home(Tree tree, Mds m, Dir d) {
     var owner = Authority.inodeAuthority(tree, m, d).first();
     return owner.isSomebody() && m.map().stateOf(owner) == State.ACTIVE ? owner : Rank.ROOT;

@@ -1,4 +1,4 @@
-/// The maps of the monitor at a rank, and a rank that stops.
+/// A rank's handling of MDS maps, and its orderly shutdown.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked
