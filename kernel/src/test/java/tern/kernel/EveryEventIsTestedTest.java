@@ -11,7 +11,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// The claims about an event are where its name says: in a class, or in methods that begin with it.
+/// Checks that every event has a test class named after it, or test methods that start with its
+/// name.
 final class EveryEventIsTestedTest {
   private static final Path TESTS =
       Path.of(System.getProperty("tern.home"), "kernel/src/test/java/tern/kernel");

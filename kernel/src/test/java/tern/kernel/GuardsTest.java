@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// The reason that a disabled event gives is a conjunct that a reader finds in the spec.
+/// Checks that every guard that a disabled event reports is a conjunct in the spec.
 final class GuardsTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home"));
   private static final String LITERAL = "((?:\\s*\\+?\\s*\"(?:[^\"\\\\]|\\\\.)*\")+)";

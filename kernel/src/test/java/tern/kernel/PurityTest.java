@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import tern.kernel.journal.Segments;
 
-/// The kernel is a pure function: what it may use, as an allow-list.
+/// Checks that the kernel is a pure function, by allowing it only a fixed list of dependencies.
 final class PurityTest {
   private static final JavaClasses KERNEL =
       new ClassFileImporter()
@@ -46,8 +46,8 @@ final class PurityTest {
           .or(belongToAnyOf(Comparator.class, Iterator.class, Objects.class))
           .as("are the language, functions, persistent collections or the kernel itself");
 
-  /// Among what this leaves out: `java.io`, `java.nio`, `java.net`, `java.time`,
-  /// `java.util.Random`, `java.util.concurrent`, and the mutable `java.util.List`, `Map` and `Set`.
+  /// The allowed list excludes `java.io`, `java.nio`, `java.net`, `java.time`, `java.util.Random`,
+  /// `java.util.concurrent`, and the mutable `java.util.List`, `Map` and `Set`.
   @Test
   void theKernelDependsOnValuesAlone() {
     classes().should().onlyDependOnClassesThat(VALUES).check(KERNEL);
@@ -59,7 +59,7 @@ final class PurityTest {
     noClasses().should().callMethod(Math.class, "random").check(KERNEL);
   }
 
-  /// A step is built on the state and the journal, never the reverse.
+  /// [Step] depends on [Mds] and on the journal, so the reverse would be an import cycle.
   @Test
   void theStateAndTheJournalDoNotDependOnSteps() {
     noClasses()

@@ -19,7 +19,7 @@ import tern.kernel.cluster.Shapes;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// A cluster that is brought, event by event, to where a claim begins.
+/// A test fixture: a cluster that is advanced, event by event, to the state that a test needs.
 public record Scene(Model model, Cluster cluster) {
   /// The first three ranks.
   public static final Rank R0 = new Rank(0);
@@ -27,14 +27,14 @@ public record Scene(Model model, Cluster cluster) {
   public static final Rank R1 = new Rank(1);
   public static final Rank R2 = new Rank(2);
 
-  /// The dirfrags of the named shapes.
+  /// The dirfrags of the built-in shapes.
   public static final Dir ROOT = Dir.ROOT;
 
   public static final Dir A = new Dir("/a");
   public static final Dir B = new Dir("/a/b");
   public static final Dir C = new Dir("/a/b/c");
 
-  /// The clients of the named shapes.
+  /// The clients of the built-in shapes.
   public static final Client C1 = new Client("c1");
 
   public static final Client C2 = new Client("c2");
@@ -43,13 +43,13 @@ public record Scene(Model model, Cluster cluster) {
       new Budget(9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9);
   private static final int FAR = 200;
 
-  /// The start of a named shape, with these repairs in force.
+  /// Returns the initial state of a built-in shape, with the given repairs enabled.
   public static Scene of(String shape, Repair... repairs) {
     var model = Model.of(Shapes.named(shape), PLENTY, TreeSet.of(repairs));
     return new Scene(model, Cluster.initial(model));
   }
 
-  /// After these events, all of which can happen.
+  /// Applies the events in order, and fails the test if one is disabled.
   public Scene then(Event... events) {
     return Vector.of(events).foldLeft(this, Scene::after);
   }
@@ -61,7 +61,8 @@ public record Scene(Model model, Cluster cluster) {
     };
   }
 
-  /// After what the system owes, the first that can happen each time, until this holds of a rank.
+  /// Repeatedly applies the first enabled event that is not optional, until a rank's state passes
+  /// the test.
   public Scene until(Rank r, Predicate<Mds> holds) {
     var scene = this;
     for (int i = 0; i < FAR; i++) {
@@ -73,7 +74,7 @@ public record Scene(Model model, Cluster cluster) {
     return fail("not reached: " + scene);
   }
 
-  /// After all that the system owes.
+  /// Applies events that are not optional until none is enabled.
   public Scene rest() {
     var scene = this;
     for (var owed = scene.owed(); !owed.isEmpty(); owed = scene.owed()) {
@@ -89,12 +90,12 @@ public record Scene(Model model, Cluster cluster) {
         .reject(Event.FindStaleExportFreeze.class::isInstance);
   }
 
-  /// What a rank knows.
+  /// Returns a rank's state.
   public Mds at(Rank r) {
     return cluster.mds().get(r).get();
   }
 
-  /// With something else at a rank.
+  /// Returns a copy with a rank's state changed.
   public Scene with(Rank r, UnaryOperator<Mds> change) {
     return new Scene(
         model,
@@ -108,7 +109,7 @@ public record Scene(Model model, Cluster cluster) {
             cluster.budget()));
   }
 
-  /// With something else at a client.
+  /// Returns a copy with a client's state changed.
   public Scene with(Client c, UnaryOperator<ClientState> change) {
     return new Scene(
         model,
@@ -122,13 +123,13 @@ public record Scene(Model model, Cluster cluster) {
             cluster.budget()));
   }
 
-  /// With one more thing that a client has said.
+  /// Returns a copy with one more message from a client to a rank.
   public Scene says(Client c, Rank r, Call.FromClient call) {
     var line = line(c, r);
     return lined(c, r, new Line(line.up().append(call), line.down()));
   }
 
-  /// With one more thing that a rank has said to a client.
+  /// Returns a copy with one more message from a rank to a client.
   public Scene tells(Rank r, Client c, Call call) {
     var line = line(c, r);
     return lined(c, r, new Line(line.up(), line.down().append(call)));
@@ -148,7 +149,7 @@ public record Scene(Model model, Cluster cluster) {
             cluster.budget()));
   }
 
-  /// With one more message under way.
+  /// Returns a copy with one more message in flight between two ranks.
   public Scene mail(Rank from, Rank to, Message message) {
     return new Scene(
         model,
@@ -162,7 +163,7 @@ public record Scene(Model model, Cluster cluster) {
             cluster.budget()));
   }
 
-  /// With one more map before a rank.
+  /// Returns a copy with one more pending MDS map at a rank.
   public Scene published(Rank r, MdsMap map) {
     var maps = cluster.maps();
     return new Scene(
@@ -177,7 +178,7 @@ public record Scene(Model model, Cluster cluster) {
             cluster.budget()));
   }
 
-  /// With another map at the monitor.
+  /// Returns a copy with another MDS map at the monitor.
   public Scene standing(MdsMap map) {
     return new Scene(
         model,
@@ -191,47 +192,47 @@ public record Scene(Model model, Cluster cluster) {
             cluster.budget()));
   }
 
-  /// The messages under way from one rank to another.
+  /// Returns the messages in flight from one rank to another.
   public Vector<Message> channel(Rank from, Rank to) {
     return Network.channel(cluster.net(), from, to);
   }
 
-  /// What is under way between a client and a rank.
+  /// Returns the connection between a client and a rank.
   public Line line(Client c, Rank r) {
     return Calls.line(cluster.calls(), c, r);
   }
 
-  /// What a client knows.
+  /// Returns a client's state.
   public ClientState at(Client c) {
     return cluster.clients().get(c).get();
   }
 
-  /// What an event does at its rank.
+  /// Returns the outcome of an event at its rank.
   public Transition step(Event.AtRank event) {
     return Kernel.step(model.rules(), at(event.r()), event, cluster.input(event));
   }
 
-  /// What it is to do nothing but take the head off a channel, a queue or a journal.
+  /// Returns the expected outcome of an event that happens, with the next state and the effects.
   public static Transition taken(Mds next, Effect... effects) {
     return new Transition.Taken(next, Vector.of(effects));
   }
 
-  /// What it is to reach an assertion.
+  /// Returns the expected outcome of an event that fails an assertion.
   public static Transition died(Assertion assertion) {
     return new Transition.Died(assertion);
   }
 
-  /// What it is for a guard not to hold.
+  /// Returns the expected outcome of an event whose guard does not hold.
   public static Transition disabled(String guard) {
     return new Transition.Disabled(guard);
   }
 
-  /// What it is to owe a client a word.
+  /// Returns the effect that sends a message to a client.
   public static Effect say(Client to, Call call) {
     return new Effect.Say(to, call);
   }
 
-  /// What it is to owe a message.
+  /// Returns the effect that sends a message to a rank.
   public static Effect send(Rank to, Message message) {
     return new Effect.Send(to, message);
   }

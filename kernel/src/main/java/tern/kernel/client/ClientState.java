@@ -229,7 +229,7 @@ public record ClientState(
   ///
   /// @deprecated there is nothing to do
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // that needs a dependency
+  @SuppressWarnings("InlineMeSuggester") // @InlineMe would add a dependency
   public ClientState bereaved(Rank r, TreeMap<Dir, Integer> issued) {
     return this;
   }

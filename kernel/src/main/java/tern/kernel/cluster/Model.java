@@ -8,7 +8,7 @@ import tern.kernel.cache.Tree;
 
 /// The constants of a model: one bounded configuration of the protocol.
 ///
-/// TLA+: the constants of module `State`, of which `bounds` holds those named `Max...`.
+/// TLA+: the constants of module `State`. Those named `Max...` are in `bounds`.
 ///
 /// @param shape the directory tree, its initial placement and the possible exports; the spec refers
 ///   to it by name

@@ -23,13 +23,14 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
 
-/// Laws of the subtree map.
+/// Property tests of the operations on the subtree map.
 @PropertyDefaults(edgeCases = EdgeCasesMode.NONE)
 @Domain(World.Domain.class)
 final class AuthorityProperties {
   private static final DirAuth NEW = DirAuth.sole(new Rank(7));
 
-  /// The spec's definition, dirfrag by dirfrag.
+  /// Whether no subtree root lies strictly between `d` and `x`, checked one dirfrag at a time as in
+  /// the spec.
   private static boolean isClear(Tree tree, Mds m, Dir d, Dir x) {
     return tree.way(d, x).forAll(y -> y.equals(x) || !m.dirfrag(y).isSubtreeRoot());
   }
@@ -111,7 +112,7 @@ final class AuthorityProperties {
     }
   }
 
-  /// The topmost of some dirfrags below one.
+  /// Returns the topmost of the world's chosen dirfrags below its dirfrag `d`.
   private static TreeSet<Dir> antichain(World w) {
     var below = w.some().filter(x -> below(w, w.d()).contains(x));
     return below.filter(x -> !below.exists(y -> !y.equals(x) && w.tree().isWithin(x, y)));

@@ -27,7 +27,7 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
-/// Laws of pins and freezes, on trees that rank 0 owns.
+/// Property tests of auth pins and freezes, on subtrees that rank 0 owns.
 @PropertyDefaults(edgeCases = EdgeCasesMode.NONE)
 @Domain(World.Domain.class)
 final class FreezingProperties {

@@ -33,12 +33,13 @@ final class HandleCacheExpireTest {
     return new Message.MCacheExpire(1, 1, 1, container, A, nonce);
   }
 
-  /// Rank 2 has dropped its replica of /a, which it took for a subtree root.
+  /// Returns a scene in which rank 2 has dropped its replica of /a, which it believed to be a
+  /// subtree root.
   private static Scene expired(int nonce, Repair... repairs) {
     return Scene.of("bystander", repairs).mail(R2, R0, gone(A, nonce));
   }
 
-  /// An export of /a is in this phase.
+  /// Returns a scene in which the cache expire message meets an export of /a in the given phase.
   private static Scene exporting(Export e) {
     return expired(1).with(R0, m -> m.withExport(A, e).withDirfrag(A, f -> f.withFreeze(A, true)));
   }
@@ -148,7 +149,8 @@ final class HandleCacheExpireTest {
     assertEquals(scene.at(R0), scene.then(EXPIRE).at(R0));
   }
 
-  /// r2 believes that r0 may still answer for a tree that is r1's.
+  /// Returns a scene in which rank 2 believes that rank 0 may still be the authority of a subtree
+  /// that rank 1 owns.
   private static Scene misled(Repair... repairs) {
     return Scene.of("bystander", repairs)
         .mail(R2, R0, gone(A, 1))

@@ -33,7 +33,8 @@ final class HandleDiscoverReplyTest {
   private static final TreeMap<Dir, Integer> NO_DIRS = TreeMap.empty();
   private static final TreeSet<Dir> NO_INODES = TreeSet.empty();
 
-  /// Rank 1 holds /a and knows what is in it, and this waits.
+  /// Returns a scene in which rank 1 caches /a and the inode of /a/b, and waits for the condition
+  /// `on` at `d`.
   private static Scene waiting(String shape, On on, Dir d) {
     return Scene.of(shape)
         .with(

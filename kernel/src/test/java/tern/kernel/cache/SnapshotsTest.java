@@ -23,7 +23,7 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.exporting.Export;
 
-/// The news of a snapshot of `/a/b`, whose inode r1 owns.
+/// Tests the announcement of a snapshot of `/a/b`, whose inode rank 1 owns.
 final class SnapshotsTest {
   private static final Event.AtRank SEND = new Event.SendSnapUpdate(R1, B);
   private static final Message NEWS = new Message.MMDSSnapUpdate(1, 1, 1, B);

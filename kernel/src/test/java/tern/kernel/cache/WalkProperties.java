@@ -18,7 +18,8 @@ import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 
 class WalkProperties {
-  /// `a-` and `a.` sort between `a` and what is in `a`.
+  /// The names of directories. `a-` and `a.` sort between `a` and its descendants, which a scan
+  /// must allow for.
   private static final List<String> NAMES = List.of("a", "a-", "a.", "a0", "b");
 
   @Property(tries = 300)

@@ -19,11 +19,12 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 
-/// A random tree at rank 0, which holds it all, with a random owner for every dirfrag and a subtree
-/// root just where the owner changes; and some dirfrags to do something with.
+/// A random tree that rank 0 caches completely. Each dirfrag has a random owner, and is a subtree
+/// root exactly if its parent has another. `d` and `some` are randomly chosen dirfrags for a test
+/// to use.
 record World(Model model, Mds mds, Dir d, TreeSet<Dir> some) {
 
-  /// Makes worlds.
+  /// The jqwik generator of random worlds.
   static final class Domain extends DomainContextBase {
     @Provide
     Arbitrary<World> worlds() {

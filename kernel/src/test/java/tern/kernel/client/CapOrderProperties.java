@@ -18,7 +18,8 @@ import tern.kernel.client.ClientState.Standing;
 import tern.kernel.session.Call;
 import tern.kernel.session.Cap;
 
-/// Two ranks tell a client of one migration of its cap, and it may hear either first.
+/// Tests that a client may receive the export and import messages of one cap migration in either
+/// order.
 final class CapOrderProperties {
   private static final Rules RULES = Scene.of("client").model().rules();
 
@@ -27,7 +28,7 @@ final class CapOrderProperties {
         .next();
   }
 
-  /// With a session at both ranks, and a cap from the one.
+  /// Returns a client with sessions at ranks 0 and 1, and the given cap from rank 0.
   private static ClientState from(Held old) {
     return ClientState.NEW
         .with(R0, Standing.OPEN)

@@ -17,7 +17,7 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.exporting.Export;
 import tern.kernel.session.Call;
 
-/// What happens to a client's connections.
+/// Tests the faults of a client and its connections.
 final class ClientFaultsTest {
   private static Scene flushing(Repair... repairs) {
     return Scene.of("client", repairs)

@@ -25,12 +25,12 @@ import tern.kernel.session.Cap;
 final class ClientHandleCapsTest {
   private static final Rules RULES = Scene.of("client").model().rules();
 
-  /// Its cap on /a is from rank 0: number 1, sent once, not migrated.
+  /// A client whose cap in /a is from rank 0: id 1, sent once, never migrated.
   private static final ClientState START = Scene.of("client").at(C1);
 
   private static final ClientState BOTH = START.with(R1, Standing.OPEN);
 
-  /// The cap is number 5 at rank 1, where it has been sent once by then.
+  /// The message that the cap has moved to rank 1, where it has id 5 and sequence number 1.
   private static final Call.CapExport EXPORT =
       new Call.CapExport(A, 1, 0, new Cap.Peer(5, 1, 1, R1, 1));
 
@@ -186,7 +186,7 @@ final class ClientHandleCapsTest {
         Clients.step(repaired, two, new Event.ClientHandleCaps(C1, R0), EXPORT));
   }
 
-  /// The same cap, which the client is to give back at rank 0.
+  /// An import message for that cap that asks the client to release its cap from rank 0.
   private static final Call.CapImport RELEASE =
       new Call.CapImport(A, 5, 1, 1, new Cap.Peer(1, 1, 0, R0, 1), true);
 

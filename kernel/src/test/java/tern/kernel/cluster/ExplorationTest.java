@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tern.kernel.cluster.Cluster.Outcome;
 
-/// The number of states of a small model, counted in the plainest way.
+/// Counts the states of a small model with a plain breadth-first search.
 final class ExplorationTest {
   private record Counts(int states, int transitions, int depth) {}
 

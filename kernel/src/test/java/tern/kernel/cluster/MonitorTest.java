@@ -32,12 +32,12 @@ final class MonitorTest {
     return new Monitor(START.map().withState(r, state), START.asked());
   }
 
-  /// What an event does while all instances run.
+  /// Applies an event to the monitor while all daemons are running.
   private static Publication step(Monitor monitor, Event.AtMonitor event) {
     return step(monitor, event, Instance.RUNS);
   }
 
-  /// What it does while that of rank 1 stands so.
+  /// Applies an event to the monitor while the daemon of rank 1 has the given status.
   private static Publication step(Monitor monitor, Event.AtMonitor event, Instance one) {
     return monitor.step(event, TreeMap.of(R0, Instance.RUNS, R1, one));
   }

@@ -19,7 +19,7 @@ import tern.kernel.cache.DirAuth;
 final class FailExportDiscoverTest {
   private static final Event.AtRank LOST = new Event.FailExportDiscover(R2, R1);
 
-  /// r2 looks /a up while the cancel of r1 is under way.
+  /// Returns a scene in which rank 2 looks up /a while the cancel from rank 1 is in flight.
   private static Scene cancelled(String shape, Repair... repairs) {
     return Scene.of(shape, repairs)
         .then(

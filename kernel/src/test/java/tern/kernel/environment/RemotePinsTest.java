@@ -115,7 +115,7 @@ final class RemotePinsTest {
     assertEquals(TreeMap.empty(), scene.at(R0).requests());
   }
 
-  /// Each of two requests waits because of a freeze that waits for the other one.
+  /// Returns a deadlock: each of two requests waits for a freeze that waits for the other request.
   private static Scene crossed(String shape, Repair... repairs) {
     return Scene.of(shape, repairs)
         .then(AT_0, AT_1)

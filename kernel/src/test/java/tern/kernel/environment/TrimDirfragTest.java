@@ -34,7 +34,8 @@ final class TrimDirfragTest {
   private static final Event.AtRank TRIM = new Event.TrimDirfrag(R2, A);
   private static final Message GONE = new Message.MCacheExpire(1, 1, 1, A, A, 4);
 
-  /// Rank 2 has a replica of /a, which is a subtree of these.
+  /// Returns a scene in which rank 2 has a replica of /a, as a subtree root with the given
+  /// authority.
   private static Scene replica(DirAuth auth) {
     return Scene.of("nestedApart")
         .with(

@@ -23,7 +23,7 @@ import tern.kernel.exporting.Export;
 final class TrimEmptyImportTest {
   private static final Event.AtRank TRIM = new Event.TrimEmptyImport(R1, A);
 
-  /// Rank 1 owns /a, of which rank 0 owns the inode, and nothing is in it.
+  /// Returns a scene in which rank 1 owns the empty directory /a, and rank 0 its inode.
   private static Scene empty() {
     return Scene.of("awayHome").then(new Event.EmptyDir(R1, A));
   }

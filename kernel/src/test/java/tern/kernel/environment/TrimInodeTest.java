@@ -40,7 +40,7 @@ import tern.kernel.session.SessionMap;
 final class TrimInodeTest {
   private static final Event.AtRank TRIM = new Event.TrimInode(R2, A);
 
-  /// Rank 2 has a replica of /a, in the subtree of the root.
+  /// Returns a scene in which rank 2 has a replica of /a, inside the root's subtree.
   private static Scene replica() {
     return Scene.of("bystander");
   }
@@ -107,7 +107,7 @@ final class TrimInodeTest {
     assertStays(m -> m.withDirfrag(A, f -> f.flag(Flag.IMPORTBOUND)));
   }
 
-  /// An import that is over, or an export that is cancelled, may still be in the journal.
+  /// The journal may still have an entry for an import that has ended, or for a cancelled export.
   @Test
   void whatTheMigratorIsToBeToldOfStays() {
     assertStays(m -> m.withJournal(Vector.of(new Entry.EImportStart(A, TreeSet.empty(), R0))));

@@ -23,11 +23,13 @@ import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.exporting.Export;
 
-/// What the second half of the comment at the stale-freeze detector speaks of.
+/// Tests requests that keep an auth pin while they wait for an enclosing subtree: the second case
+/// in Ceph's comment on the detection of stale freezes.
 final class WaitsTest {
   private static final Event.AtRank WAIT = new Event.WaitWithPin(R1, B, A);
 
-  /// What is owed happens, but for the end of requests, until it is so at r1.
+  /// Applies events that are not optional, except those that end a request, until rank 1's state
+  /// passes the test.
   private static Scene on(Scene scene, Predicate<Mds> holds) {
     var now = scene;
     while (!holds.test(now.at(R1))) {
@@ -41,7 +43,8 @@ final class WaitsTest {
     return now;
   }
 
-  /// A request works in /a/b, which is to go to r0 and cannot freeze; what is around it has come.
+  /// Returns a scene in which a request keeps /a/b from freezing for its export to rank 0, and rank
+  /// 1 has imported the enclosing /a.
   private static Scene around() {
     var inside =
         Scene.of("aroundFor").then(new Event.AuthPin(R1, B), new Event.ExportDir(R1, B, R0));
@@ -55,7 +58,8 @@ final class WaitsTest {
     return around().then(new Event.ExportDir(R1, A, R0));
   }
 
-  /// What is around freezes while /a/b cannot, for it has no pin there by then.
+  /// Returns a scene in which the enclosing /a has frozen, since the request has no auth pin there,
+  /// while /a/b is still freezing.
   private static Scene frozen() {
     return on(freezing(), m -> m.dirfrag(A).frozen() && !m.draining());
   }
@@ -77,7 +81,7 @@ final class WaitsTest {
         "it does not end before");
   }
 
-  /// A request drops its pins before it waits for a tree that only freezes.
+  /// A request drops its auth pins before it waits for a subtree that is only freezing.
   @Test
   void waitWithPinIsForARequestThatMeetsAFrozenTree() {
     assertEquals(disabled("IsKeptFrom(m, x)"), around().step(WAIT));
@@ -89,8 +93,8 @@ final class WaitsTest {
         frozen().step(new Event.WaitWithPin(R1, B, ROOT)));
   }
 
-  /// The tree around goes and thaws, and the request ends, which lets the other one freeze. Nobody
-  /// turns back.
+  /// The enclosing subtree migrates and unfreezes, so the request ends and the inner subtree can
+  /// freeze. No export is cancelled.
   @Test
   void retryRequestEndsWhenTheTreeAroundHasGone() {
     var scene = frozen().then(WAIT);
@@ -105,7 +109,7 @@ final class WaitsTest {
     assertEquals(false, rest.at(R1).dirfrag(B).auth(), "/a/b has gone, too");
   }
 
-  /// The request of a scene at r1 is dispatched again.
+  /// Returns a copy in which the waiting request at rank 1 is queued for a retry.
   private static Scene woken(Scene scene) {
     var context = new Context.RetryRequest(B, A);
     return scene.with(

@@ -31,12 +31,12 @@ import tern.kernel.queue.ExportQueue;
 final class DispatchExportDirTest {
   private static final Event.AtRank DISPATCH = new Event.DispatchExportDir(R0);
 
-  /// A lock is held, so the export waits.
+  /// Returns a scene in which the export waits for a lock that a request holds.
   private static Scene waiting() {
     return Scene.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
   }
 
-  /// Nothing is in its way any more, and it is to be looked at again.
+  /// Returns a scene in which the lock is free again and the export is queued for a retry.
   private static Scene released() {
     return waiting()
         .with(
@@ -99,7 +99,8 @@ final class DispatchExportDirTest {
     assertEquals(Vector.of(TreeSet.of(A)), m.waiting().map(Waiter::dirs));
   }
 
-  /// Rank 2 is to export /a/b, whose lock a request has; /a, which the inode is in, has these.
+  /// Returns the state of rank 2 as it exports /a/b, whose lock a request holds. The subtree that
+  /// contains the inode has the given authority.
   private static Mds theirs(DirAuth auth) {
     return Scene.of("boundMoves")
         .then(new Event.TakeLock(R2, B))

@@ -23,7 +23,8 @@ import tern.kernel.cache.Dirfrag.Flag;
 
 final class ExportEmptyImportTest {
 
-  /// /a goes from rank 1 to rank 2, and nothing is in it; its inode is rank 0's.
+  /// Returns a scene near the end of the migration of /a from rank 1 to rank 2. Rank 0 owns the
+  /// inode, and `before` can empty the directory.
   private static Scene finishing(UnaryOperator<Scene> before) {
     return before
         .apply(Scene.of("away"))

@@ -31,7 +31,7 @@ import tern.kernel.cache.Dirfrag.Flag;
 final class ExportFrozenTest {
   private static final Event.AtRank FROZEN = new Event.ExportFrozen(R0);
 
-  /// `export_frozen` is queued, no message is waited for.
+  /// Returns a scene in which `export_frozen` is queued and no reply is outstanding.
   private static Scene frozen(String shape) {
     return Scene.of(shape)
         .then(new Event.ExportDir(R0, A, R1))

@@ -44,7 +44,7 @@ final class ExportLoggedFinishTest {
     return scene.at(R0).withJournal(Vector.empty()).withDurable(TreeMap.of(ROOT, Standing.OWNED));
   }
 
-  /// What an exporter of /a knows when it has ended.
+  /// Returns the exporter's expected state after the export of /a has ended.
   static Mds finished(Mds m) {
     return m.withExports(TreeMap.empty())
         .withDirfrag(ROOT, f -> f.addAuthPins(-1))

@@ -33,7 +33,8 @@ final class HandleExportNotifyAckTest {
     return scene.mail(R2, R0, new Message.MExportDirNotifyAck(1, 1, 1, A, 1, DirAuth.sole(R1)));
   }
 
-  /// In this phase, with nothing under way from the bystander.
+  /// Returns a scene with the export in the given phase, and no message from the bystander in
+  /// flight.
   private static Scene in(Class<? extends Export> phase) {
     return start().until(R0, m -> m.exports().get(A).exists(phase::isInstance));
   }

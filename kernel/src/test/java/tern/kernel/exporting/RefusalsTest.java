@@ -15,7 +15,7 @@ import tern.kernel.Rank;
 import tern.kernel.Scene;
 import tern.kernel.cache.Dirfrag.Flag;
 
-/// Each of the guards of an export, by itself.
+/// Tests each condition that refuses an export, on its own.
 final class RefusalsTest {
   private static boolean may(String shape, Dir d, Rank dest, UnaryOperator<Mds> change) {
     var scene = Scene.of(shape);

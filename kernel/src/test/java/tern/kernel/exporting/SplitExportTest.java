@@ -20,7 +20,7 @@ import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.queue.ExportBase;
 import tern.kernel.queue.Queued;
 
-/// A tree that is too large goes in parts.
+/// Tests that a subtree that is too large is exported in parts.
 final class SplitExportTest {
   private static final Dir C = new Dir("/a/c");
   private static final Event ASK = new Event.ExportDirNicely(R0, A, R1);

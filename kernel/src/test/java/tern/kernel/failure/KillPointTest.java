@@ -34,18 +34,18 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
 
-/// What a rank leaves that dies at each of the kill points: r0 hands /a over to r1, of which r2
-/// holds a replica.
+/// Tests the state that a rank leaves behind when it crashes at each kill point. Rank 0 exports /a
+/// to rank 1, and rank 2 holds a replica.
 final class KillPointTest {
   private static final Entry EXPORT = new Entry.EExport(A, TreeSet.empty());
   private static final int FAR = 100;
 
-  /// What is left at a point.
+  /// The expected state after a crash at one kill point.
   ///
-  /// @param event the step that comes to it
-  /// @param sent the messages that are under way then, each with its receiver
-  /// @param written what the journal holds that is not durable
-  /// @param standing what the durable journal says of /a
+  /// @param event the event that reaches the kill point
+  /// @param sent the messages then in flight, each with its receiver
+  /// @param written the journal entries that are not durable
+  /// @param standing the ownership of /a according to the durable journal
   record Left(
       KillPoint point, Class<?> event, String sent, Vector<Entry> written, String standing) {
     static Left at(KillPoint point, Class<? extends Event> event, String sent, String standing) {
@@ -107,7 +107,7 @@ final class KillPointTest {
     return Scene.of("bystander").then(new Event.ExportDir(R0, A, R1));
   }
 
-  /// The moment before the rank dies, and the event in which it does.
+  /// The state just before a rank crashes, and the event in which it crashes.
   record Moment(Scene scene, Event.AtRank event) {
     Transition step(Model model) {
       return new Scene(model, scene.cluster()).step(event);
@@ -129,7 +129,8 @@ final class KillPointTest {
     return fail(point + " is not come to");
   }
 
-  /// r1 learns that r0 is gone, after it was brought so far.
+  /// Returns the moment at which rank 1, with its import in the given phase, learns that rank 0 has
+  /// failed.
   private static Moment exporterGone(Class<? extends Import> state) {
     var scene =
         exporting()

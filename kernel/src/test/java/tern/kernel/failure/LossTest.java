@@ -26,7 +26,7 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// What the ranks that live make of one that has failed: `handle_mds_failure_or_stop`, row by row.
+/// Tests how surviving ranks react to a failed one, for each case of `handle_mds_failure_or_stop`.
 final class LossTest {
   private static final TreeSet<Rank> NOBODY = TreeSet.empty();
   private static final TreeSet<Rank> BYSTANDER = TreeSet.of(R2);
@@ -46,7 +46,7 @@ final class LossTest {
     return start().until(R1, m -> m.imports().get(A).exists(phase::isInstance));
   }
 
-  /// A rank has failed, and another one sees that.
+  /// Marks rank `who` as failed, and delivers that MDS map to rank `sees`.
   private static Scene fails(Scene scene, Rank who, Rank sees) {
     return scene.then(new Event.PublishFailed(who), new Event.HandleMdsMap(sees, 1));
   }
@@ -118,7 +118,8 @@ final class LossTest {
     }
   }
 
-  /// The importer knows the tree, but a request keeps it from freezing.
+  /// Returns a scene in which the importer has found the inode, but a request keeps the subtree
+  /// from freezing.
   private static Scene freezing() {
     return Scene.of("bystander")
         .then(

@@ -21,7 +21,8 @@ import tern.kernel.journal.Replay.Standing;
 final class SurviveJournalTest {
   private static final Event.AtRank SURVIVE = new Event.SurviveJournal(R1);
 
-  /// The importer has taken the tree, and its instance has ended before that was durable.
+  /// Returns a scene in which the importer has crashed after receiving the subtree, before its
+  /// journal entry was durable.
   private static Scene halted() {
     return Scene.of("one")
         .then(new Event.ExportDir(R0, A, R1))

@@ -35,7 +35,7 @@ final class HandleExportCancelTest {
     return Scene.of("bound", repairs).then(new Event.ExportDir(R0, A, R1)).until(R1, there);
   }
 
-  /// Nothing else is under way.
+  /// Returns a scene with the importer's state from `scene`, in which only a cancel is in flight.
   private static Scene cancelled(Scene scene, int tid) {
     return Scene.of("bound", scene.model().repairs().toJavaArray(Repair[]::new))
         .with(R1, _ -> scene.at(R1))
@@ -104,7 +104,7 @@ final class HandleExportCancelTest {
     assertEquals(taken(from.at(R1)), from.step(CANCEL));
   }
 
-  /// Its resolves wait for the import to end.
+  /// Returns a scene in which the importer's resolve messages wait for the import to end.
   private static Scene pending(Class<? extends Import> phase, Repair... repairs) {
     return cancelled(in(phase, repairs), 1)
         .with(R1, m -> m.withRecovery(m.recovery().withResolvesPending(true)));

@@ -32,7 +32,7 @@ import tern.kernel.journal.Entry;
 final class HandleExportDirTest {
   private static final Event.AtRank TAKE = new Event.HandleExportDir(R1, R0);
 
-  /// The tree is on its way.
+  /// Returns a scene in which the subtree's data is in flight.
   private static Scene sent(String shape) {
     return Scene.of(shape)
         .then(new Event.ExportDir(R0, A, R1))

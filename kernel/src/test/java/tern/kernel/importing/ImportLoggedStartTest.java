@@ -60,7 +60,8 @@ final class ImportLoggedStartTest {
         scene.step(LOGGED));
   }
 
-  /// The import has been given back, and the same directory has come again.
+  /// Returns a scene whose journal has a reversed import, followed by a second import of the same
+  /// directory.
   private static Scene twice(Repair... repairs) {
     var finish = new Entry.EImportFinish(A, TreeSet.empty(), false);
     return logging(repairs)

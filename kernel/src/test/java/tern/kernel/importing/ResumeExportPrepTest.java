@@ -91,7 +91,7 @@ final class ResumeExportPrepTest {
     assertDies(Assertion.ResumeExportPrepState, m -> m.withImport(A, e));
   }
 
-  /// The exporter has come back, and begun an attempt that has the same number.
+  /// Returns a scene in which the exporter has restarted and begun a new attempt with the same id.
   private static Scene another(Import e, Repair... repairs) {
     return open(repairs)
         .with(R1, m -> m.withMap(m.map().withInstance(R0, MdsMap.State.ACTIVE)).withImport(A, e));

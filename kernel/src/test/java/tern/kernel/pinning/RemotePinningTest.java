@@ -40,7 +40,8 @@ final class RemotePinningTest {
   private static final Message QUESTION =
       new Message.MMDSExportAuthPin(1, 1, 1, A, 1, TreeSet.of(A));
 
-  /// Rank 1 is to export /a, of whose inode, which is rank 0's, a request holds a lock.
+  /// Returns a scene in which rank 1 exports /a while a request holds a lock on its inode, which
+  /// rank 0 owns.
   private static Scene asking(Repair... repairs) {
     return Scene.of("away", repairs)
         .then(new Event.TakeLock(R1, A), new Event.ExportDir(R1, A, R2));
@@ -164,7 +165,8 @@ final class RemotePinningTest {
     assertEquals(RemoteRequests.NONE, over.remoteRequests());
   }
 
-  /// Rank 1 sees that another is in this state, or is active as another instance.
+  /// Delivers to rank 1 an MDS map with rank `who` in the given state; if that is active, as a new
+  /// incarnation.
   private static Scene sees(Scene scene, Rank who, State state) {
     var map = scene.at(R1).map();
     int instance = map.incarnationOf(who) + (state == State.ACTIVE ? 1 : 0);

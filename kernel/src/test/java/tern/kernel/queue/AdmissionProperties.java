@@ -8,7 +8,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/// What the loop's test comes to.
+/// Property tests of the throttle on exports.
 final class AdmissionProperties {
   @Property
   void theNextMayBeginBesideOneThatLocksOrBesideOthersThatAreSmallTogether(

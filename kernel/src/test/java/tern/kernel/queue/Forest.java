@@ -11,7 +11,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.domains.DomainContextBase;
 import tern.kernel.Dir;
 
-/// A random tree with random sizes, parts of which are busy, and a size that is too large.
+/// A random tree with random sizes, some dirfrags that are being exported, and a size limit.
 record Forest(
     TreeMap<Dir, TreeSet<Dir>> children,
     TreeMap<Dir, Integer> sizes,
@@ -20,7 +20,7 @@ record Forest(
     implements Nesting {
   static final Dir TOP = new Dir("/a");
 
-  /// Makes forests.
+  /// The jqwik generator of random trees.
   static final class Domain extends DomainContextBase {
     @Provide
     Arbitrary<Forest> forests() {
@@ -44,7 +44,7 @@ record Forest(
         new Forest(TreeMap.empty(), TreeMap.of(TOP, sizes.getFirst()), TreeSet.empty(), maxSize);
     for (int i = 1; i < above.size(); i++) {
       var up = dirs.get(above.get(i) % i);
-      // names in any order
+      // The names of siblings are deliberately not in the order of their creation.
       var d = new Dir(up.path() + "/" + (char) ('a' + (above.get(i) + 5 * i) % 26) + i);
       dirs = dirs.append(d);
       tree =

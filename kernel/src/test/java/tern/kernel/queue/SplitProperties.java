@@ -16,7 +16,7 @@ import net.jqwik.api.domains.Domain;
 import net.jqwik.api.domains.DomainContext;
 import tern.kernel.Dir;
 
-/// What a split comes to, whatever the tree.
+/// Property tests of the splitting of exports, on random trees.
 @PropertyDefaults(edgeCases = EdgeCasesMode.NONE, tries = 3000)
 @Domain(Forest.Domain.class)
 @Domain(DomainContext.Global.class)
@@ -26,8 +26,8 @@ final class SplitProperties {
     return Split.maybeSplitExport(tree, TOP, tree.maxSize(), nullOkay);
   }
 
-  // The search as a list: what it can see in the order in which it is done with it, and where in
-  // that list it stops.
+  // The reference model of the search is a list: the dirfrags that it can reach, in the order in
+  // which it finishes them, and the position at which it stops.
 
   private static Vector<Dir> seen(Forest tree, Dir d) {
     return tree.nested(d).toVector().reject(tree::busy).flatMap(x -> seen(tree, x)).append(d);
@@ -45,7 +45,7 @@ final class SplitProperties {
     return dirs.map(tree::size).sum().intValue();
   }
 
-  /// What it is done with before it stops.
+  /// Returns the dirfrags that the search finishes before it stops.
   private static Vector<Dir> done(Forest tree) {
     var all = seen(tree, TOP);
     for (int i = 0; i < all.size(); i++) {
@@ -80,8 +80,8 @@ final class SplitProperties {
     assertEquals(expected, split(tree, nullOkay));
   }
 
-  /// First what hangs on an incomplete dirfrag that the search is done with, in that order; then
-  /// what hangs on others, from the outermost one inwards.
+  /// Sorts parts into the expected order: first the children of incomplete dirfrags, in the order
+  /// in which the search finishes those; then the others, outermost first.
   private static Vector<Dir> inOrder(Vector<Dir> parts, Vector<Dir> done) {
     Comparator<Dir> byParent =
         Comparator.comparingInt(d ->

@@ -42,7 +42,8 @@ final class BootStartTest {
     return scene.cluster().maps().get(r).get().head();
   }
 
-  /// The rank with this in its cache, as it resolves with the others.
+  /// Returns the expected state of a new incarnation with the given cache, which is to resolve with
+  /// `others`.
   private static Mds begun(Scene scene, Rank r, TreeMap<Dir, Dirfrag> cache, Rank... others) {
     return scene
         .at(r)
@@ -151,7 +152,7 @@ final class BootStartTest {
     assertEquals(Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), true)), settled.journal());
   }
 
-  /// The importer has come back, and the exporter has stopped.
+  /// Returns the state of an importer that has restarted after its exporter has stopped.
   private static Mds alone(Repair... repairs) {
     var scene = Comeback.importer("one", Import.Acking.class, repairs);
     var map = scene.cluster().monitor().map().withState(R0, State.STOPPED);

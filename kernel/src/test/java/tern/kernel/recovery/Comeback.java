@@ -17,32 +17,33 @@ import tern.kernel.Transition;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// A rank that fails and comes back, as far as a claim needs it.
+/// Test fixtures that take a rank through failure and recovery.
 final class Comeback {
   private Comeback() {}
 
-  /// The instance ends, and a standby is to take the rank over.
+  /// Crashes a rank, and has the monitor assign it to a standby daemon.
   static Scene failed(Scene scene, Rank r) {
     return scene.then(new Event.Halt(r), new Event.PublishFailed(r), new Event.PublishReplay(r));
   }
 
-  /// The next instance has begun.
+  /// Crashes a rank, and starts its next incarnation.
   static Scene booted(Scene scene, Rank r) {
     return failed(scene, r).then(new Event.BootStart(r, 1));
   }
 
-  /// It resolves, as the monitor knows and nobody else.
+  /// Crashes and restarts a rank, and has the monitor publish that it is in resolve. No rank has
+  /// received that map yet.
   static Scene resolving(Scene scene, Rank r) {
     return booted(scene, r).then(new Event.PublishWanted(r));
   }
 
-  /// A rank sees the last of the maps before it, if there is one.
+  /// Delivers the latest pending MDS map to a rank, if there is one.
   static Scene sees(Scene scene, Rank r) {
     int unseen = scene.cluster().maps().get(r).get().size();
     return unseen == 0 ? scene : scene.then(new Event.HandleMdsMap(r, unseen));
   }
 
-  /// What a rank makes of a message from another, whatever else is under way.
+  /// Returns the outcome of delivering a message, regardless of the other messages in flight.
   static Transition hears(Scene scene, Event.Delivery event, Message message) {
     var m = scene.at(event.r());
     var sender = m.map().incarnationOf(event.p());
@@ -53,19 +54,19 @@ final class Comeback {
         new Input.Mail(message.stamped(m.map().epoch(), sender, m.incarnation())));
   }
 
-  /// A rank resolves or rejoins, and sees that.
+  /// Advances the scene until a running rank is in the given state according to its own MDS map.
   static Scene until(Scene scene, Rank r, State state) {
     return scene.until(r, m -> m.state() == state && !m.halted());
   }
 
-  /// The exporter in a phase, in a shape in which rank 0 hands /a to rank 1.
+  /// Returns a scene in which rank 0's export of /a to rank 1 is in the given phase.
   static Scene exporter(String shape, Class<? extends Export> phase) {
     return Scene.of(shape)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(phase::isInstance));
   }
 
-  /// The importer in a phase.
+  /// Returns a scene in which rank 1's import of /a from rank 0 is in the given phase.
   static Scene importer(String shape, Class<? extends Import> phase, Repair... repairs) {
     return Scene.of(shape, repairs)
         .then(new Event.ExportDir(R0, A, R1))

@@ -35,12 +35,12 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// What a map brings about in a recovery: `handle_mds_map`, step by step.
+/// Tests how a new MDS map advances a recovery, for each step of `handle_mds_map`.
 final class FollowTest {
   private static final Event.AtRank SEE = new Event.HandleMdsMap(R0, 1);
   private static final TreeSet<Rank> NOBODY = TreeSet.empty();
 
-  /// Rank 0 is to see a map that it does not know.
+  /// Returns a copy in which a changed MDS map is pending at rank 0.
   private static Scene changed(Scene scene, UnaryOperator<MdsMap> change) {
     return scene.published(R0, change.apply(scene.at(R0).map()).nextEpoch());
   }
@@ -53,7 +53,7 @@ final class FollowTest {
     return m.withRecovery(change.apply(m.recovery()));
   }
 
-  /// The resolve and the rejoin of a rank are missing.
+  /// Returns a copy that waits for the resolve and rejoin messages of rank `who`.
   private static Recovery missing(Recovery r, Rank who) {
     return r.withResolveGather(TreeSet.of(who)).withRejoinGather(TreeSet.of(who));
   }

@@ -22,7 +22,8 @@ final class HandleCacheRejoinAckTest {
   private static final Message TOLD =
       new Message.MMDSCacheRejoinAck(0, 0, 0, TreeMap.of(ROOT, 3, A, 9));
 
-  /// Rank 2, which holds no more than the root, waits for these.
+  /// Returns a scene in which rank 2 is in rejoin, caches only the root, and waits for rank 0 and,
+  /// unless `rejoined`, rank 1.
   private static Scene waits(boolean rejoined) {
     var scene = Comeback.until(Comeback.booted(Scene.of("bystander"), R2), R2, State.REJOIN);
     var gather = rejoined ? TreeSet.of(R0) : TreeSet.of(R0, R1);

@@ -38,7 +38,7 @@ final class HandleCacheRejoinTest {
     return Comeback.hears(scene, new Event.HandleCacheRejoin(r, from), message);
   }
 
-  /// Rank `who` rejoins, and rank `sees` has seen that.
+  /// Returns a scene in which rank `who` is in rejoin, and rank `sees` has received that MDS map.
   private static Scene rejoining(String shape, Rank who, Rank sees) {
     return Comeback.sees(
         Comeback.until(Comeback.booted(Scene.of(shape), who), who, State.REJOIN), sees);
@@ -173,8 +173,8 @@ final class HandleCacheRejoinTest {
         died(Assertion.RejoinSendRejoinsExporting), exporting.step(new Event.HandleMdsMap(R1, 1)));
   }
 
-  /// A bystander that is to send rejoins while a tree has two authorities, and to whom it has sent
-  /// one before.
+  /// Returns the outcome when a bystander must send rejoin messages while /a has the authority
+  /// `auth`. It has already sent one to the ranks in `sent`.
   private static Transition rejoins(DirAuth auth, TreeSet<Rank> sent, Repair... repairs) {
     return Comeback.until(Comeback.booted(Scene.of("bystander", repairs), R0), R0, State.REJOIN)
         .with(

@@ -37,13 +37,14 @@ final class HandleResolveTest {
   private static final TreeMap<Dir, TreeSet<Dir>> ALL = TreeMap.of(ROOT, TreeSet.empty());
   private static final TreeMap<Dir, TreeSet<Dir>> ALL_BUT_A = TreeMap.of(ROOT, TreeSet.of(A));
 
-  /// The importer has acknowledged, and the exporter is gone and resolves.
+  /// Returns a scene in which the importer has acknowledged the data, and the exporter has crashed
+  /// and is in resolve.
   private static Scene doubtful(String shape, Repair... repairs) {
     var acking = Comeback.importer(shape, Import.Acking.class, repairs);
     return Comeback.sees(Comeback.resolving(acking, R0), R1);
   }
 
-  /// What it makes of what the exporter says.
+  /// Returns the outcome when the importer receives the exporter's resolve message.
   private static Transition hears(
       Scene scene, TreeMap<Dir, TreeSet<Dir>> subtrees, TreeMap<Dir, TreeSet<Dir>> ambiguous) {
     return hears(scene, R1, R0, new Message.MMDSResolve(subtrees, ambiguous));
@@ -166,7 +167,8 @@ final class HandleResolveTest {
     assertEquals(taken(scene.at(R0)), hears(scene, R0, R1, new Message.MMDSResolve(ALL, NOTHING)));
   }
 
-  /// Rank 1 resolves and waits for the others; it does not know whether /a is its own.
+  /// Returns a scene in which rank 1 is in resolve with an ambiguous import of /a, and waits for
+  /// the other ranks.
   private static Scene resolving(String shape) {
     var scene = Comeback.resolving(Comeback.importer(shape, Import.Acking.class), R1);
     return Comeback.sees(scene, R1);

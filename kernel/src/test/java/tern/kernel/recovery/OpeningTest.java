@@ -22,7 +22,8 @@ import tern.kernel.Repair;
 import tern.kernel.Scene;
 import tern.kernel.Transition;
 
-/// Rank 1 recovers; a client has a cap from it on the file in /a, which rank 2 owns.
+/// Tests the search for a file's authority. Rank 1 recovers, and a client has a cap from it on the
+/// file in /a, which rank 2 owns.
 final class OpeningTest {
   private static Scene asking(Rank peer, Repair... repairs) {
     return Comeback.failed(Scene.of("clientFar", repairs), R1)

@@ -28,11 +28,12 @@ import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 import tern.kernel.session.Rejoin;
 
-/// A client has a cap from r1 on what r0 owns, and r0 comes back.
+/// Tests the sessions that rejoin opens. A client has a cap from rank 1 on a dirfrag that rank 0
+/// owns, and one or both ranks recover.
 final class RejoinSessionsTest {
   private static final TreeMap<Client, Integer> NEW = TreeMap.of(C1, 1);
 
-  /// Both have failed, and standbys have taken over.
+  /// Returns a scene in which both ranks have failed and been assigned to standby daemons.
   private static Scene both(String shape) {
     return Comeback.failed(Comeback.failed(Scene.of(shape), R0), R1);
   }
@@ -76,7 +77,7 @@ final class RejoinSessionsTest {
     assertEquals(TreeMap.empty(), scene.at(R1).sessionMap().capsOn(A));
   }
 
-  /// r1 alone has failed.
+  /// Returns a scene in which only rank 1 has failed.
   private static Scene one(Repair... repairs) {
     return Comeback.failed(Scene.of("clientGather", repairs), R1);
   }
@@ -99,7 +100,8 @@ final class RejoinSessionsTest {
     assertEquals(TreeMap.of(R0, new Held(1, 1, 1)), rest.at(C1).caps().get(A).get());
   }
 
-  /// r1 comes back while r0, which has opened the session of its own client, still rejoins.
+  /// Returns a scene in which rank 1 restarts while rank 0, which has opened its own client's
+  /// session, is still in rejoin.
   private static Scene late(Repair... repairs) {
     var opening =
         Comeback.failed(Scene.of("clientsGather", repairs), R0)
@@ -149,7 +151,8 @@ final class RejoinSessionsTest {
     assertEquals(Rejoin.NONE, scene.at(R1).sessionMap().rejoin());
   }
 
-  /// r0 has asked to serve before r1 came back once more, and serves before its session is durable.
+  /// Returns a scene in which rank 0 is active before its new session is durable, having asked for
+  /// that state before rank 1 restarted again.
   private static Scene early(Repair... repairs) {
     var noted =
         Comeback.failed(Comeback.failed(Scene.of("clientGather", repairs), R0), R1)
@@ -164,7 +167,8 @@ final class RejoinSessionsTest {
         early().step(new Event.RejoinOpenSessionsFinish(R0)));
   }
 
-  /// r0 has answered all before its session is durable, as r1 came back once more without caps.
+  /// Returns a scene in which rank 0 has acknowledged all rejoin messages before its new session is
+  /// durable, because rank 1 restarted again without caps.
   private static Scene answered() {
     return both("clientGather")
         .until(R0, RejoinSessionsTest::opens)

@@ -63,7 +63,7 @@ final class StartSegmentTest {
         scene.step(new Event.StartSegment(R0)));
   }
 
-  /// A rank that stops and has asked to be let go.
+  /// Returns a scene in which rank 1 is stopping and has asked to be marked as stopped.
   private static Scene capped() {
     return Scene.of("one")
         .with(

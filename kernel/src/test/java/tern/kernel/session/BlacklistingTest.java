@@ -26,7 +26,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Session.State;
 
-/// Ranks learn that a client is barred.
+/// Tests how ranks react to a blacklisted client.
 final class BlacklistingTest {
   private static final Event BAR = new Event.BlacklistClient(C1);
   private static final Event.AtRank AT_R0 = new Event.ApplyBlacklist(R0, C1);

@@ -30,7 +30,7 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.journal.Entry;
 
-/// A rank hands over the caps that it has on a replica.
+/// Tests how a rank hands the caps on a replica over to the authority.
 final class CapExportsTest {
   private static final Event.AtRank GATHER = new Event.GatherCaps(R0, A);
   private static final Event.AtRank GATHERED = new Event.HandleGatherCaps(R1, R0);

@@ -21,7 +21,7 @@ import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.journal.Entry;
 
-/// A client gives a cap back.
+/// Tests the release of a cap by its client.
 final class CapReleasesTest {
   private static final Call.CapRelease MESSAGE = new Call.CapRelease(A, 1, 1);
   private static final Event.AtRank RELEASE = new Event.HandleCapRelease(R1, C1);

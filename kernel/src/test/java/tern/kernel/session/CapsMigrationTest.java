@@ -26,7 +26,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Session.State;
 
-/// A cap goes with its directory.
+/// Tests that a cap migrates with its directory.
 final class CapsMigrationTest {
   private static final Event.AtRank TAKE = new Event.HandleExportDir(R1, R0);
   private static final Event.AtRank LOGGED = new Event.ImportLoggedStart(R1);
@@ -189,7 +189,7 @@ final class CapsMigrationTest {
     assertFalse(map.keeps(ROOT));
   }
 
-  /// The exporter dies while the importer waits for its last word.
+  /// Crashes the exporter while the importer waits for its finish message, and lets it recover.
   private static Scene reversed(Scene scene) {
     return scene
         .then(new Event.Halt(R0), new Event.PublishFailed(R0))

@@ -12,9 +12,9 @@ import tern.kernel.Rank;
 import tern.kernel.Scene;
 import tern.kernel.session.Session.State;
 
-/// A rank and the session of its client, as far as a claim needs it.
+/// Test fixtures for a client's session at a rank.
 final class Meeting {
-  /// A flush that waits until its client has got one message about a cap.
+  /// A flush that waits until its client has acknowledged one cap message.
   static final Session.Waiting WAITING = new Session.Waiting(1, A, 1);
 
   static final Call.CapImport CAP_IMPORT =
@@ -22,17 +22,17 @@ final class Meeting {
 
   private Meeting() {}
 
-  /// A session in this state, which has changed three times.
+  /// Returns a connected session in the given state, with `stateSeq` 3.
   static Session in(State state) {
     return new Session(state, 3, 0, true, Vector.empty(), 0, TreeSet.empty());
   }
 
-  /// A session that is open, of a client without a connection, who is to be told this.
+  /// Returns an open session without a connection, with the given messages queued.
   static Session silent(Call... outbox) {
     return new Session(State.OPEN, 2, 0, false, Vector.of(outbox), 1, TreeSet.empty());
   }
 
-  /// A session whose client still has to say that it has got something.
+  /// Returns a session whose client has yet to acknowledge a flush.
   static Session flushing(State state) {
     return in(state).counted().withFlushes(TreeSet.of(WAITING));
   }
@@ -45,7 +45,7 @@ final class Meeting {
     return scene.with(r, m -> meets(m, session));
   }
 
-  /// What a rank knows with its client's session changed.
+  /// Returns a rank's state with the session of client `C1` changed.
   static Mds change(Mds m, UnaryOperator<Session> change) {
     return m.withSessionMap(m.sessionMap().change(C1, change));
   }

@@ -19,12 +19,13 @@ import tern.kernel.Scene;
 import tern.kernel.client.ClientState.Held;
 import tern.kernel.journal.Entry;
 
-/// A rank that has died comes back, and so do its clients.
+/// Tests how clients reconnect to a rank that has restarted.
 final class ReconnectTest {
   private static final Cap.Peer FROM_R0 = new Cap.Peer(1, 1, 0, R0, 1);
   private static final Vector<Call> OUTBOX = Vector.of(new Call.SessionOpen());
 
-  /// r0, which has the client's session and cap, waits for its clients.
+  /// Returns a scene in which rank 0, which had the client's session and cap, has restarted and
+  /// waits for reconnects.
   private static Scene waiting(Repair... repairs) {
     return recovering(Scene.of("client", repairs));
   }
@@ -104,7 +105,8 @@ final class ReconnectTest {
     assertEquals(TreeMap.empty(), scene.then(new Event.ClientHandleSession(C1, R0)).at(C1).caps());
   }
 
-  /// r0 has come back without having heard of the client, and has opened a session since.
+  /// Returns a scene in which rank 0 has recovered without the client's reconnect, and has opened a
+  /// session for it since.
   private static Scene late(Session.State state, int importing) {
     var session = new Session(state, 2, importing, false, OUTBOX, 0, TreeSet.empty());
     return waiting()
@@ -133,7 +135,8 @@ final class ReconnectTest {
         Session.State.OPEN, late(Session.State.OPEN, 1).at(R0).sessionMap().session(C1).state());
   }
 
-  /// r1, with which the client has no session, died after an import had opened one.
+  /// Returns a scene in which rank 1 crashed after an import had opened a session that the client
+  /// does not know of.
   private static Scene untold(Repair... repairs) {
     var scene = Scene.of("client", repairs);
     var start = new Entry.EImportStart(A, TreeSet.empty(), R0, TreeMap.of(C1, 1));

@@ -23,7 +23,8 @@ import tern.kernel.client.ClientState.Standing;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Data that wait until a client connects, because that is how the administrator wants it.
+/// Tests `mds_inject_migrator_session_race`, with which a subtree's data waits until a client
+/// connects.
 final class RetryExportDirTest {
   private static final Event.AtRank TAKE = new Event.HandleExportDir(R1, R0);
   private static final Event.AtRank RETRY = new Event.RetryExportDir(R1);
@@ -31,7 +32,7 @@ final class RetryExportDirTest {
   private static final Event ACCEPT = new Event.HandleAccept(R1, C1);
   private static final Event OPEN = new Event.HandleClientSession(R1, C1);
 
-  /// The tree is on its way.
+  /// Returns a scene in which the subtree's data is in flight.
   private static Scene sent() {
     return Scene.of("clientRace")
         .then(new Event.ExportDir(R0, A, R1))

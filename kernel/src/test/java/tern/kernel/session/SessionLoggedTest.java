@@ -32,7 +32,7 @@ final class SessionLoggedTest {
     return m.withJournal(Vector.empty()).withSessionMap(m.sessionMap().replay(m.journal().head()));
   }
 
-  /// Neither the session nor any cap of the client is left.
+  /// Returns the rank's expected state without the client's session and caps.
   private static Mds without(Scene scene) {
     return written(scene)
         .withSessionMap(new SessionMap(TreeMap.empty(), TreeMap.empty(), 1, TreeMap.empty()));

@@ -21,7 +21,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.importing.Import;
 import tern.kernel.session.Session.State;
 
-/// A client closes its sessions while its cap migrates.
+/// Tests a client that closes its sessions while its cap migrates.
 final class UnmountTest {
   private static final Event UNMOUNT = new Event.ClientUnmount(C1);
   private static final Event.AtRank ASKED = new Event.HandleClientSession(R1, C1);
@@ -32,7 +32,7 @@ final class UnmountTest {
     return new Scene(model, Cluster.initial(model));
   }
 
-  /// r1 has acknowledged the import, which marks the client's session.
+  /// Returns a scene in which rank 1 has acknowledged the import, which marks the client's session.
   private static Scene importing(Repair... repairs) {
     return mounted(repairs)
         .then(new Event.ExportDir(R0, A, R1))

@@ -39,7 +39,8 @@ final class HandleMdsMapTest {
   private static final TreeSet<Dir> NONE = TreeSet.empty();
   private static final TreeSet<Rank> NOBODY = TreeSet.empty();
 
-  /// Rank 1 has stopped, and the map that says so is before rank 0, which has more or less to do.
+  /// Returns a scene in which the MDS map that marks rank 1 as stopped is pending at rank 0, whose
+  /// state `before` has changed.
   private static Scene stopped(UnaryOperator<Mds> before) {
     var scene = Scene.of("one").with(R0, before);
     var map = scene.at(R0).map().withState(R1, State.STOPPED).nextEpoch();
@@ -162,7 +163,8 @@ final class HandleMdsMapTest {
     assertEquals(taken(last.at(R0).withMap(map)), last.step(SEE));
   }
 
-  /// Rank 0 waits for rank 1 in a recovery, and sees that it has stopped.
+  /// Returns the outcome when rank 0, which waits for rank 1 in a recovery, learns that rank 1 has
+  /// stopped.
   private static Transition waits(State own, UnaryOperator<Recovery> gather, Repair... repairs) {
     var scene =
         Scene.of("one", repairs)

@@ -61,7 +61,7 @@ final class ShutdownExportTest {
     assertEquals(disabled("Drains(m) # {}"), scene.step(DRAIN));
   }
 
-  /// Rank 1 owns two trees and stops.
+  /// Returns a scene in which rank 1 owns two subtrees and is stopping.
   private static Scene withTwo() {
     return Scene.of("queueDrained")
         .then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));

@@ -37,7 +37,7 @@ final class ShutdownSessionsTest {
         .until(R1, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
   }
 
-  /// The cap comes while the rank stops.
+  /// Returns a scene in which a rank is stopping while it imports a client's cap.
   private static Scene importing(Repair... repairs) {
     return stopping(sent(repairs).then(new Event.HandleExportDir(R2, R1)));
   }
@@ -94,7 +94,8 @@ final class ShutdownSessionsTest {
         disabled("MayTerminate(mds[r])"), stopping(sent(Repair.AwaitImportedSessions)).step(CLOSE));
   }
 
-  /// The exporter is gone, and the tree goes back before its import is durable.
+  /// Returns a scene in which the exporter has failed, so that the import is reversed before it is
+  /// durable.
   private static Scene back(Repair... repairs) {
     return importing(repairs)
         .then(new Event.Halt(R1), new Event.PublishFailed(R1))

@@ -18,7 +18,7 @@ final class ShutdownTrimEmptyImportTest {
   private static final Dir OTHER = new Dir("/a");
   private static final Event.AtRank TRIM = new Event.ShutdownTrimEmptyImport(R1, EMPTY);
 
-  /// Rank 1 owns two trees, of which one is empty, and stops.
+  /// Returns a scene in which rank 1 is stopping and owns two subtrees, one of them empty.
   private static Scene stopping() {
     return Scene.of("queueDrained")
         .then(new Event.EmptyDir(R1, EMPTY))
