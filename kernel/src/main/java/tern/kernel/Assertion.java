@@ -7,292 +7,376 @@ package tern.kernel;
 /// constant names.
 public enum Assertion {
   AcquireLocksRemotePin(
-      "A request has a remote pin at a rank that is no longer the owner.", "Locker::acquire_locks"),
+      "A request holds an auth pin at a rank that is no longer the authority.",
+      "Locker::acquire_locks"),
   AcquireLocksWaiting(
-      "A request is sent again to a rank that has not answered the first one.",
+      "A request for auth pins is repeated to a rank that has not answered the first.",
       "Locker::acquire_locks"),
   AdjustBoundedSubtreeAuthExtra(
-      "A subtree root between a subtree and its bounds cannot be merged.",
+      "A subtree root between a subtree's root and its bounds cannot be merged.",
       "MDCache::adjust_bounded_subtree_auth"),
-  Audit("An entry of the migrator contradicts the subtree map.", "Migrator::audit"),
-  AuthUnpinUnpinned("A pin is dropped that does not exist.", "CDir::auth_unpin"),
+  Audit("The phase of an export or import contradicts the subtree map.", "Migrator::audit"),
+  AuthUnpinUnpinned("An auth pin is dropped from a dirfrag that has none.", "CDir::auth_unpin"),
   DisambiguateMyImports(
-      "The authority of a tree is unknown to a rank that does not resolve.",
+      "A surviving rank still has an ambiguous import after all resolve messages.",
       "MDCache::disambiguate_my_imports"),
   DisambiguateMyImportsAmbiguous(
-      "A tree still has two authorities after all resolves.", "MDCache::disambiguate_my_imports"),
+      "A subtree still has two authorities after all resolve messages.",
+      "MDCache::disambiguate_my_imports"),
   DisambiguateMyImportsDir(
-      "The root of an ambiguous import is gone.", "MDCache::disambiguate_my_imports"),
+      "The root of an ambiguous import is not in the cache.", "MDCache::disambiguate_my_imports"),
   DisambiguateMyImportsOwner(
-      "An import that another rank claims still belongs to this rank.",
+      "An import that another rank claims still has this rank as its authority.",
       "MDCache::disambiguate_my_imports"),
   /// An assertion that [#RejoinSendRejoinsFirst] and [#RejoinSendRejoinsSecond] replace.
   ///
   /// @deprecated no rank fails it.
   @Deprecated
   DisambiguateOtherImportsAmbiguous(
-      "No longer checked: see RejoinSendRejoinsFirst and RejoinSendRejoinsSecond.",
+      "Not checked: see RejoinSendRejoinsFirst and RejoinSendRejoinsSecond.",
       "MDCache::rejoin_send_rejoins"),
   DispatchExportDirFrozen(
-      "The tree to export did not begin to freeze.", "Migrator::dispatch_export_dir"),
-  DispatchExportDirSelf("A tree is a part of itself.", "Migrator::dispatch_export_dir"),
+      "The subtree to export did not start to freeze.", "Migrator::dispatch_export_dir"),
+  DispatchExportDirSelf(
+      "A subtree is split into parts, and one part is the subtree itself.",
+      "Migrator::dispatch_export_dir"),
   DispatchExportDirState(
-      "An export that takes its locks is past LOCKING.", "Migrator::dispatch_export_dir"),
+      "An export tries to acquire its locks after the phase LOCKING.",
+      "Migrator::dispatch_export_dir"),
   DispatchExportDirTwice(
-      "There is an export of this part of a tree already.", "Migrator::dispatch_export_dir"),
+      "A part of a split subtree is already being exported.", "Migrator::dispatch_export_dir"),
   EImportFinishReplay(
       "The journal has the end of an import without its start.", "EImportFinish::replay"),
   EImportStartReplay(
-      "The journal has the start of an import that has not ended.", "EImportStart::replay"),
+      "The journal starts an import of a subtree whose previous import has not ended.",
+      "EImportStart::replay"),
   ESubtreeMapReplay(
-      "The journal's subtree map differs from the result of its replay.", "ESubtreeMap::replay"),
+      "A subtree map in the journal differs from the result of replay up to it.",
+      "ESubtreeMap::replay"),
   ExportCancelFinishExporting(
       "The root of a cancelled export is not marked as exporting.",
       "Migrator::export_cancel_finish"),
-  ExportCapsAmbiguous("Caps would be exported to an ambiguous authority.", "Migrator::export_caps"),
-  ExportCapsAuth("A rank would export caps on a file of its own.", "Migrator::export_caps"),
-  ExportCapsNone("There are no caps to export.", "Migrator::export_caps"),
-  ExportDirSelf("A rank would export a tree to itself.", "Migrator::export_dir"),
-  ExportDirTwice("There is an export of this dirfrag already.", "Migrator::export_dir"),
-  ExportEmptyImportRoot("An empty tree to return is no subtree.", "Migrator::export_empty_import"),
+  ExportCapsAmbiguous(
+      "A rank tries to hand caps over to an ambiguous authority.", "Migrator::export_caps"),
+  ExportCapsAuth(
+      "A rank tries to hand over caps on a file of which it is the authority.",
+      "Migrator::export_caps"),
+  ExportCapsNone(
+      "A rank tries to hand over the caps on a file, but has issued none.",
+      "Migrator::export_caps"),
+  ExportDirSelf("A rank tries to export a subtree to itself.", "Migrator::export_dir"),
+  ExportDirTwice(
+      "A rank starts to export a dirfrag that it is already exporting.", "Migrator::export_dir"),
+  ExportEmptyImportRoot(
+      "An empty dirfrag that is to be exported is not a subtree root.",
+      "Migrator::export_empty_import"),
   ExportEmptyImportSelf(
-      "An empty tree would be returned to the rank that owns it.", "Migrator::export_empty_import"),
+      "A rank tries to export an empty subtree to itself.", "Migrator::export_empty_import"),
   ExportFreezeIncNumWaiters(
-      "A tree freezes, and there is no export of it.", "Migrator::export_freeze_inc_num_waiters"),
-  ExportFrozenAuth("A frozen tree's pair is not twice this rank.", "Migrator::export_frozen"),
-  ExportFrozenRoot("The tree is not frozen after all.", "Migrator::export_frozen"),
-  ExportFrozenState("An export whose tree has frozen is not freezing.", "Migrator::export_frozen"),
-  ExportGoSyncedRoot("The tree to send is not frozen.", "Migrator::export_go_synced"),
+      "A request waits for a freezing subtree that is not being exported.",
+      "Migrator::export_freeze_inc_num_waiters"),
+  ExportFrozenAuth(
+      "The authority pair of a newly frozen subtree does not name the exporter twice.",
+      "Migrator::export_frozen"),
+  ExportFrozenRoot(
+      "An export continues after its freeze, but the subtree is not frozen.",
+      "Migrator::export_frozen"),
+  ExportFrozenState(
+      "A subtree has frozen, but its export is not in the phase FREEZING.",
+      "Migrator::export_frozen"),
+  ExportGoSyncedRoot("The subtree to send is not frozen.", "Migrator::export_go_synced"),
   ExportGoSyncedState(
-      "An export whose journal is safe is not warning.", "Migrator::export_go_synced"),
+      "The journal is flushed for an export that is not in the phase WARNING.",
+      "Migrator::export_go_synced"),
   ExportSessionsFlushedNone(
-      "No export waits for the flush that ends.", "Migrator::export_sessions_flushed"),
+      "A flush of client sessions ends, but the export is not waiting for one.",
+      "Migrator::export_sessions_flushed"),
   ExportSessionsFlushedState(
-      "An export whose clients have flushed is in no phase that waits for it.",
+      "A flush of client sessions ends while the export is in the wrong phase.",
       "Migrator::export_sessions_flushed"),
   FindStaleExportFreezeTree(
-      "An export that freezes has no freeze.", "Migrator::find_stale_export_freeze"),
+      "An export is waiting for its subtree to freeze, but no freeze has started.",
+      "Migrator::find_stale_export_freeze"),
   FinishExportDirAuth(
-      "An exported dirfrag does not belong to this rank.", "Migrator::finish_export_dir"),
+      "The exporter does not have the auth bit of a dirfrag that it has exported.",
+      "Migrator::finish_export_dir"),
   FinishExportInodeCapsPeer(
-      "A client has a cap that the importer does not know.", "Migrator::finish_export_inode_caps"),
+      "A client has a cap at the exporter that the importer has not acknowledged.",
+      "Migrator::finish_export_inode_caps"),
   FinishForceOpenSessionsState(
-      "A session that was open when its import was logged is not.",
+      "A session that was open or opening when an import began is not open once the import is durable.",
       "Server::finish_force_open_sessions"),
-  FreezeReplicaTreeBusy("A tree to freeze at once is in another freeze.", "CDir::_freeze_tree"),
-  FreezeTreeAmbiguous("A tree to freeze has two authorities.", "CDir::_freeze_tree"),
-  FreezeTreeTwice("A tree to freeze is in a freeze already.", "CDir::freeze_tree"),
+  FreezeReplicaTreeBusy(
+      "The importer freezes a subtree that is already part of another freeze.",
+      "CDir::_freeze_tree"),
+  FreezeTreeAmbiguous(
+      "A subtree becomes frozen while it has two authorities.", "CDir::_freeze_tree"),
+  FreezeTreeTwice(
+      "A rank starts to freeze a subtree that is already freezing or frozen.", "CDir::freeze_tree"),
   HandleCacheExpireContainer(
-      "The container of an expire is not here.", "MDCache::handle_cache_expire"),
+      "The subtree root in a cache expire message is not in the cache.",
+      "MDCache::handle_cache_expire"),
   HandleCacheExpireDirAuth(
-      "The expired dirfrag is not this rank's.", "MDCache::handle_cache_expire"),
+      "A cache expire message names a dirfrag of which this rank is not the authority.",
+      "MDCache::handle_cache_expire"),
   HandleCacheExpireFrozen(
-      "The container that defers an expire is not frozen.", "MDCache::handle_cache_expire"),
+      "A cache expire message must be put off, but its subtree is not frozen.",
+      "MDCache::handle_cache_expire"),
   HandleCacheExpireNotified(
-      "A rank that knows the new owner expires at the old one.", "MDCache::handle_cache_expire"),
+      "A rank that knows the new authority sends a cache expire message to the old one.",
+      "MDCache::handle_cache_expire"),
   HandleCacheExpireReplica(
-      "The sender of an expire is in no replica map.", "MDCache::handle_cache_expire"),
+      "The sender of a cache expire message is not in the dirfrag's replica map.",
+      "MDCache::handle_cache_expire"),
   HandleCacheRejoinAckCaps(
-      "An answer to a rejoin is not about the caps that were sent with it.",
+      "A rejoin acknowledgement lists other caps than the rejoin message did.",
       "MDCache::handle_cache_rejoin_ack"),
   HandleCacheRejoinCaps(
-      "A cap comes with a rejoin on a file that is not this rank's.",
+      "A rejoin message carries a cap on a file of which this rank is not the authority.",
       "MDCache::handle_cache_rejoin_weak"),
   HandleCacheRejoinGather(
-      "A rejoin arrives from a rank that is not waited for.", "MDCache::handle_cache_rejoin"),
+      "A rejoin message arrives from a rank from which none is expected.",
+      "MDCache::handle_cache_rejoin"),
   HandleCacheRejoinState(
-      "A rejoin arrives at a rank that is not in rejoin yet.", "MDCache::handle_cache_rejoin_weak"),
+      "A rejoin message arrives at a rank that has not reached rejoin.",
+      "MDCache::handle_cache_rejoin_weak"),
   HandleDiscoverAmbiguous(
       "A dirfrag to replicate has two authorities.", "MDCache::handle_discover"),
   HandleDiscoverReplyDir(
-      "The dirfrag that the answer hangs on is gone.", "MDCache::handle_discover_reply"),
+      "A discover reply arrives, but its base dirfrag is no longer in the cache.",
+      "MDCache::handle_discover_reply"),
   HandleDiscoverReplyInode(
-      "The inode that the answer hangs on is gone.", "MDCache::handle_discover_reply"),
+      "A discover reply arrives, but its base inode is no longer in the cache.",
+      "MDCache::handle_discover_reply"),
   HandleExportAckDir(
-      "The dirfrag that the acknowledged tree names is not in the cache.",
+      "The importer acknowledges a subtree that is not in the exporter's cache.",
       "Migrator::handle_export_ack"),
   HandleExportAckEntry(
-      "There is no entry that the acknowledged tree belongs to.", "Migrator::handle_export_ack"),
-  HandleExportAckFrozen(
-      "The dirfrag that the acknowledged tree names is not frozen.", "Migrator::handle_export_ack"),
-  HandleExportAckState(
-      "The entry that the acknowledged tree belongs to is in another phase.",
+      "The importer acknowledges a subtree that is not being exported.",
       "Migrator::handle_export_ack"),
-  HandleExportAckTid("The acknowledged tree is of another attempt.", "Migrator::handle_export_ack"),
+  HandleExportAckFrozen(
+      "The importer acknowledges a subtree that is not frozen at the exporter.",
+      "Migrator::handle_export_ack"),
+  HandleExportAckState(
+      "The importer acknowledges a subtree whose export is not in the phase EXPORTING.",
+      "Migrator::handle_export_ack"),
+  HandleExportAckTid(
+      "The importer's acknowledgement belongs to another export attempt.",
+      "Migrator::handle_export_ack"),
   HandleExportCancelDir(
-      "The dirfrag that the cancelled import names is not in the cache.",
-      "Migrator::handle_export_cancel"),
+      "The root of a cancelled import is not in the cache.", "Migrator::handle_export_cancel"),
   HandleExportCancelInode(
-      "The inode that the cancelled import names is not in the cache.",
-      "Migrator::handle_export_cancel"),
+      "The inode of a cancelled import is not in the cache.", "Migrator::handle_export_cancel"),
   HandleExportCancelState(
-      "The entry that the cancelled import belongs to is in another phase.",
+      "A cancel arrives for an import that is past the phase PREPPED.",
       "Migrator::handle_export_cancel"),
-  HandleExportCancelUnknown("There is nothing to cancel.", "Migrator::handle_export_cancel"),
+  HandleExportCancelUnknown(
+      "A cancel arrives for a subtree that is not being imported.",
+      "Migrator::handle_export_cancel"),
   HandleExportCapsAckAuth(
-      "A file whose caps have been handed over is this rank's.",
+      "A rank has become the authority of a file whose caps it handed over.",
       "Migrator::handle_export_caps_ack"),
   HandleExportCapsAuth(
-      "Caps come on a file that is another rank's.", "Migrator::handle_export_caps"),
+      "Caps arrive for a file of which this rank is not the authority.",
+      "Migrator::handle_export_caps"),
   HandleExportCapsInode(
-      "Caps come on a file that is not in the cache.", "Migrator::handle_export_caps"),
-  HandleExportCapsNone("A replica hands over no caps.", "Migrator::handle_export_caps"),
+      "Caps arrive for a file that is not in the cache.", "Migrator::handle_export_caps"),
+  HandleExportCapsNone(
+      "A message that hands over caps contains none.", "Migrator::handle_export_caps"),
   HandleExportDirAuth(
-      "The dirfrag that the tree that arrives names is this rank's.",
+      "A subtree's data arrives at a rank that is already its authority.",
       "Migrator::handle_export_dir"),
   HandleExportDirBound(
-      "A bound that the tree that arrives names is not in the cache.",
+      "A subtree's data arrives, but one of its bounds is not in the cache.",
       "Migrator::handle_export_dir"),
   HandleExportDirDir(
-      "The dirfrag that the tree that arrives names is not in the cache.",
-      "Migrator::handle_export_dir"),
+      "A subtree's data arrives, but its root is not in the cache.", "Migrator::handle_export_dir"),
   HandleExportDirEntry(
-      "There is no entry that the tree that arrives belongs to.", "Migrator::handle_export_dir"),
+      "A subtree's data arrives, but the subtree is not being imported.",
+      "Migrator::handle_export_dir"),
   HandleExportDirFreeze(
-      "The dirfrag that the tree that arrives names is in no freeze.",
+      "A subtree's data arrives, but the importer has not frozen the subtree.",
       "Migrator::handle_export_dir"),
   HandleExportDirPeer(
-      "The tree that arrives is not from the entry's peer.", "Migrator::handle_export_dir"),
-  HandleExportDirState(
-      "The entry that the tree that arrives belongs to is in another phase.",
+      "A subtree's data arrives from a rank other than the import's exporter.",
       "Migrator::handle_export_dir"),
-  HandleExportDirTid("The tree that arrives is of another attempt.", "Migrator::handle_export_dir"),
+  HandleExportDirState(
+      "A subtree's data arrives, but the import is not in the phase PREPPED.",
+      "Migrator::handle_export_dir"),
+  HandleExportDirTid(
+      "A subtree's data belongs to another export attempt than the import.",
+      "Migrator::handle_export_dir"),
   HandleExportDiscoverAckDir(
-      "The dirfrag that the answer to a discover names is not in the cache.",
+      "A discover acknowledgement names a dirfrag that is not in the cache.",
       "Migrator::handle_export_discover_ack"),
   HandleExportDiscoverAckState(
-      "The entry that the answer to a discover belongs to is in another phase.",
+      "A discover acknowledgement arrives, but the export is not in the phase DISCOVERING.",
       "Migrator::handle_export_discover_ack"),
   HandleExportDiscoverEntry(
-      "There is an import of this dirfrag already.", "Migrator::handle_export_discover"),
+      "A discover message arrives for a dirfrag that is already being imported.",
+      "Migrator::handle_export_discover"),
   HandleExportDiscoverPath(
-      "The path of the directory to import leads elsewhere.", "Migrator::handle_export_discover"),
+      "The path of the directory to import no longer leads to that directory.",
+      "Migrator::handle_export_discover"),
   HandleExportFinishDir(
-      "The dirfrag that the finish names is not in the cache.", "Migrator::handle_export_finish"),
+      "A finish message names a dirfrag that is not in the cache.",
+      "Migrator::handle_export_finish"),
   HandleExportFinishEntry(
-      "There is no entry that the finish belongs to.", "Migrator::handle_export_finish"),
-  HandleExportFinishTid("The finish is of another attempt.", "Migrator::handle_export_finish"),
+      "A finish message arrives for a subtree that is not being imported.",
+      "Migrator::handle_export_finish"),
+  HandleExportFinishTid(
+      "A finish message belongs to another export attempt than the import.",
+      "Migrator::handle_export_finish"),
   HandleExportNotifyAckBystander(
-      "An acknowledgement arrives at an aborting import from a rank that was not notified.",
+      "An aborting import gets an acknowledgement from a rank that it did not notify.",
       "Migrator::handle_export_notify_ack"),
   HandleExportNotifyAckDir(
-      "The dirfrag that the answer to a notification names is not in the cache.",
+      "A bystander's acknowledgement names a dirfrag that is not in the cache.",
       "Migrator::handle_export_notify_ack"),
   HandleExportPrepAckDir(
-      "The dirfrag that the answer to a prep names is not in the cache.",
+      "A prep acknowledgement names a dirfrag that is not in the cache.",
       "Migrator::handle_export_prep_ack"),
   HandleExportPrepAckState(
-      "The entry that the answer to a prep belongs to is in another phase.",
+      "A prep acknowledgement arrives, but the export is not in the phase PREPPING.",
       "Migrator::handle_export_prep_ack"),
   HandleExportPrepAckWaiting(
-      "An export waits for bystanders before any is warned.", "Migrator::handle_export_prep_ack"),
+      "An export is waiting for bystanders before it has warned any.",
+      "Migrator::handle_export_prep_ack"),
   HandleExportPrepAuth(
-      "The dirfrag that the prep names is this rank's.", "Migrator::handle_export_prep"),
+      "A prep message names a dirfrag of which the importer is already the authority.",
+      "Migrator::handle_export_prep"),
   HandleExportPrepEntry(
-      "There is no entry that the prep belongs to.", "Migrator::handle_export_prep"),
+      "A prep message arrives for a subtree that is not being imported.",
+      "Migrator::handle_export_prep"),
   HandleExportPrepInode(
-      "The inode that the prep names is not in the cache.", "Migrator::handle_export_prep"),
-  HandleExportPrepPeer("The prep is not from the entry's peer.", "Migrator::handle_export_prep"),
+      "A prep message names an inode that is not in the cache.", "Migrator::handle_export_prep"),
+  HandleExportPrepPeer(
+      "A prep message arrives from a rank other than the import's exporter.",
+      "Migrator::handle_export_prep"),
   HandleExportPrepState(
-      "The entry that the prep belongs to is in another phase.", "Migrator::handle_export_prep"),
+      "A prep message arrives, but the import is not in the phase DISCOVERED.",
+      "Migrator::handle_export_prep"),
   HandleMdsFailureOrStopDir(
-      "The root of an import that loses a rank is gone.", "Migrator::handle_mds_failure_or_stop"),
+      "An import loses its exporter or a bystander, and its root is not in the cache.",
+      "Migrator::handle_mds_failure_or_stop"),
   HandleMdsFailureOrStopInode(
-      "The inode of an import that loses its exporter is gone.",
+      "An import loses its exporter, and its inode is not in the cache.",
       "Migrator::handle_mds_failure_or_stop"),
   HandleMdsMapIncarnation(
-      "A new instance of a rank appears in a later state than a recovery allows.",
+      "An MDS map shows a new incarnation of a rank in a later state than recovery allows.",
       "MDSRankDispatcher::handle_mds_map"),
   HandleMdsMapJoined(
-      "A rank that was not up appears in a later state than a recovery allows.",
+      "An MDS map shows a rank that was down in a later state than recovery allows.",
       "MDSRankDispatcher::handle_mds_map"),
   HandleResolveDir(
-      "The root of an ambiguous import is not in the cache.", "MDCache::handle_resolve"),
-  HandleResolveState("An ambiguous import is in another phase.", "MDCache::handle_resolve"),
+      "A resolve message arrives, but the root of an ambiguous import is not in the cache.",
+      "MDCache::handle_resolve"),
+  HandleResolveState(
+      "A resolve message arrives, but an ambiguous import is not in the phase ACKING.",
+      "MDCache::handle_resolve"),
   HandleSlaveAuthPinAckWaiting(
-      "A request does not wait for the answer that comes.", "Server::handle_slave_auth_pin_ack"),
+      "A reply about auth pins arrives from a rank that the request is not waiting for.",
+      "Server::handle_slave_auth_pin_ack"),
   ImportFinishAuth(
-      "The root of an import that ends is not this rank's.", "Migrator::import_finish"),
-  ImportFinishCap("A cap that came with an import is gone at its end.", "Migrator::import_finish"),
-  ImportFinishEarly("The first of two finishes arrives a second time.", "Migrator::import_finish"),
+      "An import finishes, but the importer does not have the auth bit of its root.",
+      "Migrator::import_finish"),
+  ImportFinishCap(
+      "An import finishes, but a cap that it brought no longer exists.", "Migrator::import_finish"),
+  ImportFinishEarly(
+      "The first of an import's two finish messages arrives twice.", "Migrator::import_finish"),
   ImportFinishState(
-      "An import is finished that has not been acknowledged.", "Migrator::import_finish"),
+      "An import finishes, but is not in the phase ACKING or FINISHING.",
+      "Migrator::import_finish"),
   ImportRemovePinsBound(
-      "A bound of an import is not marked as one.", "Migrator::import_remove_pins"),
+      "A bound of an import does not have the flag IMPORTBOUND.", "Migrator::import_remove_pins"),
   ImportRemovePinsInode(
-      "The inode of a bound of an import is gone.", "Migrator::import_remove_pins"),
+      "The inode of a bound of an import is not in the cache.", "Migrator::import_remove_pins"),
   ImportReverseRoot(
-      "The root of a reversed import is no subtree root.", "Migrator::import_reverse"),
+      "The root of a reversed import is not a subtree root.", "Migrator::import_reverse"),
   ImportReverseUnfreezeAuth(
-      "A reversed import already belongs to this rank.", "Migrator::import_reverse_unfreeze"),
+      "The importer still has the auth bit of a reversed import's root.",
+      "Migrator::import_reverse_unfreeze"),
   IsStaleMessageAddress(
-      "A rank that was laggy asks for the address of a rank that is down.",
+      "A rank that was laggy looks up the address of a rank that is down.",
       "MDSRank::is_stale_message"),
   LoggedImportCapsAuth(
-      "A file whose caps have arrived belongs to another rank by now.",
+      "Caps have arrived for a file, but its authority changed before they were journalled.",
       "Migrator::logged_import_caps"),
   OpenRemoteDirfragInodeAuth(
-      "A dirfrag to ask another rank for hangs on this rank's inode.",
+      "A rank asks another rank for a dirfrag whose inode it owns itself.",
       "MDCache::open_remote_dirfrag"),
   OpenMdsSessionAddress(
-      "A client asks for the address of a rank that is down, to open a session.",
+      "A client that opens a session looks up the address of a rank that is down.",
       "Client::_open_mds_session"),
   OutOfScopeExport(
-      "There is no entry that the end of an export in the journal belongs to.",
+      "The journal entry of an export becomes durable, but the export no longer exists.",
       "Migrator::export_logged_finish"),
   PathTraverseNoEntry(
-      "An inode does not exist where this rank should have it.", "MDCache::path_traverse"),
+      "A path look-up finds no inode in a dirfrag of which this rank is the authority.",
+      "MDCache::path_traverse"),
   RejoinGatherFinishAnswered(
-      "A rank is to answer the rejoins that it has gathered, and has done so already.",
+      "A rank is about to acknowledge rejoin messages that it has already acknowledged.",
       "MDCache::rejoin_gather_finish"),
   RejoinGatherFinishState(
-      "An active rank is to answer the rejoins that it has gathered.",
+      "A rank finishes gathering rejoin messages when it is already active.",
       "MDCache::rejoin_gather_finish"),
   RejoinSendRejoinsExporting(
-      "A rank that sends its rejoins has an export in progress.", "MDCache::rejoin_send_rejoins"),
+      "A rank sends its rejoin messages while it has an export in progress.",
+      "MDCache::rejoin_send_rejoins"),
   RejoinSendRejoinsFirst(
-      "A tree has two authorities when a rank sends its rejoins, and the first, its exporter, gets none.",
+      "A rank sends its rejoin messages, but none to the exporter of a subtree with two authorities.",
       "MDCache::rejoin_send_rejoins"),
   RejoinSendRejoinsImporting(
-      "A rank that sends its rejoins has an import in progress.", "MDCache::rejoin_send_rejoins"),
-  RejoinSendRejoinsSecond(
-      "A tree has two authorities when a rank sends its rejoins, and the second, its importer, gets one.",
+      "A rank sends its rejoin messages while it has an import in progress.",
       "MDCache::rejoin_send_rejoins"),
-  RequestGet("There is no request that an answer belongs to.", "MDCache::request_get"),
+  RejoinSendRejoinsSecond(
+      "A rank sends a rejoin message to the importer of a subtree with two authorities.",
+      "MDCache::rejoin_send_rejoins"),
+  RequestGet(
+      "A reply about auth pins arrives for a request that does not exist.", "MDCache::request_get"),
   ResumeExportDiscoverState(
-      "An import that looks up its inode is past DISCOVERING.", "Migrator::handle_export_discover"),
+      "An import resumes the look-up of its inode after the phase DISCOVERING.",
+      "Migrator::handle_export_discover"),
   ResumeExportPrepDir(
-      "The root of an import that opens its bounds is gone.", "Migrator::handle_export_prep"),
+      "An import has fetched its bounds, but its root is no longer in the cache.",
+      "Migrator::handle_export_prep"),
   ResumeExportPrepState(
-      "An import that opens its bounds is past PREPPING.", "Migrator::handle_export_prep"),
+      "An import has fetched its bounds, but is not in the phase PREPPING.",
+      "Migrator::handle_export_prep"),
   SetDirAuthFreeze(
-      "A dirfrag becomes a subtree root within the freeze of another tree.", "CDir::set_dir_auth"),
+      "A dirfrag becomes a subtree root inside another subtree's freeze.", "CDir::set_dir_auth"),
   SetDirAuthFrozen(
-      "A frozen root's inode would be pinned or unpinned by mistake.", "CDir::set_dir_auth"),
+      "A frozen dirfrag starts or ceases to be a subtree root, which would unbalance its inode's auth pins.",
+      "CDir::set_dir_auth"),
   ShutdownPassMigration(
-      "A rank with nothing left still has a migration.", "MDCache::shutdown_pass"),
+      "A stopping rank with an empty cache still has an export or import in progress.",
+      "MDCache::shutdown_pass"),
   SubmitEntryCapped(
-      "A rank that has asked to be let go writes to its journal.", "MDLog::_submit_entry"),
-  TrySubtreeMergeRoot("A dirfrag to merge is no subtree root.", "MDCache::try_subtree_merge"),
+      "A stopping rank writes to its journal after closing it.", "MDLog::_submit_entry"),
+  TrySubtreeMergeRoot(
+      "A rank tries to merge a dirfrag that is not a subtree root.", "MDCache::try_subtree_merge"),
   UnfreezeTreeAuth(
-      "A tree that thaws at its owner does not name one rank twice.", "CDir::unfreeze_tree"),
-  UnfreezeTreeRoot("A tree that thaws was not frozen here.", "CDir::unfreeze_tree"),
+      "The owner unfreezes a subtree whose authority pair does not name one rank twice.",
+      "CDir::unfreeze_tree"),
+  UnfreezeTreeRoot(
+      "A rank unfreezes a dirfrag that is not the root of a freeze.", "CDir::unfreeze_tree"),
   VerifySubtreeBounds(
-      "The bounds are not those that were named.", "MDCache::verify_subtree_bounds"),
+      "A subtree's bounds in the cache differ from those in the message.",
+      "MDCache::verify_subtree_bounds"),
   RejoinSendRejoinsOwner(
-      "A rank that sends its rejoins does not know the owner of a subtree.",
+      "A rank sends its rejoin messages without knowing the authority of every subtree.",
       "MDCache::rejoin_send_rejoins"),
   HandleCacheRejoinAckGather(
-      "An answer to a rejoin arrives from a rank that is not waited for.",
+      "A rejoin acknowledgement arrives from a rank from which none is expected.",
       "MDCache::handle_cache_rejoin_ack"),
   HandleMdsMapStopping(
-      "A rank finds itself stopping, and was not active in its last map.",
+      "An MDS map marks a rank as stopping, but the rank was not active in its previous map.",
       "MDSRankDispatcher::handle_mds_map"),
   AddUpdateCapId(
-      "A late import message is about another cap than the client has from that rank.",
+      "A late import message names a different cap from the one that the client holds from that rank.",
       "Client::add_update_cap"),
   HandleSnapUpdateAuth(
-      "The news of a snapshot arrives at a rank that has the auth bit of the inode.",
+      "A snapshot announcement arrives at a rank that has the auth bit of the inode.",
       "MDCache::handle_snap_update");
 
   private final String sentence;

@@ -8,43 +8,50 @@ import io.vavr.collection.TreeSet;
 /// TLA+: `ExportKillPoints`, `ImportKillPoints`. Ceph: `mds_kill_export_at`, `mds_kill_import_at`.
 public enum KillPoint {
   ExportLocked(
-      KillPoint.Role.EXPORTER, 1, "It has all locks; nothing is sent.", "dispatch_export_dir"),
+      KillPoint.Role.EXPORTER,
+      1,
+      "The exporter has all its locks, and has sent nothing.",
+      "dispatch_export_dir"),
   ExportDiscoverSent(
       KillPoint.Role.EXPORTER,
       2,
-      "The discover is sent; the freeze has not begun.",
+      "The discover message is sent; the freeze has not begun.",
       "dispatch_export_dir"),
   ExportFreezing(
       KillPoint.Role.EXPORTER,
       3,
-      "The importer has answered; the locks are released.",
+      "The importer has acknowledged the discover; the locks are released.",
       "handle_export_discover_ack"),
   ExportPrepSent(
       KillPoint.Role.EXPORTER,
       4,
-      "The prep is sent; no client has been asked to flush yet.",
+      "The prep message is sent; no client has been asked to flush yet.",
       "export_frozen"),
   ExportPrepAcked(
       KillPoint.Role.EXPORTER,
       5,
-      "The importer is ready; no bystander is warned.",
+      "The importer is ready; no bystander has been warned yet.",
       "handle_export_prep_ack"),
-  ExportWarned(KillPoint.Role.EXPORTER, 6, "The warnings are sent.", "handle_export_prep_ack"),
+  ExportWarned(
+      KillPoint.Role.EXPORTER,
+      6,
+      "The warnings to the bystanders are sent.",
+      "handle_export_prep_ack"),
   ExportExporting(
       KillPoint.Role.EXPORTER,
       7,
-      "All are warned and the journal is flushed; nothing is sent.",
+      "The bystanders are warned and the journal is flushed; the data is not sent.",
       "export_go_synced"),
-  ExportDirSent(KillPoint.Role.EXPORTER, 8, "The tree is sent.", "export_go_synced"),
+  ExportDirSent(KillPoint.Role.EXPORTER, 8, "The subtree's data is sent.", "export_go_synced"),
   ExportAcked(
       KillPoint.Role.EXPORTER,
       9,
-      "The importer has the tree in its journal; nothing is logged.",
+      "The importer has journalled the subtree; EExport is not submitted.",
       "handle_export_ack"),
   ExportLogged(
       KillPoint.Role.EXPORTER,
       10,
-      "EExport is submitted; it may be durable or not.",
+      "EExport is submitted, and may or may not be durable.",
       "handle_export_ack"),
   ExportNotified(
       KillPoint.Role.EXPORTER,
@@ -54,47 +61,57 @@ public enum KillPoint {
   ExportNotifyAcked(
       KillPoint.Role.EXPORTER,
       12,
-      "All have acknowledged; the last finish is not sent.",
+      "All bystanders have acknowledged; the last finish message is not sent.",
       "export_finish"),
   ExportFinishSent(
       KillPoint.Role.EXPORTER,
       13,
-      "The last finish is sent; the export has not ended here.",
+      "The last finish message is sent; the exporter has not cleaned up.",
       "export_finish"),
   ImportDiscovering(
-      KillPoint.Role.IMPORTER, 1, "Before each look-up of the inode.", "handle_export_discover"),
+      KillPoint.Role.IMPORTER,
+      1,
+      "The importer is about to look up the inode, or to retry that.",
+      "handle_export_discover"),
   ImportDiscoverAckSent(
-      KillPoint.Role.IMPORTER, 2, "It has the inode and has answered.", "handle_export_discover"),
+      KillPoint.Role.IMPORTER,
+      2,
+      "The importer has the inode, and has acknowledged the discover.",
+      "handle_export_discover"),
   ImportPrepping(
       KillPoint.Role.IMPORTER,
       3,
-      "Before the content of the prep is processed.",
+      "The prep message has arrived; its replicas are not processed yet.",
       "handle_export_prep"),
   ImportPrepAckSent(
       KillPoint.Role.IMPORTER,
       4,
-      "The prep is answered, whatever the answer is.",
+      "The reply to the prep message is sent, whether success or failure.",
       "handle_export_prep"),
   ImportDirReceived(
       KillPoint.Role.IMPORTER,
       5,
-      "The tree has arrived; it is not processed.",
+      "The subtree's data has arrived, but is not processed yet.",
       "handle_export_dir"),
   ImportLoggingStart(
       KillPoint.Role.IMPORTER,
       6,
-      "The tree is taken; EImportStart is not submitted.",
+      "The subtree's data is in the cache; EImportStart is not submitted.",
       "handle_export_dir"),
   ImportAcking(
       KillPoint.Role.IMPORTER,
       7,
       "EImportStart is durable; the acknowledgement is not sent.",
       "import_logged_start"),
-  ImportAckSent(KillPoint.Role.IMPORTER, 8, "The acknowledgement is sent.", "import_logged_start"),
+  ImportAckSent(
+      KillPoint.Role.IMPORTER,
+      8,
+      "The acknowledgement of the subtree's data is sent.",
+      "import_logged_start"),
   ImportFinishing(
       KillPoint.Role.IMPORTER,
       9,
-      "The importer owns the tree; EImportFinish is not submitted.",
+      "The importer owns the subtree; EImportFinish is not submitted.",
       "import_finish"),
   ImportAborting(
       KillPoint.Role.IMPORTER,

@@ -218,7 +218,7 @@ public final class Enabled {
       case Call.RequestOpen _, Call.RequestClose _, Call.FlushMsgAck _ ->
           new Event.HandleClientSession(r, c);
       case Call.OfSession _, Call.OfCap _, Call.Reconnect _ ->
-          throw new IllegalArgumentException("no client says " + call);
+          throw new IllegalArgumentException("not a message from a client: " + call);
     };
   }
 

@@ -16,12 +16,12 @@ import tern.kernel.cluster.Shape.Sizing;
 record Possible(int ranks, TreeMap<Dir, Dir> parent) {
   /// Checks the number of ranks. The tree is checked separately, by [#requireTree].
   Possible {
-    require(ranks > 0, "there must be a rank, not " + ranks + " of them");
+    require(ranks > 0, "the number of ranks must be at least 1, not " + ranks);
   }
 
   /// Checks that every dirfrag is a descendant of the root.
   void requireTree() {
-    require(parent.containsKey(Dir.ROOT), "there is no " + Dir.ROOT);
+    require(parent.containsKey(Dir.ROOT), "the tree has no root " + Dir.ROOT);
     // Siblings are usually adjacent in name order, so only the first of each run is checked.
     var eldest =
         parent
@@ -43,7 +43,8 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
     }
     // A cycle needs a parent that does not sort before its child, so most trees skip this search.
     if (parent.exists(link -> link._2.compareTo(link._1) >= 0)) {
-      parent.forEach((d, _) -> require(isUnderRoot(d), d + " is in itself"));
+      parent.forEach(
+          (d, _) -> require(isUnderRoot(d), d + " is inside itself: its parents form a cycle"));
     }
   }
 
@@ -59,7 +60,7 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
   void requireOwners(TreeMap<Dir, Rank> owner) {
     require(owner.containsKey(Dir.ROOT), Dir.ROOT + " has no owner");
     owner.forEach((d, r) -> {
-      requireDir(d, "owned");
+      requireDir(d, "given an owner");
       requireRank(r, "the owner of " + d);
     });
   }
@@ -79,14 +80,14 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
   void requireRank(Rank r, String what) {
     require(
         r.isSomebody() && r.number() < ranks,
-        "rank " + r + " is " + what + ", but there are " + ranks);
+        "rank " + r + " is " + what + ", but the ranks are 0 to " + (ranks - 1));
   }
 
   /// Checks that both ranks exist and are different.
   void requireLink(Rank from, Rank to, String what) {
-    requireRank(from, "the one that " + what);
-    requireRank(to, "the one to which another " + what);
-    require(!from.equals(to), "rank " + from + " is both ends of one that " + what);
+    requireRank(from, "the source of " + what);
+    requireRank(to, "the target of " + what);
+    require(!from.equals(to), "rank " + from + " is both source and target of " + what);
   }
 
   /// Checks that exactly the tree's dirfrags have a size, and that no size or limit is negative.
@@ -97,14 +98,14 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
       sizing
           .size()
           .forEach((d, size) -> {
-            requireDir(d, "of some size");
-            require(size >= 0, "the size of " + d + " is " + size);
+            requireDir(d, "given a size");
+            require(size >= 0, "the size of " + d + " must not be negative: " + size);
           });
     }
     sizing
         .resizes()
         .add(sizing.maxSize())
-        .forEach(max -> require(max >= 0, "the size that is too large is " + max));
+        .forEach(max -> require(max >= 0, "the size limit must not be negative: " + max));
   }
 
   private static void require(boolean possible, String message) {

@@ -49,39 +49,39 @@ public record Shape(
     possible.requireTree();
     possible.requireOwners(owner);
     holds.forEach((r, dirs) -> {
-      possible.requireRank(r, "one that holds replicas");
+      possible.requireRank(r, "given replicas");
       possible.requireDirs(dirs, "held by rank " + r);
     });
     exports.forEach(wish -> {
       possible.requireDir(wish.dir(), "to be exported");
-      possible.requireLink(wish.from(), wish.to(), "exports " + wish.dir());
+      possible.requireLink(wish.from(), wish.to(), "an export of " + wish.dir());
     });
-    possible.requireDirs(caps, "one in which a client holds a cap");
+    possible.requireDirs(caps, "listed for a client's cap");
     clients.forEach((client, has) -> {
-      possible.requireDirs(has.caps(), "one in which " + client.name() + " holds a cap");
-      possible.requireRanks(has.ranks(), "one that " + client.name() + " has a session with");
+      possible.requireDirs(has.caps(), "listed for a cap of " + client.name());
+      possible.requireRanks(has.ranks(), "given a session with " + client.name());
       has.elsewhere()
           .forEach((r, dirs) -> {
-            possible.requireRank(r, "one that " + client.name() + " has a cap from");
-            possible.requireDirs(
-                dirs, "one in which " + client.name() + " has a cap from rank " + r);
+            possible.requireRank(r, "the issuer of a cap of " + client.name());
+            possible.requireDirs(dirs, "listed for a cap of " + client.name() + " from rank " + r);
           });
     });
-    untargeted.forEach(
-        link -> possible.requireLink(link.from(), link.to(), "has no export target at first"));
-    possible.requireDirs(uncommitted, "one that is not committed");
+    untargeted.forEach(link -> possible.requireLink(link.from(), link.to(), "an untargeted pair"));
+    possible.requireDirs(uncommitted, "listed as uncommitted");
     requests.forEach(request -> {
-      possible.requireRank(request.at(), "one that has a request");
-      possible.requireDir(request.dir(), "one that a request works in");
-      possible.requireDir(request.want(), "one that a request wants");
+      possible.requireRank(request.at(), "given a request");
+      possible.requireDir(request.dir(), "used by a request");
+      possible.requireDir(request.want(), "wanted by a request");
     });
     settings
         .exportPins()
         .forEach((d, r) -> {
           possible.requireDir(d, "pinned to a rank");
-          possible.requireRank(r, "the one that " + d + " is pinned to");
+          possible.requireRank(r, "the export pin of " + d);
         });
-    settings.unanswered().forEach(d -> possible.requireDir(d, "one with an unanswered revocation"));
+    settings
+        .unanswered()
+        .forEach(d -> possible.requireDir(d, "listed for an unanswered revocation"));
     possible.requireSizes(sizing);
   }
 

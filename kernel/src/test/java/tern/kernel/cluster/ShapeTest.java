@@ -65,37 +65,40 @@ final class ShapeTest {
 
   @Test
   void aTreeWithoutARootIsRefused() {
-    refusedTree("there is no /", TreeMap.empty());
-    refusedTree("there is no /", TREE.remove(Dir.ROOT));
+    refusedTree("the tree has no root /", TreeMap.empty());
+    refusedTree("the tree has no root /", TREE.remove(Dir.ROOT));
   }
 
   @Test
   void aDirectoryInItselfIsRefused() {
-    refusedTree("/a is in itself", TREE.put(A, B));
-    refusedTree("/a is in itself", TREE.put(A, A));
+    refusedTree("/a is inside itself: its parents form a cycle", TREE.put(A, B));
+    refusedTree("/a is inside itself: its parents form a cycle", TREE.put(A, A));
   }
 
   @Test
   void thereIsARank() {
-    refused("there must be a rank, not 0 of them", _ -> shape(0, TREE, OWNER));
-    refused("there must be a rank, not -1 of them", _ -> shape(-1, TREE, OWNER));
+    refused("the number of ranks must be at least 1, not 0", _ -> shape(0, TREE, OWNER));
+    refused("the number of ranks must be at least 1, not -1", _ -> shape(-1, TREE, OWNER));
   }
 
   @Test
   void anOwnerIsARank() {
     refused("/ has no owner", _ -> shape(2, TREE, TreeMap.empty()));
-    refused("rank 7 is the owner of /a, but there are 2", _ -> shape(2, TREE, OWNER.put(A, R7)));
     refused(
-        "rank -1 is the owner of /a, but there are 2",
+        "rank 7 is the owner of /a, but the ranks are 0 to 1",
+        _ -> shape(2, TREE, OWNER.put(A, R7)));
+    refused(
+        "rank -1 is the owner of /a, but the ranks are 0 to 1",
         _ -> shape(2, TREE, OWNER.put(A, Rank.NONE)));
     refused(
-        "/x is owned, but there is no such directory", _ -> shape(2, TREE, OWNER.put(NOWHERE, R1)));
+        "/x is given an owner, but there is no such directory",
+        _ -> shape(2, TREE, OWNER.put(NOWHERE, R1)));
   }
 
   @Test
   void replicasAreOfSomethingAndAtARank() {
     refused(
-        "rank 7 is one that holds replicas, but there are 2",
+        "rank 7 is given replicas, but the ranks are 0 to 1",
         shape -> shape.withHolds(TreeMap.of(R7, TreeSet.of(A))));
     refused(
         "/x is held by rank 1, but there is no such directory",
@@ -105,53 +108,56 @@ final class ShapeTest {
   @Test
   void anExportGoesFromARankToAnother() {
     refused("/x is to be exported, but there is no such directory", wishing(wish(R0, NOWHERE, R1)));
-    refused("rank 7 is the one that exports /a, but there are 2", wishing(wish(R7, A, R1)));
     refused(
-        "rank 7 is the one to which another exports /a, but there are 2", wishing(wish(R0, A, R7)));
-    refused("rank 1 is both ends of one that exports /a", wishing(wish(R1, A, R1)));
+        "rank 7 is the source of an export of /a, but the ranks are 0 to 1",
+        wishing(wish(R7, A, R1)));
+    refused(
+        "rank 7 is the target of an export of /a, but the ranks are 0 to 1",
+        wishing(wish(R0, A, R7)));
+    refused("rank 1 is both source and target of an export of /a", wishing(wish(R1, A, R1)));
   }
 
   @Test
   void aClientIsOfWhatIsThere() {
     refused(
-        "/x is one in which c1 holds a cap, but there is no such directory",
+        "/x is listed for a cap of c1, but there is no such directory",
         client(TreeSet.of(NOWHERE), TreeSet.empty(), TreeMap.empty()));
     refused(
-        "rank 7 is one that c1 has a session with, but there are 2",
+        "rank 7 is given a session with c1, but the ranks are 0 to 1",
         client(TreeSet.empty(), TreeSet.of(R7), TreeMap.empty()));
     refused(
-        "rank 7 is one that c1 has a cap from, but there are 2",
+        "rank 7 is the issuer of a cap of c1, but the ranks are 0 to 1",
         client(TreeSet.empty(), TreeSet.empty(), TreeMap.of(R7, TreeSet.of(A))));
     refused(
-        "/x is one in which c1 has a cap from rank 1, but there is no such directory",
+        "/x is listed for a cap of c1 from rank 1, but there is no such directory",
         client(TreeSet.empty(), TreeSet.empty(), TreeMap.of(R1, TreeSet.of(NOWHERE))));
     refused(
-        "/x is one in which a client holds a cap, but there is no such directory",
+        "/x is listed for a client's cap, but there is no such directory",
         shape -> shape.withCaps(TreeSet.of(NOWHERE)));
   }
 
   @Test
   void whatElseIsNamedIsThere() {
     refused(
-        "rank 7 is the one that has no export target at first, but there are 2",
+        "rank 7 is the source of an untargeted pair, but the ranks are 0 to 1",
         shape -> shape.withUntargeted(TreeSet.of(new Link(R7, R1))));
     refused(
-        "/x is one that is not committed, but there is no such directory",
+        "/x is listed as uncommitted, but there is no such directory",
         shape -> shape.withUncommitted(TreeSet.of(NOWHERE)));
     refused(
-        "rank 7 is one that has a request, but there are 2",
+        "rank 7 is given a request, but the ranks are 0 to 1",
         shape -> shape.withRequests(TreeSet.of(new Request(R7, A, B))));
     refused(
-        "/x is one that a request works in, but there is no such directory",
+        "/x is used by a request, but there is no such directory",
         shape -> shape.withRequests(TreeSet.of(new Request(R1, NOWHERE, B))));
     refused(
-        "/x is one that a request wants, but there is no such directory",
+        "/x is wanted by a request, but there is no such directory",
         shape -> shape.withRequests(TreeSet.of(new Request(R1, A, NOWHERE))));
     refused(
         "/x is pinned to a rank, but there is no such directory",
         shape -> shape.withSettings(Settings.NONE.withExportPins(TreeMap.of(NOWHERE, R1))));
     refused(
-        "rank 7 is the one that /a is pinned to, but there are 2",
+        "rank 7 is the export pin of /a, but the ranks are 0 to 1",
         shape -> shape.withSettings(Settings.NONE.withExportPins(TreeMap.of(A, R7))));
   }
 
@@ -160,16 +166,17 @@ final class ShapeTest {
     TreeMap<Dir, Integer> sizes = TREE.mapValues(_ -> 0);
     TreeSet<Integer> others = TreeSet.of(0);
     refused(
-        "the size of /a is -1", shape -> shape.withSizing(new Sizing(sizes.put(A, -1), 1, others)));
+        "the size of /a must not be negative: -1",
+        shape -> shape.withSizing(new Sizing(sizes.put(A, -1), 1, others)));
     refused("/a has no size", shape -> shape.withSizing(new Sizing(sizes.remove(A), 1, others)));
     refused(
-        "/x is of some size, but there is no such directory",
+        "/x is given a size, but there is no such directory",
         shape -> shape.withSizing(new Sizing(sizes.put(NOWHERE, 1), 1, others)));
     refused(
-        "the size that is too large is -1",
+        "the size limit must not be negative: -1",
         shape -> shape.withSizing(new Sizing(sizes, -1, others)));
     refused(
-        "the size that is too large is -2",
+        "the size limit must not be negative: -2",
         shape -> shape.withSizing(new Sizing(sizes, 1, others.add(-2))));
   }
 }
