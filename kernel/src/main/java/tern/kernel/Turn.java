@@ -94,7 +94,7 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
   /// Handles the first message from a client, if the rank's state allows it. TLA+: `ReceiveCall`.
   public Transition hear(Event.Hearing e, Input input, Ear ear) {
     return idle()
-        .when("State(mds[r]) \\in states", m -> hears(e, m))
+        .when("State(mds[r]) \\in states", m -> mayReceive(e, m))
         .when(
             "Head(calls[c][r].up).type \\in types",
             _ -> input instanceof Input.Said(var call) && isFor(e, call))
@@ -117,7 +117,7 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
 
   /// Whether the rank's state allows it to handle this event. A recovering rank handles only
   /// reconnects and their time-outs.
-  private static boolean hears(Event.Hearing e, Mds m) {
+  private static boolean mayReceive(Event.Hearing e, Mds m) {
     return switch (e) {
       case Event.HandleClientSession _, Event.HandleAccept _, Event.HandleCapRelease _ ->
           m.map().isActiveOrStopping(m.rank());

@@ -206,7 +206,7 @@ public record ClientState(
 
   /// Returns a copy in which the sequence numbers of all caps from a rank are reset to 0. TLA+:
   /// `ClientReconnect`.
-  ClientState anew(Rank r) {
+  ClientState withCapsReset(Rank r) {
     return capIds(r).foldLeft(this, (k, cap) -> k.put(cap._1, r, new Held(cap._2, 0, 0)));
   }
 
@@ -221,7 +221,7 @@ public record ClientState(
 
   /// Returns a copy that records that a new incarnation of a rank has asked the client to
   /// reconnect.
-  ClientState called(Rank r, int instance) {
+  ClientState withIncarnation(Rank r, int instance) {
     return withInstances(instances.put(r, instance)).withPushesOf(r, 0);
   }
 
@@ -236,7 +236,7 @@ public record ClientState(
 
   /// Whether a cap has moved to an incarnation that has not yet asked this client to reconnect.
   /// TLA+: `Awaits`.
-  boolean isToCall(Cap.Peer peer) {
+  boolean isUnknownIncarnation(Cap.Peer peer) {
     return peer.instance() > instances.getOrElse(peer.rank(), 1);
   }
 

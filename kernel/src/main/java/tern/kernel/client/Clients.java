@@ -52,7 +52,7 @@ public final class Clients {
   private static Reaction clientHandleSession(ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.OfSession said
         ? take(k, x -> !x.gone(), () -> handleSession(k, r, said))
-        : NOTHING_SAID;
+        : NO_MESSAGE;
   }
 
   /// Handles a rank's message that a cap has moved to or from another rank. TLA+:
@@ -60,7 +60,7 @@ public final class Clients {
   private static Reaction clientHandleCaps(
       Rules rules, ClientState k, Rank r, @Nullable Call call, TreeSet<Rank> down) {
     if (!(call instanceof Call.OfCap said)) {
-      return NOTHING_SAID;
+      return NO_MESSAGE;
     }
     return awaits(rules, k, said)
         ? new Reaction.Disabled("~Awaits(k, message)")
@@ -74,20 +74,20 @@ public final class Clients {
     return rules.repairs(Repair.AwaitInstance)
         && call instanceof Call.CapExport(_, _, _, var peer)
         && peer.capId() != 0
-        && k.isToCall(peer);
+        && k.isUnknownIncarnation(peer);
   }
 
   /// Reconnects to a new incarnation of a rank. TLA+: `ClientReconnect`. Ceph:
   /// `Client::send_reconnect`.
   private static Reaction clientReconnect(ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.Reconnect(var instance)
-        ? take(k, x -> !x.gone(), () -> reconnect(k.called(r, instance), r))
-        : NOTHING_SAID;
+        ? take(k, x -> !x.gone(), () -> reconnect(k.withIncarnation(r, instance), r))
+        : NO_MESSAGE;
   }
 
   /// Drops a message to a client that has disappeared. TLA+: `DropCall`.
   private static Reaction dropCall(ClientState k, @Nullable Call call) {
-    return call == null ? NOTHING_SAID : take(k, ClientState::gone, () -> taken(k));
+    return call == null ? NO_MESSAGE : take(k, ClientState::gone, () -> taken(k));
   }
 
   /// Opens a session on the client's own initiative. This is enabled only in models in which an
@@ -151,12 +151,12 @@ public final class Clients {
   private static Reaction resetSession(ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.FlushMsg
         ? take(k, x -> !x.gone(), () -> say(k, r, new Call.Accept()))
-        : NOTHING_SAID;
+        : NO_MESSAGE;
   }
 
   private static final Reaction UNMOUNTING = new Reaction.Disabled("~IsUnmounting(clients[c])");
 
-  private static final Reaction NOTHING_SAID =
+  private static final Reaction NO_MESSAGE =
       new Reaction.Disabled("Head(calls[c][r].down).type \\in types");
 
   /// The part of a client's step that runs once its guards hold.
@@ -194,7 +194,7 @@ public final class Clients {
 
   private static Reaction reconnect(ClientState k, Rank r) {
     if (k.sessions().containsKey(r)) {
-      return say(k.anew(r), r, new Call.ClientReconnect(k.capIds(r)));
+      return say(k.withCapsReset(r), r, new Call.ClientReconnect(k.capIds(r)));
     }
     return k.blacklisted() ? taken(k) : say(k, r, new Call.Silence());
   }

@@ -32,13 +32,13 @@ public final class Calls {
     }
 
     /// Whether a new incarnation's request to reconnect is still in flight to the client.
-    boolean isCalled() {
+    boolean hasPendingReconnect() {
       return down.exists(Call.Reconnect.class::isInstance);
     }
 
     /// Returns a copy with one more message from the rank. A request to reconnect discards the
     /// client's messages to the previous incarnation.
-    Line told(Call call) {
+    Line withRankMessage(Call call) {
       return new Line(call instanceof Call.Reconnect ? Vector.empty() : up, down.append(call));
     }
 
@@ -50,11 +50,11 @@ public final class Calls {
 
   /// Returns an empty connection for each pair of a client and a rank. TLA+: `Silent`.
   static TreeMap<Client, TreeMap<Rank, Line>> silent(Shape shape) {
-    var silence = silence(shape.allRanks().toVector());
-    return shape.clients().mapValues(_ -> silence);
+    var lines = emptyLines(shape.allRanks().toVector());
+    return shape.clients().mapValues(_ -> lines);
   }
 
-  private static TreeMap<Rank, Line> silence(Seq<Rank> ranks) {
+  private static TreeMap<Rank, Line> emptyLines(Seq<Rank> ranks) {
     return ranks.foldLeft(TreeMap.empty(), (lines, r) -> lines.put(r, Line.SILENT));
   }
 
@@ -91,16 +91,16 @@ public final class Calls {
         calls,
         (all, say) -> {
           var line = line(all, c, say.to());
-          return line.isCalled()
+          return line.hasPendingReconnect()
               ? all
               : put(all, c, say.to(), new Line(line.up().append(say.call()), line.down()));
         });
   }
 
   /// Returns the connections without any message to or from a client.
-  static TreeMap<Client, TreeMap<Rank, Line>> hangUp(
+  static TreeMap<Client, TreeMap<Rank, Line>> disconnect(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Client c) {
-    return calls.put(c, silence(calls.get(c).get().keySet().toVector()));
+    return calls.put(c, emptyLines(calls.get(c).get().keySet().toVector()));
   }
 
   /// Returns the connections after the effects of a step of rank `r`. TLA+: `Say`, `LoseCalls`.
@@ -110,14 +110,16 @@ public final class Calls {
         calls,
         (all, effect) ->
             switch (effect) {
-              case Effect.Say(var to, var call) -> put(all, to, r, line(all, to, r).told(call));
+              case Effect.Say(var to, var call) ->
+                  put(all, to, r, line(all, to, r).withRankMessage(call));
               case Effect.LoseMail _ ->
-                  all.map((c, lines) -> Tuple.of(c, lines.put(r, deaf(lines.get(r).get()))));
+                  all.map((c, lines) ->
+                      Tuple.of(c, lines.put(r, withoutClientMessages(lines.get(r).get()))));
               case Effect.Send _, Effect.Ask _ -> all;
             });
   }
 
-  private static Line deaf(Line line) {
+  private static Line withoutClientMessages(Line line) {
     return new Line(Vector.empty(), line.down());
   }
 }

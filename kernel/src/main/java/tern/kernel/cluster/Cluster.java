@@ -214,12 +214,12 @@ public record Cluster(
         mapsAfter(event, effects),
         asked(r, effects),
         clients,
-        Calls.post(heard(event), r, effects),
+        Calls.post(withoutClientMessage(event), r, effects),
         budget.after(spentBy(event)));
   }
 
   /// Returns the connections without the client's message that the event has consumed, if any.
-  private TreeMap<Client, TreeMap<Rank, Calls.Line>> heard(Event.AtRank event) {
+  private TreeMap<Client, TreeMap<Rank, Calls.Line>> withoutClientMessage(Event.AtRank event) {
     return event instanceof Event.Hearing hearing && !clients.get(hearing.c()).get().gone()
         ? Calls.takeUp(calls, hearing.c(), hearing.r())
         : calls;
@@ -233,14 +233,14 @@ public record Cluster(
     var down = call instanceof Call.CapExport ? monitor.map().down() : TreeSet.<Rank>empty();
     return switch (Clients.step(model.rules(), k, event, call, down)) {
       case Reaction.Disabled(var guard) -> new Outcome.Disabled(guard);
-      case Reaction.Died(var next) -> client(event, next, listened(event));
-      case Reaction.Gone(var next) -> client(event, next, Calls.hangUp(calls, c));
+      case Reaction.Died(var next) -> client(event, next, withoutRankMessage(event));
+      case Reaction.Gone(var next) -> client(event, next, Calls.disconnect(calls, c));
       case Reaction.Taken(var next, var said) ->
-          client(event, next, Calls.say(listened(event), c, said));
+          client(event, next, Calls.say(withoutRankMessage(event), c, said));
     };
   }
 
-  private TreeMap<Client, TreeMap<Rank, Calls.Line>> listened(Event.AtClient event) {
+  private TreeMap<Client, TreeMap<Rank, Calls.Line>> withoutRankMessage(Event.AtClient event) {
     return event instanceof Event.Listening at ? Calls.takeDown(calls, at.c(), at.r()) : calls;
   }
 

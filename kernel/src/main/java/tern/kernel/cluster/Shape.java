@@ -45,44 +45,44 @@ public record Shape(
 
   /// Validates the shape, and throws an [IllegalArgumentException] if it is inconsistent.
   public Shape {
-    var possible = new Possible(ranks, parent);
-    possible.requireTree();
-    possible.requireOwners(owner);
+    var validator = new ShapeValidator(ranks, parent);
+    validator.requireTree();
+    validator.requireOwners(owner);
     holds.forEach((r, dirs) -> {
-      possible.requireRank(r, "given replicas");
-      possible.requireDirs(dirs, "held by rank " + r);
+      validator.requireRank(r, "given replicas");
+      validator.requireDirs(dirs, "held by rank " + r);
     });
     exports.forEach(wish -> {
-      possible.requireDir(wish.dir(), "to be exported");
-      possible.requireLink(wish.from(), wish.to(), "an export of " + wish.dir());
+      validator.requireDir(wish.dir(), "to be exported");
+      validator.requireLink(wish.from(), wish.to(), "an export of " + wish.dir());
     });
-    possible.requireDirs(caps, "listed for a client's cap");
+    validator.requireDirs(caps, "listed for a client's cap");
     clients.forEach((client, has) -> {
-      possible.requireDirs(has.caps(), "listed for a cap of " + client.name());
-      possible.requireRanks(has.ranks(), "given a session with " + client.name());
+      validator.requireDirs(has.caps(), "listed for a cap of " + client.name());
+      validator.requireRanks(has.ranks(), "given a session with " + client.name());
       has.elsewhere()
           .forEach((r, dirs) -> {
-            possible.requireRank(r, "the issuer of a cap of " + client.name());
-            possible.requireDirs(dirs, "listed for a cap of " + client.name() + " from rank " + r);
+            validator.requireRank(r, "the issuer of a cap of " + client.name());
+            validator.requireDirs(dirs, "listed for a cap of " + client.name() + " from rank " + r);
           });
     });
-    untargeted.forEach(link -> possible.requireLink(link.from(), link.to(), "an untargeted pair"));
-    possible.requireDirs(uncommitted, "listed as uncommitted");
+    untargeted.forEach(link -> validator.requireLink(link.from(), link.to(), "an untargeted pair"));
+    validator.requireDirs(uncommitted, "listed as uncommitted");
     requests.forEach(request -> {
-      possible.requireRank(request.at(), "given a request");
-      possible.requireDir(request.dir(), "used by a request");
-      possible.requireDir(request.want(), "wanted by a request");
+      validator.requireRank(request.at(), "given a request");
+      validator.requireDir(request.dir(), "used by a request");
+      validator.requireDir(request.want(), "wanted by a request");
     });
     settings
         .exportPins()
         .forEach((d, r) -> {
-          possible.requireDir(d, "pinned to a rank");
-          possible.requireRank(r, "the export pin of " + d);
+          validator.requireDir(d, "pinned to a rank");
+          validator.requireRank(r, "the export pin of " + d);
         });
     settings
         .unanswered()
-        .forEach(d -> possible.requireDir(d, "listed for an unanswered revocation"));
-    possible.requireSizes(sizing);
+        .forEach(d -> validator.requireDir(d, "listed for an unanswered revocation"));
+    validator.requireSizes(sizing);
   }
 
   /// The sizes that decide whether an export is split or throttled. TLA+: `sizing`.

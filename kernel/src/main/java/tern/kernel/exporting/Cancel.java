@@ -77,16 +77,16 @@ public final class Cancel {
   }
 
   private static Step end(Step reverted, Dir d, Export e, boolean notifyPeer) {
-    var told = notifyPeer ? tell(reverted, d, e) : reverted;
-    return unlock(over(eraseExporting(told, d), d), d, e);
+    var told = notifyPeer ? sendCancel(reverted, d, e) : reverted;
+    return unlock(afterEnd(eraseExporting(told, d), d), d, e);
   }
 
   /// Completes a cancellation that involves bystanders. The export ends now if no acknowledgement
   /// is outstanding.
   private static Step await(Step reverted, Dir d, Export.Notified e, boolean notifyPeer) {
-    var told = notifyPeer ? tell(reverted, d, e) : reverted;
-    var over = e.notifyAckWaiting().isEmpty() ? over(eraseExporting(told, d), d) : told;
-    return unlock(over, d, e);
+    var told = notifyPeer ? sendCancel(reverted, d, e) : reverted;
+    var ended = e.notifyAckWaiting().isEmpty() ? afterEnd(eraseExporting(told, d), d) : told;
+    return unlock(ended, d, e);
   }
 
   /// Kills the export's request or drops its auth pins, and then starts queued exports. TLA+:
@@ -99,7 +99,7 @@ public final class Cancel {
     return unlocked.then(Queueing::maybeDoQueuedExport);
   }
 
-  private static Step tell(Step t, Dir d, Export e) {
+  private static Step sendCancel(Step t, Dir d, Export e) {
     return t.mds().map().serves(e.peer())
         ? t.send(e.peer(), new Message.MExportDirCancel(d, e.tid()))
         : t;
@@ -117,10 +117,10 @@ public final class Cancel {
   /// Removes a cancelled export, and drops its auth pin on the subtree root. TLA+:
   /// `ExportCancelFinish`. Ceph: `Migrator::export_cancel_finish`.
   private static Step exportCancelFinish(Step t, Dir d) {
-    return over(authUnpinOn(eraseExporting(t, d), d), d);
+    return afterEnd(authUnpinOn(eraseExporting(t, d), d), d);
   }
 
-  private static Step over(Step erased, Dir d) {
+  private static Step afterEnd(Step erased, Dir d) {
     return Queueing.countEnd(maybeSendPendingResolves(erased), d, false);
   }
 

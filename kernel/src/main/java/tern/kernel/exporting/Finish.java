@@ -46,7 +46,7 @@ public final class Finish {
   private static Step loggedFinish(Step t, Export.Notified e, Entry.EExport entry) {
     var m = t.mds();
     var d = entry.dir();
-    var news =
+    var notification =
         new Message.MExportDirNotify(
             d,
             e.tid(),
@@ -57,7 +57,7 @@ public final class Finish {
     var notifying =
         new Export.Notifying(e.peer(), e.tid(), e.pins(), e.notifyAckWaiting(), imported(e));
     var told =
-        t.sendAll(e.notifyAckWaiting(), news)
+        t.sendAll(e.notifyAckWaiting(), notification)
             .with(x -> x.withExport(d, notifying))
             .replay(entry)
             .killAt(KillPoint.ExportNotified);
@@ -101,13 +101,13 @@ public final class Finish {
   }
 
   private static Step notified(Step t, Dir d, Export.Notifying e) {
-    var heard = t.with(m -> m.withExport(d, e));
-    return e.notifyAckWaiting().isEmpty() ? exportFinish(heard, d) : heard;
+    var updated = t.with(m -> m.withExport(d, e));
+    return e.notifyAckWaiting().isEmpty() ? exportFinish(updated, d) : updated;
   }
 
   private static Step cancelled(Step t, Dir d, Export.Cancelling e) {
-    var heard = t.with(m -> m.withExport(d, e));
-    return e.notifyAckWaiting().isEmpty() ? Cancel.cancelHeard(heard, d) : heard;
+    var updated = t.with(m -> m.withExport(d, e));
+    return e.notifyAckWaiting().isEmpty() ? Cancel.cancelHeard(updated, d) : updated;
   }
 
   /// Ends an export: sends the importer the last finish message, turns the subtree into replicas,

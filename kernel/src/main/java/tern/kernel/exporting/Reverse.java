@@ -53,9 +53,9 @@ final class Reverse {
       return t;
     }
     var me = t.mds().rank();
-    var news =
+    var notification =
         new Message.MExportDirNotify(
             d, e.tid(), true, new DirAuth(me, e.peer()), DirAuth.sole(me), bounds);
-    return authPinOn(t, d).sendAll(e.notifyAckWaiting(), news);
+    return authPinOn(t, d).sendAll(e.notifyAckWaiting(), notification);
   }
 }

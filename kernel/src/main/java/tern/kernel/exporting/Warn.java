@@ -55,7 +55,7 @@ public final class Warn {
             .filter(q -> !skipsDown || m.map().isActiveOrStopping(q));
     var flushing = e.warningAckWaiting();
     boolean clean = flushing.remove(Rank.NONE).isEmpty() && e.notifyAckWaiting().isEmpty();
-    var news =
+    var notification =
         new Message.MExportDirNotify(
             d,
             e.tid(),
@@ -66,7 +66,7 @@ public final class Warn {
     var warning = new Export.Warning(e.peer(), e.tid(), e.pins(), flushing.addAll(others), others);
     return goWhenWarned(
         t.check(clean, Assertion.HandleExportPrepAckWaiting)
-            .sendAll(others, news)
+            .sendAll(others, notification)
             .with(x -> x.withExport(d, warning))
             .killAt(KillPoint.ExportWarned),
         d);

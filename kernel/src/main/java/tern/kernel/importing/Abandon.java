@@ -108,11 +108,11 @@ public final class Abandon {
   static Step importRemovePins(Step t, Dir d, Import.Named e, TreeSet<Dir> bounds) {
     boolean strict = !(e instanceof Import.Prepping);
     return t.with(m -> m.withDirfrag(d, f -> f.unflag(Flag.IMPORTING)))
-        .foldDown(e.bounds(), Abandon::loosen)
+        .foldDown(e.bounds(), Abandon::unpinBoundInode)
         .foldDown(bounds, (x, b) -> dropBound(x, b, strict));
   }
 
-  private static Step loosen(Step t, Dir b) {
+  private static Step unpinBoundInode(Step t, Dir b) {
     return t.check(t.mds().inodes().containsKey(b), Assertion.ImportRemovePinsInode)
         .with(m -> m.unpin(b, Pin.STICKY));
   }

@@ -82,10 +82,10 @@ public final class Abort {
   private static Step importNotifyAbort(Step t, Dir d, Import.Aborting e, TreeSet<Dir> bounds) {
     var m = t.mds();
     var told = e.withBystanders(e.bystanders().filter(m.map()::serves));
-    var news =
+    var notification =
         new Message.MExportDirNotify(
             d, e.tid(), true, new DirAuth(e.peer(), m.rank()), DirAuth.sole(e.peer()), bounds);
-    var notified = endUnlessAwaited(t.sendAll(told.bystanders(), news), d, told);
+    var notified = endUnlessAwaited(t.sendAll(told.bystanders(), notification), d, told);
     return told.bystanders().isEmpty() ? notified : notified.killAt(KillPoint.ImportAborting);
   }
 

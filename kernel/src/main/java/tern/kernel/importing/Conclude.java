@@ -92,21 +92,21 @@ public final class Conclude {
     return t.then(x -> {
       var bounds = bounds(x.tree(), x.mds(), d);
       var rank = x.mds().rank();
-      var news =
+      var notification =
           new Message.MExportDirNotify(
               d, e.tid(), false, new DirAuth(e.peer(), rank), DirAuth.sole(rank), bounds);
-      var told = notify ? x.sendAll(e.bystanders(), news) : x;
+      var told = notify ? x.sendAll(e.bystanders(), notification) : x;
       var logged =
           Abandon.erase(Abandon.importRemovePins(told, d, e, bounds), d)
               .submit(new Entry.EImportFinish(d, bounds, true));
       var merged = trySubtreeMerge(unfreezeTree(Trimming.processDelayedExpire(logged, d), d), d);
       return maybeSendPendingResolves(Caps.unpin(merged, e.peerExports()))
-          .then(y -> isVain(y, d) ? EmptyImport.exportEmptyImport(y, d) : y);
+          .then(y -> isEmptyImport(y, d) ? EmptyImport.exportEmptyImport(y, d) : y);
     });
   }
 
   /// Whether the imported subtree is empty and another rank owns its inode.
-  private static boolean isVain(Step t, Dir d) {
+  private static boolean isEmptyImport(Step t, Dir d) {
     return t.mds().dirfrag(d).isEmpty() && !Authority.isInodeAuth(t.tree(), t.mds(), d);
   }
 

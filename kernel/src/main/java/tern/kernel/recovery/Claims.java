@@ -27,20 +27,21 @@ public final class Claims {
     if (!m.state().isAtLeast(State.RESOLVE)) {
       return t;
     }
-    var judged = m.map().isActiveOrStopping(m.rank()) ? judge(t, from, message) : t;
-    return judged
+    var settled = m.map().isActiveOrStopping(m.rank()) ? settleImports(t, from, message) : t;
+    return settled
         .foldDown(TreeSet.ofAll(message.subtrees().keySet()), (x, d) -> note(x, d, from, message))
-        .with(x -> x.withRecovery(heard(x.recovery(), from, message)))
+        .with(x -> x.withRecovery(withResolve(x.recovery(), from, message)))
         .then(Disambiguate::maybeResolveFinish);
   }
 
   /// Finishes or reverses each ambiguous import from the sender of a resolve message.
-  private static Step judge(Step t, Rank from, Message.MMDSResolve message) {
+  private static Step settleImports(Step t, Rank from, Message.MMDSResolve message) {
     return t.foldDown(
-        TreeSet.ofAll(t.mds().ambiguousImports().keySet()), (x, d) -> judge(x, d, from, message));
+        TreeSet.ofAll(t.mds().ambiguousImports().keySet()),
+        (x, d) -> settleImport(x, d, from, message));
   }
 
-  private static Step judge(Step t, Dir d, Rank from, Message.MMDSResolve message) {
+  private static Step settleImport(Step t, Dir d, Rank from, Message.MMDSResolve message) {
     if (!t.mds().imports().get(d).exists(e -> e.peer().equals(from))) {
       return t;
     }
@@ -87,7 +88,7 @@ public final class Claims {
     return trySubtreeMerge(adjustBoundedSubtreeAuth(t, d, have, DirAuth.sole(owner)), d);
   }
 
-  private static Recovery heard(Recovery recovery, Rank from, Message.MMDSResolve message) {
+  private static Recovery withResolve(Recovery recovery, Rank from, Message.MMDSResolve message) {
     var others = recovery.otherAmbiguousImports();
     var noted =
         message.ambiguousImports().isEmpty()

@@ -75,7 +75,7 @@ public final class Follow {
       case RESOLVE ->
           t.with(m -> m.withRecovery(recovery.withResolveGather(recovery.recoverySet())));
       case REJOIN ->
-          called(t, before)
+          reconnectIfSkipped(t, before)
               .with(m ->
                   m.withRecovery(
                       recovery
@@ -95,7 +95,7 @@ public final class Follow {
 
   /// Asks the clients to reconnect if this rank skipped the state reconnect for lack of sessions.
   /// In Ceph the rank passes through that state instantly. TLA+: `EnterRejoin`.
-  private static Step called(Step t, MdsMap before) {
+  private static Step reconnectIfSkipped(Step t, MdsMap before) {
     return before.stateOf(t.mds().rank()) == State.RECONNECT ? t : Reconnecting.reconnectClients(t);
   }
 

@@ -121,15 +121,15 @@ public final class Rejoins {
   /// `MDCache::handle_cache_rejoin`.
   public static Step handleCacheRejoin(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return switch (t.mds().state()) {
-      case ACTIVE, STOPPING -> insist(t, message).then(x -> survive(x, from, message));
-      case REJOIN -> insist(t, message).then(x -> gather(x, from, message));
+      case ACTIVE, STOPPING -> checkCaps(t, message).then(x -> survive(x, from, message));
+      case REJOIN -> checkCaps(t, message).then(x -> gather(x, from, message));
       case STARTING, REPLAY, RESOLVE, RECONNECT, STOPPED, FAILED ->
           t.check(false, Assertion.HandleCacheRejoinState);
     };
   }
 
   /// Asserts that this rank owns every dirfrag for which a rejoin message carries caps.
-  private static Step insist(Step t, Message.MMDSCacheRejoin message) {
+  private static Step checkCaps(Step t, Message.MMDSCacheRejoin message) {
     return t.check(
         own(t.mds()).containsAll(message.caps().keySet()), Assertion.HandleCacheRejoinCaps);
   }
@@ -155,7 +155,11 @@ public final class Rejoins {
             && !RejoinedCaps.isOpened(t.mds(), RejoinedCaps.clients(caps));
     return opens
         ? RejoinedCaps.openSessions(RejoinedCaps.note(t, from, caps))
-        : answer(noteAnswer(t, from), TreeSet.of(from), Rejoin.of(from, caps), met(t.mds()));
+        : answer(
+            noteAnswer(t, from),
+            TreeSet.of(from),
+            Rejoin.of(from, caps),
+            clientsWithSession(t.mds()));
   }
 
   /// Records an acknowledgement, so that a rank that still has some to send from its own rejoin
@@ -167,7 +171,7 @@ public final class Rejoins {
         : t;
   }
 
-  private static TreeSet<Client> met(Mds m) {
+  private static TreeSet<Client> clientsWithSession(Mds m) {
     return TreeSet.ofAll(m.sessionMap().sessions().keySet());
   }
 
@@ -297,7 +301,11 @@ public final class Rejoins {
     var settled = with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().remove(self)));
     return RejoinedCaps.opensSessions(t.mds())
         ? t
-        : answer(RejoinedCaps.told(settled), owed.union(rejoin.ranks()), rejoin, met(t.mds()));
+        : answer(
+            RejoinedCaps.told(settled),
+            owed.union(rejoin.ranks()),
+            rejoin,
+            clientsWithSession(t.mds()));
   }
 
   /// Sends the acknowledgements that a newly active rank had put off until an outstanding rejoin

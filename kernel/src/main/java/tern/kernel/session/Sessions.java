@@ -250,11 +250,11 @@ public final class Sessions {
         ? fold(
             t,
             clients,
-            (x, c) -> isUnheard(x.mds().sessionMap(), c) ? logEnd(x, c, Session.State.CLOSING) : x)
+            (x, c) -> isUnused(x.mds().sessionMap(), c) ? logEnd(x, c, Session.State.CLOSING) : x)
         : t;
   }
 
-  private static boolean isUnheard(SessionMap map, Client c) {
+  private static boolean isUnused(SessionMap map, Client c) {
     return map.has(c)
         && map.session(c).state() == Session.State.OPEN
         && !map.session(c).connected()

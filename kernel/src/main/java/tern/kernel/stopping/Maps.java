@@ -100,8 +100,8 @@ public final class Maps {
       case STOPPING ->
           t.rules().repairs(Repair.AcceptStopping)
               ? comeBack(t, before, q)
-              : unheardOf(t, before, q);
-      case RECONNECT, REJOIN, STOPPED, FAILED -> unheardOf(t, before, q);
+              : failOnState(t, before, q);
+      case RECONNECT, REJOIN, STOPPED, FAILED -> failOnState(t, before, q);
     };
   }
 
@@ -109,7 +109,7 @@ public final class Maps {
     return before.isUp(q) ? Loss.handleMdsFailureOrStop(t, q) : t;
   }
 
-  private static Step unheardOf(Step t, MdsMap before, Rank q) {
+  private static Step failOnState(Step t, MdsMap before, Rank q) {
     return t.die(before.isUp(q) ? Assertion.HandleMdsMapIncarnation : Assertion.HandleMdsMapJoined);
   }
 }

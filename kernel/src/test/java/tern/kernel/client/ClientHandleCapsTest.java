@@ -166,7 +166,7 @@ final class ClientHandleCapsTest {
 
   @Test
   void aCapAtAnInstanceThatIsGoneIsTakenUnlessThatIsRepaired() {
-    var again = BOTH.called(R1, 2);
+    var again = BOTH.withIncarnation(R1, 2);
     var repaired = Scene.of("client", Repair.MatchCapExport).model().rules();
     var event = new Event.ClientHandleCaps(C1, R0);
     assertEquals(TreeSet.of(R1), after(again, R0, EXPORT).caps().get(A).get().keySet());
@@ -179,7 +179,7 @@ final class ClientHandleCapsTest {
 
   @Test
   void aCapFromTheNewInstanceCountsWhenTheOtherIsGivenUp() {
-    var two = BOTH.called(R1, 2).put(A, R1, new ClientState.Held(5, 1, 0));
+    var two = BOTH.withIncarnation(R1, 2).put(A, R1, new ClientState.Held(5, 1, 0));
     var repaired = Scene.of("client", Repair.MatchCapExport).model().rules();
     assertEquals(
         taken(two.giveUp(A, R0).withAuthCap(A, R1)),
@@ -197,7 +197,8 @@ final class ClientHandleCapsTest {
     var newer = new Call.CapExport(A, 1, 0, new Cap.Peer(4, 1, 1, R1, 2));
     assertEquals(
         new Reaction.Disabled("~Awaits(k, message)"), Clients.step(rules, START, event, newer));
-    assertInstanceOf(Reaction.Taken.class, Clients.step(rules, START.called(R1, 2), event, newer));
+    assertInstanceOf(
+        Reaction.Taken.class, Clients.step(rules, START.withIncarnation(R1, 2), event, newer));
     assertInstanceOf(Reaction.Taken.class, hears(START, R0, newer), "not in the seed");
   }
 
@@ -215,11 +216,11 @@ final class ClientHandleCapsTest {
 
   @Test
   void aCapOfALaterInstanceIsGivenBackUnlessThatIsRepaired() {
-    var again = BOTH.called(R0, 2);
+    var again = BOTH.withIncarnation(R0, 2);
     var repaired = Scene.of("client", Repair.MatchCapImport).model().rules();
     var event = new Event.ClientHandleCaps(C1, R1);
     assertEquals(
-        taken(MIGRATED.called(R0, 2), new Reaction.Say(R0, new Call.CapRelease(A, 1, 1))),
+        taken(MIGRATED.withIncarnation(R0, 2), new Reaction.Say(R0, new Call.CapRelease(A, 1, 1))),
         hears(again, R1, RELEASE));
     assertEquals(
         taken(again.put(A, R1, new Held(5, 1, 1)).withAuthCap(A, R1)),

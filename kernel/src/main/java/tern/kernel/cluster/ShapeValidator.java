@@ -13,9 +13,9 @@ import tern.kernel.cluster.Shape.Sizing;
 ///
 /// @param ranks the number of ranks
 /// @param parent the parent of each dirfrag
-record Possible(int ranks, TreeMap<Dir, Dir> parent) {
+record ShapeValidator(int ranks, TreeMap<Dir, Dir> parent) {
   /// Checks the number of ranks. The tree is checked separately, by [#requireTree].
-  Possible {
+  ShapeValidator {
     require(ranks > 0, "the number of ranks must be at least 1, not " + ranks);
   }
 
@@ -23,7 +23,7 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
   void requireTree() {
     require(parent.containsKey(Dir.ROOT), "the tree has no root " + Dir.ROOT);
     // Siblings are usually adjacent in name order, so only the first of each run is checked.
-    var eldest =
+    var firstSiblings =
         parent
             .foldLeft(
                 List.<Tuple2<Dir, Dir>>empty(),
@@ -35,7 +35,7 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
                         ? all
                         : all.prepend(link))
             .reverse();
-    for (var link : eldest) {
+    for (var link : firstSiblings) {
       if (link._1.equals(Dir.ROOT) ? !link._2.equals(Dir.NONE) : !parent.containsKey(link._2)) {
         throw new IllegalArgumentException(
             link._1 + " cannot be in \"" + link._2 + "\": there is no such directory");
@@ -108,8 +108,8 @@ record Possible(int ranks, TreeMap<Dir, Dir> parent) {
         .forEach(max -> require(max >= 0, "the size limit must not be negative: " + max));
   }
 
-  private static void require(boolean possible, String message) {
-    if (!possible) {
+  private static void require(boolean valid, String message) {
+    if (!valid) {
       throw new IllegalArgumentException(message);
     }
   }
