@@ -172,7 +172,7 @@ public final class Check<S, E> {
   private Violation<S, E> violation(String name, Lasso<S, E> lasso) {
     var cycle = lasso.cycle();
     var what =
-        "✗ %s does not hold: %s it is false for ever"
+        "✗ %s does not hold: %s it stays false forever"
             .formatted(
                 name, cycle.isEmpty() ? "at the end" : "in a loop of " + steps(cycle.size()));
     return violation(name, what, lasso.stem(), cycle, cycle.size());

@@ -13,7 +13,7 @@ final class Purity {
   private Purity() {}
 
   static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol) {
-    require(protocol, "another initial state", protocol.starts(), protocol.starts());
+    require(protocol, "different initial states", protocol.starts(), protocol.starts());
     if (protocol.starts().isEmpty()) {
       throw new IllegalArgumentException(name(protocol) + " has no initial state");
     }
@@ -24,7 +24,7 @@ final class Purity {
     var place = "from the initial state";
     for (int i = 0; i < STEPS; i++) {
       var steps = steps(walk);
-      require(protocol, "other steps " + place, steps, steps(walk));
+      require(protocol, "different steps " + place, steps, steps(walk));
       if (steps.isEmpty()) {
         return;
       }
@@ -46,7 +46,7 @@ final class Purity {
   private static void require(NodeSystem<?, ?, ?, ?> protocol, String what, Object a, Object b) {
     if (!a.equals(b) || a.hashCode() != b.hashCode()) {
       throw new IllegalArgumentException(
-          "%s gives %s each time: let states, messages and events be records or enums, and functions pure"
+          "%s returns %s on each call: use records or enums for states, messages and events, and keep its methods pure"
               .formatted(name(protocol), what));
     }
   }

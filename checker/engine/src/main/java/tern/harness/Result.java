@@ -41,7 +41,7 @@ public record Result<S, E>(
                 graph.size(),
                 graph.transitions(),
                 graph.depth(),
-                graph.complete() ? "" : ", and more that were not explored",
+                graph.complete() ? "" : ", incomplete",
                 verdict());
   }
 
@@ -50,8 +50,7 @@ public record Result<S, E>(
       return violations.size() + " violated";
     }
     return switch (properties) {
-      case 0 ->
-          "no property was checked, for there is none: implement Promises, or name some in Check.of";
+      case 0 -> "no property was checked: implement Promises, or pass properties to Check.of";
       case 1 -> "the property holds";
       default -> "all " + properties + " properties hold";
     };

@@ -63,7 +63,7 @@ final class TraceText {
     for (int i = 0; i < happenings.size(); i++) {
       var happening = happenings.get(i);
       if (happenings.size() - i == repeated) {
-        print(alone ? ALONE : lanes.idle(), new Line("∞ from here on for ever:", Ink.BOLD));
+        print(alone ? ALONE : lanes.idle(), new Line("∞ these steps repeat forever:", Ink.BOLD));
       }
       var row = alone ? "%3d  ".formatted(i + 1) : row(lanes, i + 1, happening);
       var idle = alone ? ALONE : lanes.idle();
@@ -76,7 +76,7 @@ final class TraceText {
     if (repeated == 0) {
       print(
           alone ? ALONE : lanes.idle(),
-          new Line("∞ from here on nothing has to happen any more.", Ink.BOLD));
+          new Line("∞ no fair step is enabled, so the trace can end here.", Ink.BOLD));
     }
   }
 

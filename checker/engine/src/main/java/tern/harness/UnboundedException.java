@@ -8,7 +8,7 @@ public final class UnboundedException extends RuntimeException {
 
   UnboundedException(int states, Limits limits) {
     super(
-        "%,d states and no end (the limits are %,d states, %d s and the heap): bound what grows, such as counters and lists"
+        "the search is incomplete after %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits"
             .formatted(states, limits.states(), limits.time().toSeconds()));
   }
 }

@@ -90,7 +90,8 @@ public final class Unreliable<S, N, M, E>
       throw new IllegalArgumentException(
           times < 0
               ? "times must be at least 0: " + times
-              : protocol.getClass().getSimpleName() + " has no channels that could fail");
+              : protocol.getClass().getSimpleName()
+                  + " has no channels, so network faults cannot apply");
     }
     return new Unreliable<>(
         protocol, times, Stream.of(faults).distinct().sorted().toList(), link -> !link.skips());

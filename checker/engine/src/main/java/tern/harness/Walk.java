@@ -55,7 +55,9 @@ public final class Walk<S, N, M, E> {
         all(system).stream()
             .filter(it -> it.state().equals(path.initial()))
             .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("no initial state: " + path.initial()));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the path does not begin in an initial state: " + path.initial()));
     path.steps().forEach(walk::take);
     return walk;
   }
@@ -70,7 +72,7 @@ public final class Walk<S, N, M, E> {
   /// @param repeated how many of the last steps are repeated for ever; less than 0 if none is
   public String diagram(int repeated, Paper paper) {
     var beginning =
-        system.starts().size() == 1 ? "" : "It begins with " + Names.components(initial);
+        system.starts().size() == 1 ? "" : "Initial state: " + Names.components(initial);
     return TraceText.of(system, beginning, happenings, repeated, paper);
   }
 
@@ -111,7 +113,9 @@ public final class Walk<S, N, M, E> {
         "%s is not enabled%s"
             .formatted(
                 Names.stored(step.event()),
-                happenings.isEmpty() ? " at first" : " after step " + happenings.size()));
+                happenings.isEmpty()
+                    ? " in the initial state"
+                    : " after step " + happenings.size()));
   }
 
   @SuppressWarnings("unchecked") // what `take` has put there

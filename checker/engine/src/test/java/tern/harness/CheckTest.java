@@ -149,14 +149,14 @@ class CheckTest {
     assertTrue(Check.of(clock, eventually("Two", n -> n == 2)).run().holds());
     assertEquals(
         """
-             ∞ from here on for ever:
+             ∞ these steps repeat forever:
           1  Go(1)
              • 0 → 1
           2  Go(2)
              • 1 → 2
           3  Go(0)
              • 2 → 0
-        ✗ Three does not hold: in a loop of 3 steps it is false for ever
+        ✗ Three does not hold: in a loop of 3 steps it stays false forever
 
         3 states, 3 steps, depth 3: 1 violated\
         """,
@@ -166,8 +166,8 @@ class CheckTest {
         """
           1  Go(1)
              • 0 → 1
-             ∞ from here on nothing has to happen any more.
-        ✗ Two does not hold: at the end it is false for ever
+             ∞ no fair step is enabled, so the trace can end here.
+        ✗ Two does not hold: at the end it stays false forever
 
         3 states, 2 steps, depth 2: 1 violated\
         """,
@@ -187,7 +187,8 @@ class CheckTest {
     var limits = new Limits(100, Duration.ofSeconds(9));
     var error = assertThrows(UnboundedException.class, () -> check.within(limits).run());
     assertTrue(
-        String.valueOf(error.getMessage()).endsWith("bound what grows, such as counters and lists"),
+        String.valueOf(error.getMessage())
+            .endsWith("such as counters and lists, or raise the limits"),
         error.toString());
   }
 
@@ -197,9 +198,7 @@ class CheckTest {
     var check = Check.of(new Steps<>(0, n -> List.of(n + 1)), small);
     var result = check.within(new Limits(100, Duration.ofSeconds(9))).run();
     assertEquals("✗ Small does not hold after 2 steps", result.violations().getFirst().what());
-    assertTrue(
-        result.toString().endsWith(", and more that were not explored: 1 violated"),
-        result.toString());
+    assertTrue(result.toString().endsWith(", incomplete: 1 violated"), result.toString());
   }
 
   @Test
@@ -217,8 +216,8 @@ class CheckTest {
     var fresh = new Steps<Object>("begin", _ -> List.of(new Object()));
     var error = assertThrows(IllegalArgumentException.class, () -> Check.of(fresh));
     assertEquals(
-        "Steps gives other steps from the initial state each time: let states, messages and events"
-            + " be records or enums, and functions pure",
+        "Steps returns different steps from the initial state on each call: use records or enums"
+            + " for states, messages and events, and keep its methods pure",
         error.getMessage());
   }
 

@@ -46,7 +46,7 @@ final class Ballot {
       core.treeVersion++;
       ledger.demandCheckpoint();
     } else if (bulletin.treeVersion() > core.treeVersion) {
-      core.stop("has a journal that is older than the cluster's tree");
+      core.stop("cannot start: its journal misses more than one change of the directory tree");
     }
   }
 

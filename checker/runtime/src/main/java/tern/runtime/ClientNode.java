@@ -85,7 +85,7 @@ public final class ClientNode {
       last = it.number() > seen() ? it : last;
     }
     if (last.gone().contains(client)) {
-      throw new StopException(client + " was silent for too long, and the monitor has shut it out");
+      throw new StopException(client + " sent no beacon in time, and the monitor has evicted it");
     }
     for (var it = transport.receive(); it != null; it = transport.receive()) {
       if (it instanceof Parcel.ToClient told) {
@@ -125,7 +125,10 @@ public final class ClientNode {
         new Stepped(event, line.isEmpty() ? Option.none() : Option.some(line.remove()), state));
     if (!(reaction instanceof Reaction.Taken(_, var said))) {
       throw new StopException(
-          client + (state.gone() ? " has gone" : " aborts on assertion " + state.assertion()));
+          client
+              + (state.gone()
+                  ? " has left the cluster"
+                  : " aborts on assertion " + state.assertion()));
     }
     said.forEach(say ->
         transport.send(

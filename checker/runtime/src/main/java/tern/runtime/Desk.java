@@ -34,7 +34,7 @@ final class Desk {
 
   void add(Request request) {
     if (waiters >= MOST_WAITING) {
-      refuse(request, "too many requests wait");
+      refuse(request, "too many requests are waiting; try again later");
     } else {
       waiters++;
       var d = request.operation() instanceof Operation.InDir in ? in.dir() : Dir.NONE;
@@ -72,10 +72,10 @@ final class Desk {
               request,
               stepper
                   .take(event)
-                  .<Answer>map(guard -> new Answer.Refused("this does not hold: " + guard))
+                  .<Answer>map(guard -> new Answer.Refused("precondition not met: " + guard))
                   .getOrElse(Answer.DONE));
       case Operation.Wish _, Operation.Reshape _ ->
-          refuse(request, core.name() + " cannot be asked for that");
+          refuse(request, core.name() + " does not accept this operation");
     }
   }
 
@@ -94,7 +94,7 @@ final class Desk {
 
   private Option<String> objection(Dir d, Bytes update) {
     if (update.size() > LONGEST_UPDATE) {
-      return Option.some("an update has at most 1 MiB");
+      return Option.some("an update must not exceed 1 MiB");
     }
     return core.mds.readonly()
         ? Option.some(core.name() + " is read-only")

@@ -93,7 +93,9 @@ public final class MonitorNode {
   private void heard(Report.Beacon beacon) {
     if (beacon.seen() > last().number()) {
       throw new StopException(
-          "the monitor's journal lacks bulletins that " + beacon.member() + " has seen");
+          "the monitor's journal is out of date: it lacks map updates that "
+              + beacon.member()
+              + " has seen");
     }
     if (beacon.life() >= beacons.getOrDefault(beacon.member(), beacon).life()) {
       beacons.put(beacon.member(), beacon);
@@ -122,7 +124,7 @@ public final class MonitorNode {
 
   private void publish(Bulletin next) {
     if (next.cause().isDefined()) {
-      conclude(new Answer.Refused("the map has changed during the vote"));
+      conclude(new Answer.Refused("the MDS map changed during the vote; try again"));
     }
     world.save(next);
     history = history.append(next).takeRight(KEPT);
@@ -137,7 +139,7 @@ public final class MonitorNode {
     }
     members.forEach(member -> silence.merge(member, 1, Integer::sum));
     if (last().proposal().isDefined() && ++votingTicks > GRACE) {
-      reject("not every rank has voted");
+      reject("not every rank voted in time; try again");
     }
     settle();
   }
@@ -205,7 +207,7 @@ public final class MonitorNode {
     }
     if (!(event instanceof Event.AtMonitor at)
         || !Mentions.of(Rank.class, at).forAll(last.lives()::containsKey)) {
-      return Option.some("it is an event of this monitor");
+      return Option.some("the event is a monitor event and names only known ranks");
     }
     return switch (monitor().step(at, instances(), rules.repairs(Repair.HoldStarting))) {
       case Monitor.Publication.Disabled(var guard) -> Option.some(guard);
@@ -233,12 +235,16 @@ public final class MonitorNode {
           world.answer(
               request,
               take(event)
-                  .<Answer>map(guard -> new Answer.Refused("this does not hold: " + guard))
+                  .<Answer>map(guard -> new Answer.Refused("precondition not met: " + guard))
                   .getOrElse(Answer.DONE));
       case Operation.Reshape _ when last().number() == 0 || last().map().isDegraded() ->
-          world.answer(request, new Answer.Refused("a rank is down or recovers"));
+          world.answer(
+              request,
+              new Answer.Refused("the tree cannot change while a rank is down or recovering"));
       case Operation.Reshape _ when last().proposal().isDefined() ->
-          world.answer(request, new Answer.Refused("another change is being decided"));
+          world.answer(
+              request,
+              new Answer.Refused("the ranks are still voting on another change of the tree"));
       case Operation.Reshape(var change) -> {
         agreed.clear();
         votingTicks = 0;

@@ -90,7 +90,9 @@ public final class Node {
       case Parcel.Mail mail -> inbox.from(mail.from()).add(mail);
       case Parcel.FromClient said -> inbox.add(said);
       case Parcel.Marker marker -> ballot.marked(marker);
-      case Parcel.ToClient _ -> throw new IllegalArgumentException(core.name() + " is no client");
+      case Parcel.ToClient _ ->
+          throw new IllegalArgumentException(
+              core.name() + " is a rank, but received a message for a client");
     }
   }
 
@@ -102,7 +104,7 @@ public final class Node {
     seen = bulletin.number();
     int life = bulletin.lives().get(core.mds.rank()).get();
     if (life > core.life) {
-      core.stop("has another instance, with a newer journal");
+      core.stop("has been replaced by another process with a newer journal");
       return;
     }
     ballot.published(bulletin);
@@ -193,7 +195,7 @@ public final class Node {
     }
     var event = Enabled.map(m, 1);
     if (maps.head().stateOf(m.rank()) == State.FAILED) {
-      core.stop("was silent for too long, and the monitor has given it up");
+      core.stop("sent no beacon in time, and the monitor has given it up as failed");
     } else if (!stepper.takes(event)) {
       // It has stopped, and this map does not start it.
       inbox.consume(event);

@@ -67,7 +67,7 @@ final class Reshaping {
   static Option<String> impossible(TreeChange change, Tree tree) {
     var dirs = tree.parent();
     if (change.from().equals(Dir.ROOT) || (change.makes() && change.removes())) {
-      return Option.some("name a directory below the root");
+      return Option.some("the change must name a directory below the root");
     }
     if (!change.makes() && !dirs.containsKey(change.from())) {
       return Option.some("there is no directory " + change.from());
@@ -78,7 +78,7 @@ final class Reshaping {
     }
     if (!isPath(change.to())
         || dirs.keysIterator().filter(change::moves).exists(d -> !isPath(change.renamed(d)))) {
-      return Option.some("a path is like /a/b, and has at most " + LONGEST_PATH + " bytes");
+      return Option.some("a path must have the form /a/b and at most " + LONGEST_PATH + " bytes");
     }
     return Option.when(dirs.containsKey(change.to()), change.to() + " exists")
         .orElse(
@@ -136,7 +136,7 @@ final class Reshaping {
                 isOwner(change, m)
                     && !change.removes()
                     && !m.durable().containsKey(change.target()),
-                change.target() + " has another owner"));
+                change.target() + " belongs to another rank"));
   }
 
   private static boolean isShared(Mds m, Dir d) {
@@ -144,6 +144,6 @@ final class Reshaping {
   }
 
   private static Option<String> naming(String what, Object value, Predicate<Dir> concerned) {
-    return Mentions.of(Dir.class, value).find(concerned).map(d -> what + " names " + d);
+    return Mentions.of(Dir.class, value).find(concerned).map(d -> what + " refers to " + d);
   }
 }

@@ -19,7 +19,7 @@ public interface Storage {
 
   /// Why the tree cannot change so, if so. Only the owner is asked.
   default Option<String> objection(TreeChange change) {
-    return Option.some("this storage does not change its tree");
+    return Option.some("this storage does not support mkdir, rmdir or rename");
   }
 
   /// Applies a durable update.

@@ -179,16 +179,16 @@ class NodeTest {
   @Test
   void aChangeIsRefusedWithItsReason() {
     refused("/a exists", TreeChange.make(A));
-    refused("a path is like", TreeChange.make(new Dir("/a/..")));
+    refused("a path must have the form", TreeChange.make(new Dir("/a/..")));
     refused("/a is not empty", TreeChange.remove(A));
     refused("/a cannot move into itself", new TreeChange(A, NEW));
     export(A);
-    refused("a replica names /a/n", TreeChange.remove(Fixtures.INNER));
+    refused("a replica refers to /a/n", TreeChange.remove(Fixtures.INNER));
     assertEquals(Answer.DONE, reshape(TreeChange.make(NEW)));
-    refused("/ has another owner", new TreeChange(NEW, new Dir("/new")));
+    refused("/ belongs to another rank", new TreeChange(NEW, new Dir("/new")));
     cluster.member("c").paused = true;
     export(B);
-    assertTrue(reshape(TreeChange.make(new Dir("/b/x"))).toString().contains("port names /b"));
+    assertTrue(reshape(TreeChange.make(new Dir("/b/x"))).toString().contains("port refers to /b"));
   }
 
   @Test
@@ -200,7 +200,7 @@ class NodeTest {
             new Event.ExportDir(R0, A, new Rank(9)),
             new Event.TrimInode(R0, NEW))) {
       assertEquals(
-          new Answer.Refused("r0 cannot be asked for that"),
+          new Answer.Refused("r0 does not accept this operation"),
           cluster.call("r0", new Operation.Wish(event)));
     }
   }

@@ -90,7 +90,7 @@ class ObligationsTest {
     var cluster = new MemoryCluster(1, Option.none());
     cluster.member("r1").clockStopsAt = 200;
     assertEquals(
-        "r1 was silent for too long, and the monitor has given it up",
+        "r1 sent no beacon in time, and the monitor has given it up as failed",
         assertThrows(StopException.class, () -> cluster.pass(4000)).getMessage());
   }
 
@@ -102,7 +102,7 @@ class ObligationsTest {
     assertTrue(
         assertThrows(StopException.class, () -> cluster.pass(200))
             .toString()
-            .contains("lacks bulletins"));
+            .contains("lacks map updates"));
   }
 
   @Test

@@ -80,7 +80,7 @@ public final class CheckpointFile implements AutoCloseable {
 
   /// A file with commits, to be gone on with.
   public static CheckpointFile open(Path path) {
-    var channel = open(path, "go on with", READ, WRITE);
+    var channel = open(path, "resume from", READ, WRITE);
     try {
       return read(path, channel);
     } catch (IOException e) {
@@ -97,7 +97,7 @@ public final class CheckpointFile implements AutoCloseable {
       throw new CheckpointException("cannot " + what + " " + path + ": it is a directory");
     }
     if (Files.exists(path) && !Files.isRegularFile(path)) {
-      throw new CheckpointException("cannot " + what + " " + path + ": it is no regular file");
+      throw new CheckpointException("cannot " + what + " " + path + ": it is not a regular file");
     }
     try {
       var channel = FileChannel.open(path, options);
@@ -124,22 +124,29 @@ public final class CheckpointFile implements AutoCloseable {
     while (head.hasRemaining() && channel.read(head, head.position()) >= 0) {}
     head.flip();
     if (head.remaining() < FIRST_SLOT || head.getLong() != MAGIC) {
-      throw new CheckpointException(path + " is no checkpoint");
+      throw new CheckpointException(path + " is not a Tern checkpoint");
     }
     int format = head.getInt();
     if (format != FORMAT) {
       throw new CheckpointException(
-          path + " has format " + format + ", this Tern reads " + FORMAT + " only");
+          path
+              + " has checkpoint format "
+              + format
+              + ", but this Tern reads only format "
+              + FORMAT);
     }
     var one = CheckpointSlot.read(head);
     var other = CheckpointSlot.read(head);
     var latest = one.number() > other.number() ? one : other;
     if (latest.number() == 0) {
-      throw new CheckpointException(path + " is damaged, or its run ended before the first commit");
+      throw new CheckpointException(
+          path
+              + " is damaged, or its run ended before saving anything; delete it and explore again");
     }
     var sum = CheckpointSlot.sum(channel, DATA, latest.end());
     if (sum == null || (int) sum.getValue() != latest.sum()) {
-      throw new CheckpointException(path + " is damaged");
+      throw new CheckpointException(
+          path + " is damaged (wrong length or checksum); delete it and explore again");
     }
     var file = new CheckpointFile(path, channel, readIdentity(input(channel.position(DATA))));
     file.commits = latest.number();
@@ -208,7 +215,7 @@ public final class CheckpointFile implements AutoCloseable {
   void commit(Content content) throws IOException {
     var checksum = sum != null ? sum : CheckpointSlot.sum(channel, DATA, end);
     if (checksum == null) {
-      throw new IOException("it has become shorter");
+      throw new IOException("the file was truncated during the run");
     }
     sum = null;
     channel.truncate(end).position(end);
@@ -273,9 +280,9 @@ public final class CheckpointFile implements AutoCloseable {
   /// Why something cannot be done with a file.
   static String reason(IOException e) {
     return switch (e) {
-      case NoSuchFileException _ -> "there is no such file or directory";
-      case AccessDeniedException _ -> "this user may not";
-      case FileAlreadyExistsException _ -> "it is there already";
+      case NoSuchFileException _ -> "no such file or directory";
+      case AccessDeniedException _ -> "permission denied";
+      case FileAlreadyExistsException _ -> "the file already exists";
       case FileSystemException f when f.getReason() != null -> String.valueOf(f.getReason());
       default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     };

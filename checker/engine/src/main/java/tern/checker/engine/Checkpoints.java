@@ -84,7 +84,7 @@ public final class Checkpoints<N, M, E> {
       }
       saved = read;
     } catch (IOException | RuntimeException e) {
-      throw new CheckpointException(file.path() + " cannot be understood: " + e.getMessage(), e);
+      throw new CheckpointException(file.path() + " cannot be decoded: " + e.getMessage(), e);
     }
   }
 
@@ -161,7 +161,8 @@ public final class Checkpoints<N, M, E> {
   private void fail(String reason) {
     file.rollBack();
     trouble.accept(
-        "cannot write %s: %s; it holds %,d states".formatted(file.path(), reason, states()));
+        "cannot write %s: %s; the last saved checkpoint has %,d states"
+            .formatted(file.path(), reason, states()));
   }
 
   // What others call.

@@ -22,7 +22,8 @@ public final class Counterparts {
 
   Counterparts(Memory<?, ?, ?, ?> from, Memory<?, ?, ?, ?> to) {
     if (from.tree.places != to.tree.places || !from.links().equals(to.links())) {
-      throw new IllegalArgumentException("the graphs are of different kinds of systems");
+      throw new IllegalArgumentException(
+          "cannot compare the graphs: their systems have different nodes or links");
     }
     this.from = from;
     this.to = to;

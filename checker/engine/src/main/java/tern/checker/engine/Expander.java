@@ -49,7 +49,7 @@ final class Expander<S, N, M, E> implements Judged<S> {
     ///
     /// @param next the places of the vector after it, of which only those of the nodes are right
     default void asleep(int event, int[] next) {
-      throw new IllegalStateException("no sleep set was given");
+      throw new IllegalStateException("a step is asleep, but this visitor expects no sleep set");
     }
   }
 

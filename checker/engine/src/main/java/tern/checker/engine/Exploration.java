@@ -86,7 +86,7 @@ final class Exploration<S, N, M, E> {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      end(new IllegalStateException("interrupted", e));
+      end(new IllegalStateException("the exploration was interrupted", e));
     }
   }
 

@@ -9,7 +9,7 @@ public final class ExplorationException extends RuntimeException {
   private final int state;
 
   ExplorationException(int state, RuntimeException cause) {
-    this(state, "the machine fails: " + cause, cause);
+    this(state, "the protocol threw " + cause, cause);
   }
 
   private ExplorationException(int state, String message, @Nullable Throwable cause) {

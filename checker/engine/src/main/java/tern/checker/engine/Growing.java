@@ -20,7 +20,7 @@ interface Growing {
   /// An entry that was read is where it was when it was written, or the file lies.
   static void expect(int number, int found) throws IOException {
     if (number != found) {
-      throw new IOException("entry " + number + " comes again as " + found);
+      throw new IOException("entry " + number + " was restored under the number " + found);
     }
   }
 }

@@ -36,7 +36,7 @@ final class Guard {
 
   private Stop full() {
     if (limits.heap() == Limits.WHOLE_HEAP) {
-      throw new OutOfMemoryError("the tables fill the heap");
+      throw new OutOfMemoryError("the explored states fill the heap");
     }
     return Stop.MEMORY;
   }

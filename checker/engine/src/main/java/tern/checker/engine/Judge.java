@@ -39,7 +39,8 @@ final class Judge<S, N> {
 
   Judge(List<Question<S, N>> questions, Memory<S, N, ?, ?> memory) {
     if (questions.size() > MOST_QUESTIONS) {
-      throw new IllegalArgumentException("more than " + MOST_QUESTIONS + " questions");
+      throw new IllegalArgumentException(
+          "cannot check more than " + MOST_QUESTIONS + " properties in one run");
     }
     this.questions = List.copyOf(questions);
     this.memory = memory;

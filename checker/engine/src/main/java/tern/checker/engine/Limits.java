@@ -16,7 +16,7 @@ public record Limits(int states, Duration time, long heap) {
 
   public Limits {
     if (states < 1) {
-      throw new IllegalArgumentException("a limit below one state: " + states);
+      throw new IllegalArgumentException("the state limit must be at least 1: " + states);
     }
   }
 

@@ -40,7 +40,8 @@ public interface NodeSystem<S, N, M, E> {
 
   /// What becomes of a node that is told a note.
   default N told(int node, N value, Object note) {
-    throw new IllegalStateException("nobody is told anything: " + note);
+    throw new IllegalStateException(
+        "a move has an Effect.Tell, but the system does not override told(): " + note);
   }
 
   /// The name of what went wrong so badly at a node that nothing happens any more, anywhere.

@@ -139,7 +139,8 @@ final class PairTable {
   private void grow() {
     if (index.length == 1 << MOST_BITS) {
       throw new IllegalStateException(
-          "more than %,d pairs: a model of this size is too large".formatted(pairs.size()));
+          "the model is too large: a table of states is full at %,d entries; lower its bounds"
+              .formatted(pairs.size()));
     }
     var larger = new int[2 * index.length];
     for (int number = 1; number < pairs.size(); number++) {

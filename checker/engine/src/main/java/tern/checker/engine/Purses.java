@@ -52,7 +52,8 @@ final class Purses {
   private Payments firstPayments(int number) {
     var purse = value(number);
     if (purse.size() > MOST_KINDS) {
-      throw new IllegalArgumentException("more than " + MOST_KINDS + " kinds of cost");
+      throw new IllegalArgumentException(
+          "purse() must not return more than " + MOST_KINDS + " budgets");
     }
     long affordable = need(Move.FREE);
     var after = new int[purse.size()];

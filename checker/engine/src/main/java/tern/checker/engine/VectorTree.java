@@ -37,7 +37,8 @@ final class VectorTree {
   void requireSmall() {
     if (places > MOST_PLACES) {
       throw new IllegalArgumentException(
-          "a state of " + places + " parts is more than " + MOST_PLACES + ": take fewer ranks");
+          "cannot explore %d nodes and channels, the limit is %d: use fewer nodes (ranks), or fuzz"
+              .formatted(places - 1, MOST_PLACES - 1));
     }
   }
 

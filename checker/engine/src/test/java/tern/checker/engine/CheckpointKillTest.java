@@ -72,7 +72,10 @@ class CheckpointKillTest {
       assertEquals(0, run.exitValue());
     }
     for (var line : Files.readAllLines(errors)) {
-      assertTrue(line.matches("cannot write .*: File too large; it holds [\\d,]+ states"), line);
+      assertTrue(
+          line.matches(
+              "cannot write .*: File too large; the last saved checkpoint has [\\d,]+ states"),
+          line);
     }
     assertTrue(Files.size(errors) > 0);
     assertTrue(Files.size(file) <= 1000 * 1024);

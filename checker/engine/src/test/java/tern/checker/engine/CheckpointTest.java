@@ -172,7 +172,7 @@ class CheckpointTest {
   void aFileThatIsNoneOfOursIsRefused() throws IOException {
     Files.writeString(file(), "This is a text, and long enough to be something else.");
     var none = assertThrows(CheckpointException.class, this::resume);
-    assertEquals(file() + " is no checkpoint", none.getMessage());
+    assertEquals(file() + " is not a Tern checkpoint", none.getMessage());
 
     Files.delete(file());
     save(100);
@@ -180,7 +180,8 @@ class CheckpointTest {
     bytes[11] = 2;
     Files.write(file(), bytes);
     var other = assertThrows(CheckpointException.class, this::resume);
-    assertEquals(file() + " has format 2, this Tern reads 1 only", other.getMessage());
+    assertEquals(
+        file() + " has checkpoint format 2, but this Tern reads only format 1", other.getMessage());
   }
 
   @Test

@@ -140,7 +140,7 @@ class ExplorerTest {
             ExplorationException.class,
             () -> explore(new Counters(1, 3, -1, 2), 2, NONE, List.of()));
     assertEquals(
-        "the machine fails: java.lang.IllegalStateException: trapped, after 0, 0", e.getMessage());
+        "the protocol threw java.lang.IllegalStateException: trapped, after 0, 0", e.getMessage());
   }
 
   @Test

@@ -112,7 +112,7 @@ class SleepSetsProperties {
   void whatANodeCanDoIsNotAskedForBeforeItsStateIsLookedAt() {
     var e = assertThrows(ExplorationException.class, () -> explore(new Fork(), 1));
     assertEquals(
-        "the machine fails: java.lang.IllegalStateException: a mistake, after right",
+        "the protocol threw java.lang.IllegalStateException: a mistake, after right",
         e.getMessage());
   }
 

@@ -22,7 +22,8 @@ record Address(String host, int port, long key) {
 
   static Path file(Path home, String name) {
     if (!isName(name)) {
-      throw new StopException("a name has up to 64 letters, digits, _ and -, unlike " + name);
+      throw new StopException(
+          "invalid process name " + name + ": use 1 to 64 letters, digits, _ or -");
     }
     return home.resolve(name + ".address");
   }

@@ -58,7 +58,7 @@ public final class Endpoint implements Clock, AutoCloseable {
               && report.member().equals(from)
               && name.equals(Names.MONITOR) ->
           reports.add(report);
-      default -> throw new WireException("nobody of that name may send it");
+      default -> throw new WireException("a process of that name may not send this message");
     }
   }
 

@@ -50,7 +50,7 @@ public final class FileJournal implements Journal, AutoCloseable {
       throw failed;
     }
     if (ended.isDone() && failure == null) {
-      throw new StopException("the journal's thread has ended");
+      throw new StopException("the journal's writer thread has stopped");
     }
     return saved.getAndSet(0);
   }

@@ -90,10 +90,9 @@ public final class FileStorage implements Storage {
   @Override
   public Option<String> objection(Dir dir, Bytes update) {
     try {
-      return Option.when(
-          !canBeFile(dir, Wire.read(Put.class, update).name()), "no file can have that name");
+      return Option.when(!canBeFile(dir, Wire.read(Put.class, update).name()), "invalid file name");
     } catch (WireException e) {
-      return Option.some("that is no write: " + e.getMessage());
+      return Option.some("the update is not a file write: " + e.getMessage());
     }
   }
 
@@ -129,7 +128,7 @@ public final class FileStorage implements Storage {
       return new Answer.Done(content);
     }
     if (!canBeFile(dir, name)) {
-      return new Answer.Refused("no file can have that name");
+      return new Answer.Refused("invalid file name");
     }
     var file = path(root, dir).resolve(name);
     try {

@@ -50,11 +50,11 @@ final class Incoming {
           && Address.isName(hello.name())) {
         peer = hello.name();
       } else {
-        throw new WireException("it does not have this process's key");
+        throw new WireException("the handshake lacks this process's key");
       }
     }
     if (count < 0 && buffer.hasRemaining()) {
-      throw new WireException("it is cut off");
+      throw new WireException("the connection closed in the middle of a message");
     }
     if (buffer.position() > 0) {
       buffer.compact();
@@ -74,11 +74,12 @@ final class Incoming {
 
   private void version() {
     if (buffer.getInt() != RecordFile.MAGIC) {
-      throw new WireException("it is not in Tern's format");
+      throw new WireException("the connection does not use Tern's wire format");
     }
     int version = buffer.getInt();
     if (version != Wire.VERSION) {
-      throw new WireException("it has format version %d, not %d".formatted(version, Wire.VERSION));
+      throw new WireException(
+          "the peer uses wire format version %d, not %d".formatted(version, Wire.VERSION));
     }
     versioned = true;
   }

@@ -59,7 +59,7 @@ final class RecordFile<T> implements AutoCloseable {
   private Vector<T> records(ByteBuffer in) {
     long synced = header(in);
     var all = new ArrayList<T>();
-    var why = "its length is wrong";
+    var why = "the record's length is wrong";
     try {
       for (var it = Frames.next(type, in, Frames.LIMIT);
           it != null;
@@ -78,7 +78,7 @@ final class RecordFile<T> implements AutoCloseable {
 
   private long header(ByteBuffer in) {
     if (in.remaining() < HEADER || in.getInt() != MAGIC) {
-      throw new StopException(path + " does not begin like a journal");
+      throw new StopException(path + " is not a Tern journal: it has no valid header");
     }
     int version = in.getInt();
     if (version != Wire.VERSION) {
@@ -87,11 +87,11 @@ final class RecordFile<T> implements AutoCloseable {
     }
     long synced = in.getLong();
     if (synced != ~in.getLong()) {
-      throw new StopException(path + " is damaged in its header");
+      throw new StopException(path + " has a damaged header");
     }
     if (synced > in.limit()) {
       throw new StopException(
-          "%s is cut off: it has %d of %d bytes".formatted(path, in.limit(), synced));
+          "%s is truncated: it has %d of %d bytes".formatted(path, in.limit(), synced));
     }
     return synced;
   }

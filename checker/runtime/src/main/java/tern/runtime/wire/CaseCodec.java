@@ -34,7 +34,7 @@ final class CaseCodec implements Codec {
     var other = cases.put(number(name), one);
     if (other != null && !other.equals(one)) {
       throw new IllegalArgumentException(
-          one + " and " + other + " have the same number: rename one");
+          one + " and " + other + " have the same tag in the wire format: rename one of them");
     }
   }
 
@@ -56,7 +56,7 @@ final class CaseCodec implements Codec {
   public Object read(Source in) {
     var found = cases.get(in.number());
     if (found == null) {
-      throw new WireException("it has an unknown kind of " + type.getSimpleName());
+      throw new WireException("unknown case of " + type.getSimpleName());
     }
     return found instanceof Class<?> kind ? Codecs.of(kind).read(in) : found;
   }

@@ -70,7 +70,7 @@ final class Codecs {
         return new CaseCodec(plain);
       }
     }
-    throw new IllegalArgumentException("the wire format has no form for " + type.getTypeName());
+    throw new IllegalArgumentException("the wire format cannot encode " + type.getTypeName());
   }
 
   private enum Scalar implements Codec {

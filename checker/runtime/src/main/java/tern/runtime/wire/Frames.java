@@ -37,7 +37,7 @@ public final class Frames {
     int start = in.position();
     int length = in.getInt(start);
     if (length <= 0 || length > limit) {
-      throw new WireException("its length is impossible");
+      throw new WireException("the frame's length is out of range");
     }
     if (in.remaining() - HEAD < length) {
       return null;
@@ -45,7 +45,7 @@ public final class Frames {
     var body = new Bytes(new byte[length]);
     in.get(start + HEAD, body.array);
     if (checksum(body) != in.getInt(start + Integer.BYTES)) {
-      throw new WireException("its checksum is wrong");
+      throw new WireException("the frame's checksum is wrong");
     }
     var value = Wire.read(type, body);
     in.position(start + HEAD + length);

@@ -62,7 +62,7 @@ final class RecordCodec implements Codec {
       return constructor.newInstance(components);
     } catch (ReflectiveOperationException e) {
       throw new WireException(
-          "it is no valid " + constructor.getDeclaringClass().getSimpleName(), e);
+          "the bytes are not a valid " + constructor.getDeclaringClass().getSimpleName(), e);
     }
   }
 }

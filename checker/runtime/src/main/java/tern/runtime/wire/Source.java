@@ -39,7 +39,7 @@ final class Source {
         return value;
       }
     }
-    throw new WireException("a number is cut off");
+    throw new WireException("a number is truncated");
   }
 
   long signed() {
@@ -50,7 +50,7 @@ final class Source {
   Source part() {
     long length = number();
     if (length < 0 || length > end - at) {
-      throw new WireException("a value is cut off");
+      throw new WireException("a value is truncated");
     }
     int first = at;
     at += (int) length;

@@ -63,10 +63,12 @@ class SocketsTest {
 
   @Test
   void badPeersAreRefusedInOneLine(@TempDir Path home) throws IOException {
-    assertEquals("it has format version 2, not 1", refusal(home, 2, "r1", 0, 0));
-    assertEquals("it does not have this process's key", refusal(home, 1, "r1", 1, 0));
-    assertEquals("r9: nobody of that name may send it", refusal(home, 1, "r9", 0, 0));
-    assertEquals("r1: it is cut off", refusal(home, 1, "r1", 0, 3));
+    assertEquals("the peer uses wire format version 2, not 1", refusal(home, 2, "r1", 0, 0));
+    assertEquals("the handshake lacks this process's key", refusal(home, 1, "r1", 1, 0));
+    assertEquals(
+        "r9: a process of that name may not send this message", refusal(home, 1, "r9", 0, 0));
+    assertEquals(
+        "r1: the connection closed in the middle of a message", refusal(home, 1, "r1", 0, 3));
   }
 
   @Test

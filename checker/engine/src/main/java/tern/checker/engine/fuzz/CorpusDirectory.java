@@ -95,7 +95,8 @@ public final class CorpusDirectory {
   private static UncheckedIOException damaged(Path file, int line) {
     return new UncheckedIOException(
         file + ":" + line,
-        new IOException("not a line of a corpus: delete this file, the others do not need it"));
+        new IOException(
+            "invalid line in a corpus file; delete this file, the others do not depend on it"));
   }
 
   /// Adds novel states, which are written within a few seconds.

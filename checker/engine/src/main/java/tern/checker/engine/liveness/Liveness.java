@@ -22,7 +22,7 @@ public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends)
   public static <S, E> Optional<Liveness<S, E>> check(
       StateGraph<S, E> graph, Demands<S, E> demands, IntPredicate goOn) {
     if (!graph.complete()) {
-      throw new IllegalArgumentException("what comes about in time needs every state");
+      throw new IllegalArgumentException("liveness can only be checked on a complete state graph");
     }
     var sweep = new Sweep<>(graph, demands, goOn);
     if (!sweep.run()) {

@@ -39,7 +39,10 @@ final class Sources {
       return 0;
     }
     if (bits.size() == MOST && !bits.containsKey(of)) {
-      throw new IllegalArgumentException("more than " + MOST + " fair sources: take fewer ranks");
+      throw new IllegalArgumentException(
+          "cannot check liveness with more than "
+              + MOST
+              + " weak fairness conditions: use fewer actions or ranks");
     }
     return bits.computeIfAbsent(of, _ -> 1L << bits.size());
   }
