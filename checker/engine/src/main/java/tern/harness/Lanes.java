@@ -16,7 +16,7 @@ import java.util.Map;
 public final class Lanes {
   private static final int MARGIN = 6;
   private static final int CLOSE = 8;
-  private static final int LEAST_TEXT = 44;
+  private static final int MIN_TEXT = 44;
   private static final int FRAME = 5;
   private static final int TRACK = 2;
   private static final char FLYING = '╎';
@@ -56,7 +56,7 @@ public final class Lanes {
   public Lanes(List<String> names, int label, int width) {
     this.names = List.copyOf(names);
     int wide = label + FRAME;
-    boolean fits = width - MARGIN - (names.size() - 1) * wide - 3 >= LEAST_TEXT;
+    boolean fits = width - MARGIN - (names.size() - 1) * wide - 3 >= MIN_TEXT;
     this.spacing = fits ? Math.max(wide, CLOSE) : CLOSE;
     this.strokes = new char[names.size()];
     this.flying = new int[width()];

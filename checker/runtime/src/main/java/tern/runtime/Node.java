@@ -18,13 +18,13 @@ import tern.runtime.JournalRecord.Logged;
 /// One rank. Tell it what has happened, call [#ready], and do what that says; [Server] is such a
 /// loop. Its value changes only by `Kernel.step` and by a [TreeChange].
 public final class Node {
-  private final Core core;
+  private final NodeState shared;
   private final Inbox inbox = new Inbox();
-  private final Chores chores = new Chores();
-  private final Ledger ledger;
+  private final Timers timers = new Timers();
+  private final JournalQueue journalQueue;
   private final Stepper stepper;
-  private final Desk desk;
-  private final Ballot ballot;
+  private final RequestServer requestServer;
+  private final TreeVote treeVote;
 
   private Mds reported;
   private Option<State> asked = Option.none();
@@ -41,16 +41,16 @@ public final class Node {
     if (!model.shape().allRanks().contains(rank)) {
       throw new IllegalArgumentException("the model has no rank " + rank);
     }
-    core =
+    shared =
         records.isEmpty()
-            ? new Core(model.rules(), Cluster.initial(model).mds().get(rank).get(), storage)
-            : Ledger.recover(model.rules(), rank, records, storage);
-    ledger = new Ledger(core);
-    stepper = new Stepper(core, inbox, ledger);
-    desk = new Desk(core, ledger, stepper);
-    ballot = new Ballot(model, core, inbox, ledger);
-    reported = core.mds;
-    epoch = core.mds.map().epoch();
+            ? new NodeState(model.rules(), Cluster.initial(model).mds().get(rank).get(), storage)
+            : JournalQueue.recover(model.rules(), rank, records, storage);
+    journalQueue = new JournalQueue(shared);
+    stepper = new Stepper(shared, inbox, journalQueue);
+    requestServer = new RequestServer(shared, journalQueue, stepper);
+    treeVote = new TreeVote(model, shared, inbox, journalQueue);
+    reported = shared.mds;
+    epoch = shared.mds.map().epoch();
   }
 
   /// The rules under which an event is taken: a model lists its exports, a server allows any.
@@ -66,12 +66,12 @@ public final class Node {
 
   /// The kernel's value.
   public Mds mds() {
-    return core.mds;
+    return shared.mds;
   }
 
   /// How many changes of the tree that value has.
   public int treeVersion() {
-    return core.treeVersion;
+    return shared.treeVersion;
   }
 
   /// The number of the last bulletin.
@@ -81,7 +81,7 @@ public final class Node {
 
   /// Whether the storage may write to a directory now.
   public boolean isWritable(Dir d) {
-    return seen > 0 && !ledger.awaitsCheckpoint() && Access.of(core.mds, d) == Access.HERE;
+    return seen > 0 && !journalQueue.awaitsCheckpoint() && Access.of(shared.mds, d) == Access.HERE;
   }
 
   /// A parcel has arrived from a member of the cluster.
@@ -89,10 +89,10 @@ public final class Node {
     switch (parcel) {
       case Parcel.Mail mail -> inbox.from(mail.from()).add(mail);
       case Parcel.FromClient said -> inbox.add(said);
-      case Parcel.Marker marker -> ballot.marked(marker);
+      case Parcel.Marker marker -> treeVote.marked(marker);
       case Parcel.ToClient _ ->
           throw new IllegalArgumentException(
-              core.name() + " is a rank, but received a message for a client");
+              shared.name() + " is a rank, but received a message for a client");
     }
   }
 
@@ -102,14 +102,14 @@ public final class Node {
       return;
     }
     seen = bulletin.number();
-    int life = bulletin.lives().get(core.mds.rank()).get();
-    if (life > core.life) {
-      core.stop("has been replaced by another process with a newer journal");
+    int life = bulletin.lives().get(shared.mds.rank()).get();
+    if (life > shared.life) {
+      shared.stop("has been replaced by another process with a newer journal");
       return;
     }
-    ballot.published(bulletin);
+    treeVote.published(bulletin);
     inbox.shutOut(bulletin.gone());
-    if (life == core.life && bulletin.map().epoch() > epoch) {
+    if (life == shared.life && bulletin.map().epoch() > epoch) {
       epoch = bulletin.map().epoch();
       inbox.add(bulletin.map());
     }
@@ -117,12 +117,12 @@ public final class Node {
 
   /// So many more records are durable.
   public void saved(int records) {
-    ledger.saved(records);
+    journalQueue.saved(records);
   }
 
   /// A user asks for something.
   public void request(Request request) {
-    desk.add(request);
+    requestServer.add(request);
   }
 
   /// [Clock#TICK] milliseconds have passed.
@@ -132,7 +132,7 @@ public final class Node {
 
   /// From now on it takes no step but by [#take].
   public void lead() {
-    core.led = true;
+    shared.led = true;
   }
 
   /// Takes one step with what has arrived, or tells which guard does not hold.
@@ -149,53 +149,53 @@ public final class Node {
   public Ready ready() {
     settle();
     if (ticked && moves()) {
-      for (var event : chores.tick(core.mds)) {
+      for (var event : timers.tick(shared.mds)) {
         if (stepper.takes(event)) {
           settle();
         }
       }
     }
-    ballot.advance();
+    treeVote.advance();
     beacon();
     ticked = false;
-    var ready = core.ready(reported);
-    reported = core.mds;
+    var ready = shared.ready(reported);
+    reported = shared.mds;
     return ready;
   }
 
   private boolean moves() {
-    return !core.led && seen > 0 && core.end.isEmpty() && !ballot.standsStill();
+    return !shared.led && seen > 0 && shared.end.isEmpty() && !treeVote.standsStill();
   }
 
   private void settle() {
     do {
-      ledger.advance();
+      journalQueue.advance();
     } while (moves() && step());
   }
 
   private boolean step() {
-    var m = core.mds;
+    var m = shared.mds;
     var r = m.rank();
     return (!m.contexts().isEmpty() && stepper.takes(Enabled.run(r, m.contexts().head())))
-        || (ledger.durable() instanceof Logged logged
+        || (journalQueue.durable() instanceof Logged logged
             && stepper.takes(Enabled.complete(r, logged.entry())))
         || m.flushes()
             .exists(flush -> stepper.takes(new Event.ExportSessionsFlushed(r, flush.dir())))
         || seeMap()
-        || desk.unpin(ticked || ballot.isOpen())
+        || requestServer.unpin(ticked || treeVote.isOpen())
         || inbox.offers(r).stream().anyMatch(stepper::takes)
-        || (!ballot.isOpen() && !ledger.awaitsCheckpoint() && desk.serve());
+        || (!treeVote.isOpen() && !journalQueue.awaitsCheckpoint() && requestServer.serve());
   }
 
   private boolean seeMap() {
-    var m = core.mds;
+    var m = shared.mds;
     var maps = inbox.maps();
     if (maps.isEmpty()) {
       return false;
     }
     var event = Enabled.map(m, 1);
     if (maps.head().stateOf(m.rank()) == State.FAILED) {
-      core.stop("sent no beacon in time, and the monitor has given it up as failed");
+      shared.stop("sent no beacon in time, and the monitor has given it up as failed");
     } else if (!stepper.takes(event)) {
       // It has stopped, and this map does not start it.
       inbox.consume(event);
@@ -205,13 +205,13 @@ public final class Node {
 
   /// The monitor hears of this process, and of what it asks for, only once the journal knows.
   private void beacon() {
-    boolean news = !ledger.awaitsCheckpoint() && (!opened || !asked.equals(stepper.wanted()));
+    boolean news = !journalQueue.awaitsCheckpoint() && (!opened || !asked.equals(stepper.wanted()));
     if (news) {
       opened = true;
       asked = stepper.wanted();
     }
     if (news || (opened && ticked)) {
-      core.reports.add(new Report.Beacon(core.name(), core.life, seen, asked));
+      shared.reports.add(new Report.Beacon(shared.name(), shared.life, seen, asked));
     }
   }
 }

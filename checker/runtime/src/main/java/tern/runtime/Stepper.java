@@ -20,19 +20,19 @@ import tern.runtime.wire.Bytes;
 
 /// Takes a step of the kernel, and derives from the values before and after it what a server owes.
 final class Stepper {
-  private final Core core;
+  private final NodeState shared;
   private final Inbox inbox;
-  private final Ledger ledger;
+  private final JournalQueue journalQueue;
 
   /// The contents of trees that have arrived and have no `EImportStart` yet.
   private final Map<Dir, TreeMap<Dir, Bytes>> arrived = new HashMap<>();
 
   private Option<State> wanted = Option.none();
 
-  Stepper(Core core, Inbox inbox, Ledger ledger) {
-    this.core = core;
+  Stepper(NodeState shared, Inbox inbox, JournalQueue journalQueue) {
+    this.shared = shared;
     this.inbox = inbox;
-    this.ledger = ledger;
+    this.journalQueue = journalQueue;
   }
 
   /// The state that the rank waits for.
@@ -46,35 +46,35 @@ final class Stepper {
 
   /// Takes the step, or tells which guard does not hold.
   Option<String> take(Event.AtRank event) {
-    var before = core.mds;
+    var before = shared.mds;
     boolean completes =
         before
             .journal()
             .headOption()
             .exists(entry -> Enabled.complete(before.rank(), entry).equals(event));
-    if (core.end.isDefined()) {
-      return core.end;
+    if (shared.end.isDefined()) {
+      return shared.end;
     }
-    if (completes && !(ledger.durable() instanceof Logged)) {
+    if (completes && !(journalQueue.durable() instanceof Logged)) {
       return Option.some("the entry is durable");
     }
-    switch (Kernel.step(Node.allowing(core.rules, event), before, event, inbox.input(event))) {
+    switch (Kernel.step(Node.allowing(shared.rules, event), before, event, inbox.input(event))) {
       case Transition.Disabled(var guard) -> {
         return Option.some(guard);
       }
       case Transition.Died(var assertion) -> {
-        core.mds = before.withAssertion(assertion);
-        core.stop("aborts on assertion " + assertion);
+        shared.mds = before.withAssertion(assertion);
+        shared.stop("aborts on assertion " + assertion);
       }
       case Transition.Taken(var next, var effects) -> {
-        core.mds = next;
+        shared.mds = next;
         consume(event);
         journal(before, completes);
         wanted = next.state() == before.state() ? wanted : Option.none();
-        effects.forEach(this::owe);
+        effects.forEach(this::perform);
       }
     }
-    core.steps.add(new Ready.Stepped(event, core.mds));
+    shared.steps.add(new Ready.Stepped(event, shared.mds));
     return Option.none();
   }
 
@@ -88,47 +88,48 @@ final class Stepper {
   }
 
   private void journal(Mds before, boolean completes) {
-    var next = core.mds;
+    var next = shared.mds;
     var old = before.journal().drop(completes ? 1 : 0);
     if (completes) {
-      ledger.commit();
+      journalQueue.commit();
     }
     int kept = next.halted() ? old.count(entry -> !(entry instanceof Entry.ExportGo)) : old.size();
     for (var entry : next.journal().drop(kept)) {
       var contents = entry instanceof Entry.EImportStart start ? arrived.remove(start.dir()) : null;
-      ledger.submit(new Logged(entry, contents == null ? TreeMap.empty() : contents), () -> {});
+      journalQueue.submit(
+          new Logged(entry, contents == null ? TreeMap.empty() : contents), () -> {});
     }
     // No entry records these. A rank that starts anew changes the first, and so empties its
     // journal.
     if (next.askedToStop() != before.askedToStop()
         || next.exportQueue().maxSize() != before.exportQueue().maxSize()) {
-      ledger.demandCheckpoint();
+      journalQueue.demandCheckpoint();
     }
   }
 
-  private void owe(Effect effect) {
-    var r = core.mds.rank();
+  private void perform(Effect effect) {
+    var r = shared.mds.rank();
     switch (effect) {
       case Effect.Send(var to, var message) ->
-          core.parcels.add(
+          shared.parcels.add(
               new Parcel.Mail(
                   r,
                   to,
                   message,
                   message instanceof Message.MExportDir tree
-                      ? core.storage.pack(tree.replicas()::containsKey)
+                      ? shared.storage.pack(tree.replicas()::containsKey)
                       : TreeMap.empty()));
       case Effect.Say(var to, var call) -> {
         if (call instanceof Call.Reconnect(var instance)) {
           inbox.called(to, instance);
         }
-        core.parcels.add(new Parcel.ToClient(r, to, call));
+        shared.parcels.add(new Parcel.ToClient(r, to, call));
       }
       case Effect.Ask(var state) -> wanted = Option.some(state);
       case Effect.LoseMail _ -> {
         // Whoever leads decides how much of the journal survives, and kills then.
-        if (!core.led) {
-          core.stop("has reached a kill point");
+        if (!shared.led) {
+          shared.stop("has reached a kill point");
         }
       }
     }

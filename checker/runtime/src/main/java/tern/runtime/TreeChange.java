@@ -48,12 +48,12 @@ public record TreeChange(Dir from, Dir to) {
 
   /// The rules after it.
   public Rules apply(Rules rules) {
-    return Reshaping.apply(this, rules);
+    return TreeChanges.apply(this, rules);
   }
 
   /// A rank after it.
   public Mds apply(Mds m) {
-    return Reshaping.apply(this, m);
+    return TreeChanges.apply(this, m);
   }
 
   @Override

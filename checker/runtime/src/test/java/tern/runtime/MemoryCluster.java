@@ -61,7 +61,7 @@ final class MemoryCluster implements MonitorNode.World {
 
   void start(Rank r, Vector<JournalRecord> disk) {
     var member = new Member(disk);
-    var host = new Host(member, member, new Lists(), member.link, member, member.desk);
+    var host = new Host(member, member, new Lists(), member.link, member, member.requestSource);
     member.server =
         Option.some(
             new Server(
@@ -169,7 +169,7 @@ final class MemoryCluster implements MonitorNode.World {
           }
         };
 
-    final Requests desk =
+    final Requests requestSource =
         new Requests() {
           @Override
           public @Nullable Request receive() {

@@ -3,7 +3,7 @@ package tern.checker.engine;
 /// Counts the distinct states and steps that walks have reached, by 64-bit fingerprints. No verdict
 /// rests on it. Thread-safe.
 public final class Census {
-  private static final int MOST = 20_000_000;
+  private static final int MAX = 20_000_000;
 
   private final PairTable states = new PairTable();
   private final PairTable steps = new PairTable();
@@ -16,7 +16,7 @@ public final class Census {
       if (steps.find(taken) == PairTable.ABSENT) {
         states.number(from);
         states.number(fingerprint(after));
-        if (steps.add(taken) >= MOST) {
+        if (steps.add(taken) >= MAX) {
           close();
         }
       }

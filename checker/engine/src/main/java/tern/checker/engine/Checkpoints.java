@@ -16,9 +16,9 @@ public final class Checkpoints<N, M, E> {
   private final CheckpointFile file;
   private final Encoding<N, M, E> encoding;
   private final long interval;
-  private final Consumer<String> trouble;
+  private final Consumer<String> warnings;
 
-  private List<Growing> tables = List.of();
+  private List<AppendOnlyTable> tables = List.of();
   private @Nullable Totals totals;
   private Snapshot saved = Snapshot.none(List.of());
 
@@ -36,11 +36,11 @@ public final class Checkpoints<N, M, E> {
       CheckpointFile file,
       Encoding<N, M, E> encoding,
       Duration interval,
-      Consumer<String> trouble) {
+      Consumer<String> warnings) {
     this.file = file;
     this.encoding = encoding;
     this.interval = interval.toNanos();
-    this.trouble = trouble;
+    this.warnings = warnings;
   }
 
   /// How many states are saved; 0 before they have been read.
@@ -56,11 +56,11 @@ public final class Checkpoints<N, M, E> {
   // What the exploration calls.
 
   /// Before it begins: brings back what the file holds.
-  <S> void begin(StateGraph<S, E> graph, Memory<S, N, M, E> memory) {
-    var growing = new ArrayList<Growing>();
-    growing.add(new GrowingStates(graph));
-    growing.addAll(memory.growing(encoding));
-    tables = growing;
+  <S> void begin(StateGraph<S, E> graph, TransitionCache<S, N, M, E> cache) {
+    var savedTables = new ArrayList<AppendOnlyTable>();
+    savedTables.add(new SavedStates(graph));
+    savedTables.addAll(cache.savedTables(encoding));
+    tables = savedTables;
     totals = graph.totals();
     saved = Snapshot.none(tables);
     if (file.commits() > 0) {
@@ -160,7 +160,7 @@ public final class Checkpoints<N, M, E> {
 
   private void fail(String reason) {
     file.rollBack();
-    trouble.accept(
+    warnings.accept(
         "cannot write %s: %s; the last saved checkpoint has %,d states"
             .formatted(file.path(), reason, states()));
   }

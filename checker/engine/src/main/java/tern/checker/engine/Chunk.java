@@ -51,7 +51,7 @@ final class Chunk {
 
   /// Takes over the roots that the steps lead to, those left out that the same worker came by a
   /// short while ago: they are in this chunk, or in one whose turn comes before.
-  void addSuccessors(Successors successors, Recent recent) {
+  void addSuccessors(Successors successors, RecentRoots recent) {
     unknown = new long[followed];
     asleep = new long[followed];
     int left = 0;
@@ -69,15 +69,15 @@ final class Chunk {
   }
 
   /// Leaves only the vectors that are not in a table.
-  void dropKnown(PairTable roots, Batch batch) {
+  void dropKnown(PairTable roots, PairBatch batch) {
     int left = 0;
     int next = 0;
     int last = states == 0 ? 0 : ends[states - 1];
     for (int state = 0; state < states; state++) {
       for (; next < ends[state]; next++) {
-        int place = next % Batch.MOST;
+        int place = next % PairBatch.MAX;
         if (place == 0) {
-          batch.set(unknown, next, Math.min(next + Batch.MOST, last));
+          batch.set(unknown, next, Math.min(next + PairBatch.MAX, last));
           roots.find(batch);
         }
         if (batch.found[place] == PairTable.ABSENT) {

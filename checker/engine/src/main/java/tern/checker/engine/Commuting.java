@@ -1,6 +1,6 @@
 package tern.checker.engine;
 
-import tern.checker.engine.Turns.Turn;
+import tern.checker.engine.PackedMoves.PackedMove;
 
 /// Which steps of one node can be taken in either order: each does the same after the other, and
 /// the node's value is the same after both. That is found out as soon as it is known what can be
@@ -12,40 +12,42 @@ final class Commuting {
   /// commute with a local step of the same node.
   ///
   /// @param at where the turn of that step begins
-  static long among(long strands, Occasion occasion, int[] turns, int at) {
-    for (long rest = strands & ~Turns.judged(turns, at); rest != 0; rest &= rest - 1) {
-      judge(Long.numberOfTrailingZeros(rest), occasion, new Turn(turns, at));
+  static long among(long classes, Trigger trigger, int[] packed, int at) {
+    for (long rest = classes & ~PackedMoves.decided(packed, at); rest != 0; rest &= rest - 1) {
+      decide(Long.numberOfTrailingZeros(rest), trigger, new PackedMove(packed, at));
     }
-    return strands & Turns.commuting(turns, at);
+    return classes & PackedMoves.commuting(packed, at);
   }
 
-  private static void judge(int strand, Occasion occasion, Turn turn) {
-    var now = occasion.known(occasion.value);
-    var ownNow = occasion.knownOwn(occasion.value);
-    var own = ownNow == null ? null : ownNow.ofStrand(strand);
+  private static void decide(int transitionClass, Trigger trigger, PackedMove move) {
+    var now = trigger.known(trigger.value);
+    var ownNow = trigger.knownOwn(trigger.value);
+    var own = ownNow == null ? null : ownNow.ofClass(transitionClass);
     if (now == null || own == null) {
       return;
     }
-    var later = occasion.known(own.next());
-    var ownLater = occasion.knownOwn(turn.next());
+    var later = trigger.known(own.next());
+    var ownLater = trigger.knownOwn(move.next());
     if (later != null && ownLater != null) {
-      boolean same = !turn.meets(own) && isOfferedTheSame(occasion, now, later, turn.event());
-      turn.judge(strand, same && commute(turn, own, later, ownLater));
+      boolean same = !move.meets(own) && isOfferedTheSame(trigger, now, later, move.event());
+      move.decide(transitionClass, same && commute(move, own, later, ownLater));
     }
   }
 
   /// Whether a message has as many local turns later as now, and one of this event: if that goes
   /// for all of its turns, and each is there later, no others are.
-  private static boolean isOfferedTheSame(Occasion occasion, Turns now, Turns later, int event) {
-    return !occasion.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);
+  private static boolean isOfferedTheSame(
+      Trigger trigger, PackedMoves now, PackedMoves later, int event) {
+    return !trigger.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);
   }
 
-  private static boolean commute(Turn turn, Turn own, Turns later, Turns ownLater) {
-    var second = later.ofEvent(turn.event());
+  private static boolean commute(
+      PackedMove move, PackedMove own, PackedMoves later, PackedMoves ownLater) {
+    var second = later.ofEvent(move.event());
     var ownSecond = ownLater.ofEvent(own.event());
     return second != null
         && ownSecond != null
-        && second.doesTheSame(turn)
+        && second.doesTheSame(move)
         && ownSecond.doesTheSame(own)
         && second.next() == ownSecond.next();
   }

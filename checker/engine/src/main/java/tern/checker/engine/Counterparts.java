@@ -13,14 +13,14 @@ public final class Counterparts {
   /// Tables hold what was found plus this, since 0 stands there for what was not looked up.
   private static final int OFFSET = 2;
 
-  private final Memory<?, ?, ?, ?> from;
-  private final Memory<?, ?, ?, ?> to;
+  private final TransitionCache<?, ?, ?, ?> from;
+  private final TransitionCache<?, ?, ?, ?> to;
   private final List<Ints> known = new ArrayList<>();
   private final Ints knownEvents = new Ints();
   private final int[] cells;
   private final int[] found;
 
-  Counterparts(Memory<?, ?, ?, ?> from, Memory<?, ?, ?, ?> to) {
+  Counterparts(TransitionCache<?, ?, ?, ?> from, TransitionCache<?, ?, ?, ?> to) {
     if (from.tree.places != to.tree.places || !from.links().equals(to.links())) {
       throw new IllegalArgumentException(
           "cannot compare the graphs: their systems have different nodes or links");

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// @param <E> what happens in a step
 public final class Cursor<S, E> {
   private final Expander<S, ?, ?, E> expander;
-  private final Memory<S, ?, ?, E> memory;
-  private final Judge<S, ?> judge;
+  private final TransitionCache<S, ?, ?, E> cache;
+  private final PropertyEvaluator<S, ?> evaluator;
   private final PairTable roots;
 
   /// Takes steps in turn.
@@ -23,11 +23,11 @@ public final class Cursor<S, E> {
     void step(int event, boolean owed, int successor);
   }
 
-  Cursor(Memory<S, ?, ?, E> memory, Judge<S, ?> judge) {
-    this.expander = new Expander<>(memory);
-    this.memory = memory;
-    this.judge = judge;
-    this.roots = memory.tree.root();
+  Cursor(TransitionCache<S, ?, ?, E> cache, PropertyEvaluator<S, ?> evaluator) {
+    this.expander = new Expander<>(cache);
+    this.cache = cache;
+    this.evaluator = evaluator;
+    this.roots = cache.tree.root();
   }
 
   /// Goes to a state of the graph.
@@ -43,12 +43,12 @@ public final class Cursor<S, E> {
 
   /// Whether no node has anything under way and all links are empty.
   public boolean isQuiet() {
-    return judge.isQuiet(expander);
+    return evaluator.isQuiet(expander);
   }
 
   /// Whether some node is gone for good, and all that is under way at others waits for it.
   public boolean isSettled() {
-    return judge.isSettled(expander);
+    return evaluator.isSettled(expander);
   }
 
   /// What went wrong so badly that there are no steps from here.
@@ -63,11 +63,11 @@ public final class Cursor<S, E> {
 
   /// The name of the action that an event is an instance of.
   public String action(int event) {
-    return memory.action(event);
+    return cache.action(event);
   }
 
   /// The event with a number that a [StepVisitor] was given.
   public E event(int number) {
-    return memory.event(number);
+    return cache.event(number);
   }
 }

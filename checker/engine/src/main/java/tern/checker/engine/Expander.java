@@ -6,13 +6,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the steps of one state after the other; for one thread.
-final class Expander<S, N, M, E> implements Judged<S> {
-  private final Memory<S, N, M, E> memory;
-  private final Recall recall;
+final class Expander<S, N, M, E> implements StateView<S> {
+  private final TransitionCache<S, N, M, E> cache;
+  private final ThreadCache threadCache;
   private final VectorTree tree;
   private final VectorWriter writer;
   private final int nodes;
-  private final int purse;
+  private final int budget;
 
   /// The state at hand.
   private final int[] cells;
@@ -20,19 +20,19 @@ final class Expander<S, N, M, E> implements Judged<S> {
   /// The state after a step; the same as `cells` between steps.
   private final int[] next;
 
-  private final Turns[] own;
+  private final PackedMoves[] own;
   private final int[][] into;
-  private final Sleep sleep;
+  private final SleepTracker sleep;
   private long asleep;
   private @Nullable String failure;
   private long affordable;
 
   /// The step at hand: what it is taken at, what is left of a link then, and its turn.
-  private final Occasion occasion;
+  private final Trigger trigger;
 
   private int rest;
-  private int[] turns = new int[0];
-  private int turn;
+  private int[] packed = new int[0];
+  private int offset;
 
   /// Takes the steps in turn.
   @FunctionalInterface
@@ -53,20 +53,20 @@ final class Expander<S, N, M, E> implements Judged<S> {
     }
   }
 
-  Expander(Memory<S, N, M, E> memory) {
-    this.memory = memory;
-    this.recall = new Recall(memory);
-    this.tree = memory.tree;
+  Expander(TransitionCache<S, N, M, E> cache) {
+    this.cache = cache;
+    this.threadCache = new ThreadCache(cache);
+    this.tree = cache.tree;
     this.writer = new VectorWriter(tree);
-    this.nodes = memory.nodeCount();
-    this.purse = tree.places - 1;
+    this.nodes = cache.nodeCount();
+    this.budget = tree.places - 1;
     this.cells = new int[tree.cells()];
     this.next = new int[tree.cells()];
-    this.own = new Turns[nodes];
+    this.own = new PackedMoves[nodes];
     this.into = new int[nodes][];
-    this.sleep = new Sleep(memory, recall);
-    this.occasion = new Occasion(memory);
-    Arrays.setAll(into, node -> linksInto(memory.links(), node));
+    this.sleep = new SleepTracker(cache, threadCache);
+    this.trigger = new Trigger(cache);
+    Arrays.setAll(into, node -> linksInto(cache.links(), node));
     Arrays.fill(cells, -1);
   }
 
@@ -76,7 +76,7 @@ final class Expander<S, N, M, E> implements Judged<S> {
 
   /// Puts an initial state at hand.
   long loadInitial(int start) {
-    memory.initial(start, cells);
+    cache.initial(start, cells);
     long root = writer.write(cells);
     System.arraycopy(cells, 0, next, 0, cells.length);
     asleep = 0;
@@ -98,15 +98,15 @@ final class Expander<S, N, M, E> implements Judged<S> {
   /// Puts a state at hand, which was read before.
   ///
   /// @param asleep its sleep set
-  void load(Starts starts, int index, long asleep) {
+  void load(StateBatch batch, int index, long asleep) {
     this.asleep = asleep;
-    System.arraycopy(starts.cells(index), 0, cells, 0, cells.length);
+    System.arraycopy(batch.cells(index), 0, cells, 0, cells.length);
     System.arraycopy(cells, 0, next, 0, cells.length);
   }
 
   @Override
   public S state() {
-    return memory.state(cells);
+    return cache.state(cells);
   }
 
   /// The cells of the state at hand.
@@ -122,7 +122,7 @@ final class Expander<S, N, M, E> implements Judged<S> {
 
   @Override
   public boolean linksAreEmpty() {
-    return memory.linksAreEmpty(cells);
+    return cache.linksAreEmpty(cells);
   }
 
   /// What went wrong so badly in the state at hand, whose steps were asked for, that there are
@@ -134,20 +134,20 @@ final class Expander<S, N, M, E> implements Judged<S> {
 
   /// The sleep set of the state that the step at hand leads to.
   long asleepNext() {
-    return sleep.after(cells, occasion, turns, turn);
+    return sleep.after(cells, trigger, packed, offset);
   }
 
   /// Calls `visitor` with every step from the state at hand; returns whether one of them is owed.
   boolean forEachStep(Visitor visitor) {
     failure = null;
     for (int node = 0; node < nodes; node++) {
-      own[node] = memory.moves(node, cells[node]);
+      own[node] = cache.moves(node, cells[node]);
       failure = failure == null ? own[node].failure() : failure;
     }
     if (failure != null) {
       return false;
     }
-    affordable = memory.affordable(cells[purse]);
+    affordable = cache.affordable(cells[budget]);
     sleep.begin(asleep);
     boolean owed = false;
     for (int node = 0; node < nodes; node++) {
@@ -161,24 +161,24 @@ final class Expander<S, N, M, E> implements Judged<S> {
   }
 
   private boolean takeOwn(int node, int[] all, boolean owed, Visitor visitor) {
-    occasion.node = node;
-    occasion.value = cells[node];
-    occasion.link = Occasion.NO_LINK;
+    trigger.node = node;
+    trigger.value = cells[node];
+    trigger.link = Trigger.NO_LINK;
     return takeAll(all, owed, visitor);
   }
 
   private boolean receive(int link, Visitor visitor) {
     int content = cells[nodes + link];
-    if (memory.isEmpty(content)) {
+    if (cache.isEmpty(content)) {
       return false;
     }
     boolean owed = false;
-    var inbox = memory.inbox(link, content);
-    occasion.link = link;
+    var inbox = cache.inbox(link, content);
+    trigger.link = link;
     for (int i = 0; i < inbox.offers().length; i++) {
-      occasion.offer = inbox.offers()[i];
+      trigger.offer = inbox.offers()[i];
       rest = inbox.rests()[i];
-      var receipts = recall.receive(link, occasion.value, occasion.offer);
+      var receipts = threadCache.receive(link, trigger.value, trigger.offer);
       owed |= takeAll(receipts.owed(), true, visitor);
       takeAll(receipts.others(), false, visitor);
     }
@@ -188,15 +188,15 @@ final class Expander<S, N, M, E> implements Judged<S> {
   /// Takes all these turns but for those that can't be paid; returns whether there are any.
   private boolean takeAll(int[] all, boolean owed, Visitor visitor) {
     boolean some = false;
-    turns = all;
-    for (turn = 0; turn < all.length; turn = Turns.end(all, turn)) {
-      if ((Purses.need(all[turn + Turns.COST]) & affordable) != 0) {
-        if (sleep.has(all, turn)) {
+    packed = all;
+    for (offset = 0; offset < all.length; offset = PackedMoves.end(all, offset)) {
+      if ((BudgetTable.need(all[offset + PackedMoves.COST]) & affordable) != 0) {
+        if (sleep.has(all, offset)) {
           leaveOut(visitor);
         } else {
           take(owed, visitor);
         }
-        sleep.note(occasion, all, turn);
+        sleep.note(trigger, all, offset);
         some = true;
       }
     }
@@ -204,32 +204,32 @@ final class Expander<S, N, M, E> implements Judged<S> {
   }
 
   private void leaveOut(Visitor visitor) {
-    int node = occasion.node;
-    next[node] = turns[turn + Turns.NEXT];
-    visitor.asleep(turns[turn + Turns.EVENT], next);
+    int node = trigger.node;
+    next[node] = packed[offset + PackedMoves.NEXT];
+    visitor.asleep(packed[offset + PackedMoves.EVENT], next);
     next[node] = cells[node];
   }
 
   private void take(boolean owed, Visitor visitor) {
-    int node = occasion.node;
+    int node = trigger.node;
     long changed = tree.above(node);
-    int cost = turns[turn + Turns.COST];
+    int cost = packed[offset + PackedMoves.COST];
     if (cost != Move.FREE) {
-      next[purse] = memory.pay(cells[purse], cost);
-      changed |= tree.above(purse);
+      next[budget] = cache.pay(cells[budget], cost);
+      changed |= tree.above(budget);
     }
-    next[node] = turns[turn + Turns.NEXT];
-    if (occasion.hasMessage()) {
-      next[occasion.place()] = rest;
-      changed |= tree.above(occasion.place());
+    next[node] = packed[offset + PackedMoves.NEXT];
+    if (trigger.hasMessage()) {
+      next[trigger.place()] = rest;
+      changed |= tree.above(trigger.place());
     }
-    int end = Turns.end(turns, turn);
-    for (int effect = Turns.effects(turn); effect < end; effect += 2) {
-      int place = turns[effect];
-      next[place] = recall.after(place, next[place], turns[effect + 1]);
+    int end = PackedMoves.end(packed, offset);
+    for (int effect = PackedMoves.effects(offset); effect < end; effect += 2) {
+      int place = packed[effect];
+      next[place] = threadCache.after(place, next[place], packed[effect + 1]);
       changed |= tree.above(place);
     }
-    visitor.step(turns[turn + Turns.EVENT], owed, next, changed);
+    visitor.step(packed[offset + PackedMoves.EVENT], owed, next, changed);
     System.arraycopy(cells, 0, next, 0, next.length);
   }
 }

@@ -13,14 +13,14 @@ final class Exploration<S, N, M, E> {
   private static final int CHUNK = 512;
   private static final int CHUNKS_AHEAD = 8;
 
-  private final Memory<S, N, M, E> memory;
-  private final Judge<S, N> judge;
+  private final TransitionCache<S, N, M, E> cache;
+  private final PropertyEvaluator<S, N> evaluator;
   private final StateGraph<S, E> graph;
   private final Limits limits;
   private final ExploreProgress progress;
   private final int threads;
   private final boolean untilTrue;
-  private final Guard guard;
+  private final LimitMonitor limitMonitor;
   private final @Nullable Checkpoints<N, M, E> checkpoints;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -32,23 +32,23 @@ final class Exploration<S, N, M, E> {
   private int known;
   private boolean adding;
   private boolean over;
-  private @Nullable Throwable mistake;
+  private @Nullable Throwable thrown;
 
   /// With `untilTrue`, it ends with the first state in which the first question is true.
   Exploration(
-      Memory<S, N, M, E> memory,
-      Judge<S, N> judge,
+      TransitionCache<S, N, M, E> cache,
+      PropertyEvaluator<S, N> evaluator,
       StateGraph<S, E> graph,
       Limits limits,
       ExploreProgress progress,
       int threads,
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
-    this.memory = memory;
-    this.judge = judge;
+    this.cache = cache;
+    this.evaluator = evaluator;
     this.graph = graph;
     this.limits = limits;
-    this.guard = new Guard(limits, memory.tree);
+    this.limitMonitor = new LimitMonitor(limits, cache.tree);
     this.progress = progress;
     this.threads = threads;
     this.untilTrue = untilTrue;
@@ -68,14 +68,14 @@ final class Exploration<S, N, M, E> {
       workers.add(Thread.ofPlatform().daemon().name("explorer-" + i).start(this::work));
     }
     join(workers);
-    if (mistake instanceof ExplorationException e) {
+    if (thrown instanceof ExplorationException e) {
       throw e.at(graph.path(e.state()).toString());
     }
-    if (mistake instanceof Error error) {
+    if (thrown instanceof Error error) {
       throw error;
     }
-    if (mistake != null) {
-      throw new IllegalStateException(mistake);
+    if (thrown != null) {
+      throw new IllegalStateException(thrown);
     }
   }
 
@@ -92,7 +92,7 @@ final class Exploration<S, N, M, E> {
 
   private void work() {
     try {
-      var worker = new Worker<>(memory, judge);
+      var worker = new Worker<>(cache, evaluator);
       for (var chunk = claim(); chunk != null; chunk = claim()) {
         worker.expand(chunk, graph.sleepSets(), untilTrue);
         deliver(chunk);
@@ -162,14 +162,14 @@ final class Exploration<S, N, M, E> {
     for (int state = 0; state < chunk.states(); state++) {
       graph.addSteps(chunk, state);
       if (graph.size() > limits.states()) {
-        graph.addCounts(state + 1 == chunk.states() ? chunk : again(chunk, state + 1));
+        graph.addCounts(state + 1 == chunk.states() ? chunk : expandPrefix(chunk, state + 1));
         graph.stop(Stop.STATES);
         return true;
       }
     }
     graph.addCounts(chunk);
     progress.at(graph.size(), graph.size() - graph.expanded(), graph.transitions(), graph.depth());
-    guard.look().ifPresent(graph::stop);
+    limitMonitor.check().ifPresent(graph::stop);
     if (checkpoints != null) {
       checkpoints.afterChunk();
     }
@@ -177,16 +177,16 @@ final class Exploration<S, N, M, E> {
   }
 
   /// The first states of a chunk alone.
-  private Chunk again(Chunk chunk, int states) {
+  private Chunk expandPrefix(Chunk chunk, int states) {
     var shorter = new Chunk(chunk.sequence, chunk.from, states);
-    new Worker<>(memory, judge).expand(shorter, graph.sleepSets(), untilTrue);
+    new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), untilTrue);
     return shorter;
   }
 
   private void end(Throwable why) {
     lock.lock();
     try {
-      mistake = mistake == null ? why : mistake;
+      thrown = thrown == null ? why : thrown;
       over = true;
       changed.signalAll();
     } finally {

@@ -46,16 +46,16 @@ public final class Explorer {
       ExploreProgress progress,
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
-    var memory = new Memory<>(system);
-    memory.tree.requireSmall();
-    var judge = new Judge<>(questions, memory);
-    var graph = new StateGraph<>(memory, judge, questions);
+    var cache = new TransitionCache<>(system);
+    cache.tree.requireSmall();
+    var evaluator = new PropertyEvaluator<>(questions, cache);
+    var graph = new StateGraph<>(cache, evaluator, questions);
     boolean done = false;
     try {
       if (checkpoints != null) {
-        checkpoints.begin(graph, memory);
+        checkpoints.begin(graph, cache);
       }
-      new Exploration<>(memory, judge, graph, limits, progress, threads, untilTrue, checkpoints)
+      new Exploration<>(cache, evaluator, graph, limits, progress, threads, untilTrue, checkpoints)
           .run();
       done = true;
     } finally {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// How full the heap is with what is still in use.
 final class Heap {
   /// What is left is for objects that are young, and for tables that grow meanwhile.
-  private static final double MOST = 0.92;
+  private static final double MAX = 0.92;
 
   /// A collection that frees less than this was in vain.
   private static final double WORTHWHILE = 0.03;
@@ -22,7 +22,7 @@ final class Heap {
 
   /// @param limit how many bytes are enough, if there are as many
   Heap(long limit) {
-    this.enough = Math.min(limit, (long) (MOST * capacity()));
+    this.enough = Math.min(limit, (long) (MAX * capacity()));
   }
 
   /// Whether this many bytes more are too many. What is in use is known after a collection only, so

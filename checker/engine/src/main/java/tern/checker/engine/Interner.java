@@ -13,7 +13,7 @@ final class Interner<T> {
       Layout.object(Integer.BYTES + 3 * Layout.REFERENCE) + 2 * Layout.REFERENCE + Layout.INTEGER;
 
   private final ConcurrentMap<T, Integer> numbers = new ConcurrentHashMap<>();
-  private final Column<T> values = new Column<>();
+  private final PagedArray<T> values = new PagedArray<>();
   private int size;
 
   int number(T value) {

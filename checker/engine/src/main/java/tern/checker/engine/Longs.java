@@ -9,9 +9,9 @@ final class Longs {
   private static final int PAGE_BITS = 16;
 
   private static final int PAGE = 1 << PAGE_BITS;
-  private static final int LEAST = 1 << 8;
+  private static final int INITIAL_LENGTH = 1 << 8;
 
-  private long[][] pages = {new long[LEAST]};
+  private long[][] pages = {new long[INITIAL_LENGTH]};
   private int size;
 
   void add(long number) {

@@ -12,14 +12,14 @@ final class PairTable {
   static final int ABSENT = 0;
 
   private static final VarHandle ENTRY = MethodHandles.arrayElementVarHandle(int[].class);
-  private static final int LEAST_BITS = 4;
-  private static final int MOST_BITS = 30;
+  private static final int MIN_BITS = 4;
+  private static final int MAX_BITS = 30;
 
   private final Longs pairs = new Longs();
 
   /// Open addressing. The low bits of an entry are a number, as many as the length of the table
   /// takes; the others are bits of the hash, so that few wrong pairs are looked at.
-  private int[] index = new int[1 << LEAST_BITS];
+  private int[] index = new int[1 << MIN_BITS];
 
   PairTable() {
     pairs.add(0);
@@ -67,7 +67,7 @@ final class PairTable {
 
   /// Finds many pairs as [#find] does. No look depends on what another one sees, so that they wait
   /// for the memory together: first for the index, then for the pairs.
-  void find(Batch batch) {
+  void find(PairBatch batch) {
     int[] table = index;
     int mask = table.length - 1;
     long[] wanted = batch.wanted;
@@ -102,7 +102,7 @@ final class PairTable {
   }
 
   /// Numbers many pairs as [#number] does.
-  void number(Batch batch) {
+  void number(PairBatch batch) {
     find(batch);
     for (int i = 0; i < batch.size; i++) {
       if (batch.found[i] == ABSENT) {
@@ -137,7 +137,7 @@ final class PairTable {
   }
 
   private void grow() {
-    if (index.length == 1 << MOST_BITS) {
+    if (index.length == 1 << MAX_BITS) {
       throw new IllegalStateException(
           "the model is too large: a table of states is full at %,d entries; lower its bounds"
               .formatted(pairs.size()));

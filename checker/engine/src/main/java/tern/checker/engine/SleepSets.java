@@ -4,9 +4,9 @@ import java.util.Arrays;
 
 /// Which steps of a state need not be followed, because what they lead to is known to have been
 /// found: the sleep sets of Godefroid ("Partial-Order Methods for the Verification of Concurrent
-/// Systems", 1996). A set is kept, its [Strands] as bits, from when its state is found until the
-/// state has been expanded. One that is forgotten is taken for empty, which costs time and nothing
-/// else.
+/// Systems", 1996). A set is kept, its [TransitionClasses] as bits, from when its state is found
+/// until the state has been expanded. One that is forgotten is taken for empty, which costs time
+/// and nothing else.
 ///
 /// Of two steps that don't depend on each other, the order doesn't matter: let a state be found by
 /// a step `e`, and `f` be another step from the same state that was taken or left out before `e`.

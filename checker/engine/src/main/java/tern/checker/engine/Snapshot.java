@@ -12,12 +12,13 @@ record Snapshot(int[] sizes, byte[] totals) {
 
   /// That of now, between two chunks. Tables come before those that their entries name, so that
   /// whatever is named is in it, too.
-  static Snapshot of(List<Growing> tables, Totals totals) {
-    return new Snapshot(tables.stream().mapToInt(Growing::size).toArray(), totals.toBytes());
+  static Snapshot of(List<AppendOnlyTable> tables, Totals totals) {
+    return new Snapshot(
+        tables.stream().mapToInt(AppendOnlyTable::size).toArray(), totals.toBytes());
   }
 
   /// Before anything is written.
-  static Snapshot none(List<Growing> tables) {
+  static Snapshot none(List<AppendOnlyTable> tables) {
     return new Snapshot(new int[tables.size()], new byte[0]);
   }
 
@@ -26,7 +27,8 @@ record Snapshot(int[] sizes, byte[] totals) {
   }
 
   /// Writes what is here and was not there.
-  void write(Snapshot before, List<Growing> tables, DataOutputStream out) throws IOException {
+  void write(Snapshot before, List<AppendOnlyTable> tables, DataOutputStream out)
+      throws IOException {
     for (int i = 0; i < sizes.length; i++) {
       out.writeInt(sizes[i]);
       tables.get(i).write(before.sizes[i], sizes[i], out);
@@ -35,7 +37,8 @@ record Snapshot(int[] sizes, byte[] totals) {
   }
 
   /// The inverse, into the tables.
-  static Snapshot read(Snapshot before, List<Growing> tables, Totals totals, DataInputStream in)
+  static Snapshot read(
+      Snapshot before, List<AppendOnlyTable> tables, Totals totals, DataInputStream in)
       throws IOException {
     int[] sizes = new int[tables.size()];
     for (int i = 0; i < sizes.length; i++) {

@@ -18,9 +18,9 @@ public final class StateGraph<S, E> {
   /// The number of the initial state; of the first, where there are several.
   public static final int INITIAL = 0;
 
-  private final Memory<S, ?, ?, E> memory;
-  private final Judge<S, ?> judge;
-  private final Worker<S, ?, ?, E> again;
+  private final TransitionCache<S, ?, ?, E> cache;
+  private final PropertyEvaluator<S, ?> evaluator;
+  private final Worker<S, ?, ?, E> worker;
   private final List<? extends Question<S, ?>> questions;
   private final PairTable roots;
   private final Ints parents = new Ints();
@@ -34,14 +34,17 @@ public final class StateGraph<S, E> {
   private int answeredState = -1;
   private long answers;
 
-  <N> StateGraph(Memory<S, N, ?, E> memory, Judge<S, N> judge, List<Question<S, N>> questions) {
-    this.memory = memory;
-    this.judge = judge;
-    this.again = new Worker<>(memory, judge);
+  <N> StateGraph(
+      TransitionCache<S, N, ?, E> cache,
+      PropertyEvaluator<S, N> evaluator,
+      List<Question<S, N>> questions) {
+    this.cache = cache;
+    this.evaluator = evaluator;
+    this.worker = new Worker<>(cache, evaluator);
     this.questions = List.copyOf(questions);
-    this.roots = memory.tree.root();
-    for (int start = 0; start < memory.starts(); start++) {
-      add(again.initial(start), start);
+    this.roots = cache.tree.root();
+    for (int start = 0; start < cache.starts(); start++) {
+      add(worker.initial(start), start);
     }
   }
 
@@ -116,7 +119,7 @@ public final class StateGraph<S, E> {
 
   /// How many of them are initial ones: those with the lowest numbers.
   public int starts() {
-    return memory.starts();
+    return cache.starts();
   }
 
   /// How many of them come from a checkpoint.
@@ -159,7 +162,7 @@ public final class StateGraph<S, E> {
     var counts = new TreeMap<String, Long>();
     for (int event = 0; event < totals.events.length; event++) {
       if (totals.events[event] > 0) {
-        counts.merge(memory.action(event), totals.events[event], Long::sum);
+        counts.merge(cache.action(event), totals.events[event], Long::sum);
       }
     }
     return counts;
@@ -172,15 +175,15 @@ public final class StateGraph<S, E> {
     footprints.add(new Footprint("index", size, roots.indexBytes()));
     footprints.add(new Footprint("paths", size, parents.bytes()));
     footprints.add(new Footprint("sleep sets", (long) size - totals.expanded, sleepSets.bytes()));
-    footprints.addAll(memory.footprints());
-    footprints.add(judge.footprint());
+    footprints.addAll(cache.footprints());
+    footprints.add(evaluator.footprint());
     return footprints;
   }
 
   // Single states.
 
   public synchronized S state(int number) {
-    return again.state(root(number));
+    return worker.state(root(number));
   }
 
   /// Calls `visitor` with each step from a state that was expanded: with the event and the number
@@ -188,14 +191,14 @@ public final class StateGraph<S, E> {
   public synchronized void forEachStep(int number, StepVisitor<E> visitor) {
     var events = new Ints();
     var roots = new Longs();
-    again.forEachStep(
+    worker.forEachStep(
         root(number),
         (event, root) -> {
           events.set(roots.size(), event);
           roots.add(root);
         });
     for (int i = 0; i < roots.size(); i++) {
-      visitor.visit(memory.event(events.get(i)), number(roots.get(i)));
+      visitor.visit(cache.event(events.get(i)), number(roots.get(i)));
     }
   }
 
@@ -208,7 +211,7 @@ public final class StateGraph<S, E> {
     var steps = new ArrayList<Step<S, E>>();
     int at = number;
     for (; at >= starts(); at = parents.get(at)) {
-      steps.add(new Step<>(again.eventBetween(root(parents.get(at)), root(at)), state(at)));
+      steps.add(new Step<>(worker.eventBetween(root(parents.get(at)), root(at)), state(at)));
     }
     Collections.reverse(steps);
     return new Path<>(state(at), steps);
@@ -216,12 +219,12 @@ public final class StateGraph<S, E> {
 
   /// Looks at states again, without getting in anybody's way.
   public Cursor<S, E> cursor() {
-    return new Cursor<>(memory, judge);
+    return new Cursor<>(cache, evaluator);
   }
 
   /// The states and events of this graph in another one.
   public Counterparts counterparts(StateGraph<S, E> other) {
-    return new Counterparts(memory, other.memory);
+    return new Counterparts(cache, other.cache);
   }
 
   // What holds.
@@ -235,7 +238,7 @@ public final class StateGraph<S, E> {
   /// the ones that are true of all steps.
   public synchronized boolean isTrue(int question, int number) {
     if (number != answeredState) {
-      answers = again.answers(root(number), number < starts());
+      answers = worker.answers(root(number), number < starts());
       answeredState = number;
     }
     return (answers >>> question & 1) != 0;
@@ -263,7 +266,7 @@ public final class StateGraph<S, E> {
 
   private Path<S, E> wrongStep(int question, Path<S, E> path, int number) {
     var steps = new ArrayList<>(path.steps());
-    again.firstWrong(question, root(number)).ifPresent(steps::add);
+    worker.firstWrong(question, root(number)).ifPresent(steps::add);
     return new Path<>(path.initial(), steps);
   }
 

@@ -7,22 +7,22 @@ import java.util.Arrays;
 /// each other have much in common.
 final class Successors {
   private final VectorTree tree;
-  private final AtHand[] atHand;
+  private final PairCache[] pairCaches;
 
   /// Vectors whose roots are still to be found.
   private final int[][] vectors;
 
   /// For each of them, the inner cells whose numbers are to be found, as bits.
-  private final long[] changed = new long[Batch.MOST];
+  private final long[] changed = new long[PairBatch.MAX];
 
   private int waiting;
 
   /// The pairs of one cell that are not at hand, and the vectors that they are in.
-  private final Batch batch = new Batch();
+  private final PairBatch batch = new PairBatch();
 
-  private final int[] owners = new int[Batch.MOST];
+  private final int[] owners = new int[PairBatch.MAX];
 
-  private final long[] asleepWaiting = new long[Batch.MOST];
+  private final long[] asleepWaiting = new long[PairBatch.MAX];
 
   private long[] roots = new long[1 << 12];
   private long[] asleep = new long[roots.length];
@@ -30,9 +30,9 @@ final class Successors {
 
   Successors(VectorTree tree) {
     this.tree = tree;
-    this.atHand = new AtHand[tree.places - 1];
-    Arrays.setAll(atHand, _ -> new AtHand());
-    this.vectors = new int[Batch.MOST][tree.cells()];
+    this.pairCaches = new PairCache[tree.places - 1];
+    Arrays.setAll(pairCaches, _ -> new PairCache());
+    this.vectors = new int[PairBatch.MAX][tree.cells()];
   }
 
   void clear() {
@@ -48,7 +48,7 @@ final class Successors {
     asleepWaiting[waiting] = asleep;
     System.arraycopy(cells, 0, vectors[waiting], 0, cells.length);
     this.changed[waiting++] = changed;
-    if (waiting == Batch.MOST) {
+    if (waiting == PairBatch.MAX) {
       lookUp();
     }
   }
@@ -71,7 +71,7 @@ final class Successors {
 
   /// Puts the numbers of one inner cell into the vectors; those below it are there.
   private void number(int cell) {
-    var latest = atHand[cell];
+    var latest = pairCaches[cell];
     int place = tree.places + cell;
     batch.size = 0;
     for (int i = 0; i < waiting; i++) {

@@ -13,7 +13,7 @@ final class VectorTree {
   /// The first inner cell.
   static final int ROOT = 0;
 
-  private static final int MOST_PLACES = 64;
+  private static final int MAX_PLACES = 64;
 
   final int places;
   private final int[] left;
@@ -35,10 +35,10 @@ final class VectorTree {
 
   /// Requires that the inner cells fit the bits of a `long`, as writing vectors needs.
   void requireSmall() {
-    if (places > MOST_PLACES) {
+    if (places > MAX_PLACES) {
       throw new IllegalArgumentException(
           "cannot explore %d nodes and channels, the limit is %d: use fewer nodes (ranks), or fuzz"
-              .formatted(places - 1, MOST_PLACES - 1));
+              .formatted(places - 1, MAX_PLACES - 1));
     }
   }
 

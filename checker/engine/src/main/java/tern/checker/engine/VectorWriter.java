@@ -6,12 +6,12 @@ import java.util.Arrays;
 /// hand, since states that are near each other have much in common.
 final class VectorWriter {
   private final VectorTree tree;
-  private final AtHand[] atHand;
+  private final PairCache[] pairCaches;
 
   VectorWriter(VectorTree tree) {
     this.tree = tree;
-    this.atHand = new AtHand[tree.places - 1];
-    Arrays.setAll(atHand, _ -> new AtHand());
+    this.pairCaches = new PairCache[tree.places - 1];
+    Arrays.setAll(pairCaches, _ -> new PairCache());
   }
 
   /// The root of a vector some of whose places were changed.
@@ -36,10 +36,10 @@ final class VectorWriter {
   }
 
   private int number(int cell, long pair) {
-    int known = atHand[cell].get(pair);
+    int known = pairCaches[cell].get(pair);
     if (known == PairTable.ABSENT) {
       known = tree.table(cell).number(pair);
-      atHand[cell].put(pair, known);
+      pairCaches[cell].put(pair, known);
     }
     return known;
   }

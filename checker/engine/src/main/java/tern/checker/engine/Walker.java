@@ -21,27 +21,27 @@ public final class Walker<S, N, M, E> implements Subject {
   /// What forks have in common.
   private static final class Shared<S, N, M, E> {
     private final List<Question<S, N>> questions;
-    private final Supplier<WalkMemory<S, N, M, E>> anew;
+    private final Supplier<WalkCache<S, N, M, E>> newTables;
     private final @Nullable Census census;
     private final Heap heap = new Heap(Math.min(Runtime.getRuntime().maxMemory() / 2, 2L << 30));
-    private WalkMemory<S, N, M, E> tables;
+    private WalkCache<S, N, M, E> tables;
 
     Shared(
         List<Question<S, N>> questions,
-        Supplier<WalkMemory<S, N, M, E>> anew,
+        Supplier<WalkCache<S, N, M, E>> newTables,
         @Nullable Census census) {
       this.questions = questions;
-      this.anew = anew;
+      this.newTables = newTables;
       this.census = census;
-      this.tables = anew.get();
+      this.tables = newTables.get();
     }
   }
 
   /// An enabled step: a turn, and what it leaves of the link that it takes from.
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-  private record Candidate(Choice choice, int name, int[] turns, int turn, int link, int rest) {
+  private record Candidate(Choice choice, int name, int[] packed, int offset, int link, int rest) {
     int event() {
-      return turns[turn + Turns.EVENT];
+      return packed[offset + PackedMoves.EVENT];
     }
   }
 
@@ -68,7 +68,7 @@ public final class Walker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       @Nullable Census census) {
-    this(new Shared<>(questions, () -> new WalkMemory<>(system, questions, outline), census));
+    this(new Shared<>(questions, () -> new WalkCache<>(system, questions, outline), census));
   }
 
   private Walker(Shared<S, N, M, E> shared) {
@@ -91,7 +91,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
   /// Drops all that was computed; no walk changes by that.
   void forget() {
-    shared.tables = shared.anew.get();
+    shared.tables = shared.newTables.get();
     if (shared.census != null) {
       shared.census.close();
     }
@@ -99,7 +99,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public void reset() {
-    if (shared.tables.memory.starts() == 1) {
+    if (shared.tables.cache.starts() == 1) {
       begin(0);
     } else {
       restore(new Saved(shared.tables.stamp, new int[0], List.of()));
@@ -107,9 +107,9 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   private void begin(int start) {
-    var memory = shared.tables.memory;
-    var cells = new int[memory.tree.places];
-    memory.initial(start, cells);
+    var cache = shared.tables.cache;
+    var cells = new int[cache.tree.places];
+    cache.initial(start, cells);
     arrive(null, cells);
   }
 
@@ -119,7 +119,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public int steps() {
-    return hasBegun() ? enabled.size() : shared.tables.memory.starts();
+    return hasBegun() ? enabled.size() : shared.tables.cache.starts();
   }
 
   @Override
@@ -135,10 +135,10 @@ public final class Walker<S, N, M, E> implements Subject {
       return false;
     }
     var it = enabled.get(step);
-    return it.turns[it.turn + Turns.NEXT] == at.cells[it.choice.node()]
-        && it.link == Occasion.NO_LINK
+    return it.packed[it.offset + PackedMoves.NEXT] == at.cells[it.choice.node()]
+        && it.link == Trigger.NO_LINK
         && it.choice.cost() == Move.FREE
-        && Turns.effects(it.turn) == Turns.end(it.turns, it.turn);
+        && PackedMoves.effects(it.offset) == PackedMoves.end(it.packed, it.offset);
   }
 
   @Override
@@ -147,21 +147,21 @@ public final class Walker<S, N, M, E> implements Subject {
       begin(step);
       return;
     }
-    var memory = shared.tables.memory;
+    var cache = shared.tables.cache;
     var taken = enabled.get(step);
-    int[] turns = taken.turns;
+    int[] packed = taken.packed;
     int[] next = at.cells.clone();
     if (taken.choice.cost() != Move.FREE) {
-      next[next.length - 1] = memory.pay(next[next.length - 1], taken.choice.cost());
+      next[next.length - 1] = cache.pay(next[next.length - 1], taken.choice.cost());
     }
-    next[taken.choice.node()] = turns[taken.turn + Turns.NEXT];
-    if (taken.link != Occasion.NO_LINK) {
-      next[memory.nodeCount() + taken.link] = taken.rest;
+    next[taken.choice.node()] = packed[taken.offset + PackedMoves.NEXT];
+    if (taken.link != Trigger.NO_LINK) {
+      next[cache.nodeCount() + taken.link] = taken.rest;
     }
-    for (int effect = Turns.effects(taken.turn);
-        effect < Turns.end(turns, taken.turn);
+    for (int effect = PackedMoves.effects(taken.offset);
+        effect < PackedMoves.end(packed, taken.offset);
         effect += 2) {
-      next[turns[effect]] = memory.after(turns[effect], next[turns[effect]], turns[effect + 1]);
+      next[packed[effect]] = cache.after(packed[effect], next[packed[effect]], packed[effect + 1]);
     }
     if (shared.census != null) {
       shared.census.add(at.cells, step, next);
@@ -171,10 +171,10 @@ public final class Walker<S, N, M, E> implements Subject {
 
   private void arrive(int @Nullable [] before, int[] cells) {
     list(cells);
-    var judge = shared.tables.judge;
+    var evaluator = shared.tables.evaluator;
     long holds =
-        judge.judge(new Position(cells), owed)
-            | (before == null ? judge.allowedAtStart(cells) : judge.allowed(before, cells));
+        evaluator.evaluate(new Position(cells), owed)
+            | (before == null ? evaluator.allowedAtStart(cells) : evaluator.allowed(before, cells));
     at = new Saved(shared.tables.stamp, cells, names(holds));
   }
 
@@ -212,21 +212,21 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   private void listMoves(int[] cells) {
-    var memory = shared.tables.memory;
-    int nodes = memory.nodeCount();
-    long affordable = memory.affordable(cells[cells.length - 1]);
+    var cache = shared.tables.cache;
+    int nodes = cache.nodeCount();
+    long affordable = cache.affordable(cells[cells.length - 1]);
     for (int node = 0; node < nodes && failure == null; node++) {
-      var own = memory.moves(node, cells[node]);
+      var own = cache.moves(node, cells[node]);
       failure = own.failure();
-      add(own, node, Occasion.NO_LINK, 0, affordable);
+      add(own, node, Trigger.NO_LINK, 0, affordable);
     }
-    for (int link = 0; link < memory.links().size() && failure == null; link++) {
-      if (!memory.isEmpty(cells[nodes + link])) {
-        int node = memory.links().get(link).to();
-        var inbox = memory.inbox(link, cells[nodes + link]);
+    for (int link = 0; link < cache.links().size() && failure == null; link++) {
+      if (!cache.isEmpty(cells[nodes + link])) {
+        int node = cache.links().get(link).to();
+        var inbox = cache.inbox(link, cells[nodes + link]);
         for (int i = 0; i < inbox.offers().length; i++) {
           add(
-              memory.receive(link, cells[node], inbox.offers()[i]),
+              cache.receive(link, cells[node], inbox.offers()[i]),
               node,
               link,
               inbox.rests()[i],
@@ -236,16 +236,16 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  private void add(Turns turns, int node, int link, int rest, long affordable) {
-    add(turns.owed(), true, node, link, rest, affordable);
-    add(turns.others(), false, node, link, rest, affordable);
+  private void add(PackedMoves packed, int node, int link, int rest, long affordable) {
+    add(packed.owed(), true, node, link, rest, affordable);
+    add(packed.others(), false, node, link, rest, affordable);
   }
 
-  private void add(int[] turns, boolean must, int node, int link, int rest, long affordable) {
-    for (int turn = 0; turn < turns.length; turn = Turns.end(turns, turn)) {
-      int cost = turns[turn + Turns.COST];
-      if ((Purses.need(cost) & affordable) != 0) {
-        int event = turns[turn + Turns.EVENT];
+  private void add(int[] packed, boolean fair, int node, int link, int rest, long affordable) {
+    for (int offset = 0; offset < packed.length; offset = PackedMoves.end(packed, offset)) {
+      int cost = packed[offset + PackedMoves.COST];
+      if ((BudgetTable.need(cost) & affordable) != 0) {
+        int event = packed[offset + PackedMoves.EVENT];
         int name = shared.tables.name(event);
         int twins = 0;
         for (var other : enabled) {
@@ -253,13 +253,13 @@ public final class Walker<S, N, M, E> implements Subject {
         }
         enabled.add(
             new Candidate(
-                shared.tables.choice(node, link, event, twins, cost, must),
+                shared.tables.choice(node, link, event, twins, cost, fair),
                 name,
-                turns,
-                turn,
+                packed,
+                offset,
                 link,
                 rest));
-        owed |= must;
+        owed |= fair;
       }
     }
   }
@@ -285,10 +285,10 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public long detail(int node) {
-    int purse = at.cells.length - 1;
+    int budget = at.cells.length - 1;
     return Subject.mix(
         Subject.mix(node, shared.tables.detail(node, at.cells[node])),
-        shared.tables.detail(purse, at.cells[purse]));
+        shared.tables.detail(budget, at.cells[budget]));
   }
 
   @Override
@@ -310,23 +310,23 @@ public final class Walker<S, N, M, E> implements Subject {
   /// [IllegalArgumentException] names one that is not enabled.
   public Path<S, E> path(List<String> schedule) {
     reset();
-    var memory = shared.tables.memory;
+    var cache = shared.tables.cache;
     int first = hasBegun() ? 0 : 1;
     if (!hasBegun()) {
       begin(schedule.isEmpty() ? 0 : require(schedule, 0));
     }
-    var initial = memory.state(at.cells);
+    var initial = cache.state(at.cells);
     var steps = new ArrayList<Step<S, E>>();
     for (int i = first; i < schedule.size(); i++) {
       int step = require(schedule, i);
-      var event = memory.event(enabled.get(step).event());
+      var event = cache.event(enabled.get(step).event());
       take(step);
-      steps.add(new Step<>(event, memory.state(at.cells)));
+      steps.add(new Step<>(event, cache.state(at.cells)));
     }
     return new Path<>(initial, steps);
   }
 
-  private final class Position implements Judged<S> {
+  private final class Position implements StateView<S> {
     private final int[] cells;
 
     Position(int[] cells) {
@@ -345,7 +345,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
     @Override
     public boolean linksAreEmpty() {
-      return shared.tables.memory.linksAreEmpty(cells);
+      return shared.tables.cache.linksAreEmpty(cells);
     }
 
     @Override
@@ -355,7 +355,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
     @Override
     public S state() {
-      return shared.tables.memory.state(cells);
+      return shared.tables.cache.state(cells);
     }
   }
 }

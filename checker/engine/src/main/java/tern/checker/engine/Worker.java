@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Expands and judges states; for one thread.
 final class Worker<S, N, M, E> {
-  private final Memory<S, N, M, E> memory;
+  private final TransitionCache<S, N, M, E> cache;
   private final PairTable roots;
-  private final Judge<S, N> judge;
+  private final PropertyEvaluator<S, N> evaluator;
   private final Expander<S, N, M, E> expander;
   private final Successors successors;
-  private final Recent recent = new Recent();
-  private final Batch batch = new Batch();
-  private final Starts starts;
+  private final RecentRoots recent = new RecentRoots();
+  private final PairBatch batch = new PairBatch();
+  private final StateBatch stateBatch;
   private long allowed;
 
   /// Takes steps in turn.
@@ -23,13 +23,13 @@ final class Worker<S, N, M, E> {
     void step(int event, long root);
   }
 
-  Worker(Memory<S, N, M, E> memory, Judge<S, N> judge) {
-    this.memory = memory;
-    this.roots = memory.tree.root();
-    this.judge = judge;
-    this.expander = new Expander<>(memory);
-    this.successors = new Successors(memory.tree);
-    this.starts = new Starts(memory.tree);
+  Worker(TransitionCache<S, N, M, E> cache, PropertyEvaluator<S, N> evaluator) {
+    this.cache = cache;
+    this.roots = cache.tree.root();
+    this.evaluator = evaluator;
+    this.expander = new Expander<>(cache);
+    this.successors = new Successors(cache.tree);
+    this.stateBatch = new StateBatch(cache.tree);
   }
 
   /// Expands and judges the states of a chunk.
@@ -41,11 +41,11 @@ final class Worker<S, N, M, E> {
     for (int state = 0; state < chunk.count() && chunk.found == Chunk.NONE; state++) {
       int number = chunk.from + state;
       try {
-        if (state % Starts.MOST == 0) {
-          starts.read(number + 1, Math.min(Starts.MOST, chunk.count() - state));
+        if (state % StateBatch.MAX == 0) {
+          stateBatch.read(number + 1, Math.min(StateBatch.MAX, chunk.count() - state));
         }
-        expander.load(starts, state % Starts.MOST, sleepSets.get(number));
-        long bits = answersAt(number < memory.starts(), add);
+        expander.load(stateBatch, state % StateBatch.MAX, sleepSets.get(number));
+        long bits = answersAt(number < cache.starts(), add);
         chunk.endState(number, bits, expander.failure());
         chunk.found = untilTrue && (bits & 1) != 0 ? number : Chunk.NONE;
       } catch (RuntimeException e) {
@@ -65,16 +65,16 @@ final class Worker<S, N, M, E> {
 
   /// The answers about the state at hand, with a visitor that judges its steps.
   private long answersAt(boolean initial, Expander.Visitor visitor) {
-    allowed = judge.allStepsAllowed();
+    allowed = evaluator.allStepsAllowed();
     boolean owed = expander.forEachStep(visitor);
     if (initial) {
-      allowed &= judge.allowedAtStart(expander.cells());
+      allowed &= evaluator.allowedAtStart(expander.cells());
     }
-    return allowed | judge.judge(expander, owed);
+    return allowed | evaluator.evaluate(expander, owed);
   }
 
   private void judgeStep(int[] next) {
-    allowed &= judge.allowed(expander.cells(), next);
+    allowed &= evaluator.allowed(expander.cells(), next);
   }
 
   /// Judges and counts all steps, and gathers what is to be followed.
@@ -127,7 +127,7 @@ final class Worker<S, N, M, E> {
             between.add(event);
           }
         });
-    return memory.event(between.getFirst());
+    return cache.event(between.getFirst());
   }
 
   /// The first step from a state that a question does not allow.
@@ -148,8 +148,8 @@ final class Worker<S, N, M, E> {
 
     @Override
     public void step(int event, boolean owed, int[] next, long changed) {
-      if (step == null && (judge.allowed(expander.cells(), next) & bit) == 0) {
-        step = new Step<>(memory.event(event), memory.state(next));
+      if (step == null && (evaluator.allowed(expander.cells(), next) & bit) == 0) {
+        step = new Step<>(cache.event(event), cache.state(next));
       }
     }
   }

@@ -23,9 +23,9 @@ class PairTableTest {
   }
 
   /// A full batch, or what is left for the last.
-  private static Batch batch(int from, int end) {
-    var batch = new Batch();
-    for (int i = from; i < end && batch.size < Batch.MOST; i++) {
+  private static PairBatch batch(int from, int end) {
+    var batch = new PairBatch();
+    for (int i = from; i < end && batch.size < PairBatch.MAX; i++) {
       batch.add(pair(i));
     }
     return batch;
@@ -46,7 +46,7 @@ class PairTableTest {
   @Test
   void manyTogetherAreFoundAsEachIsAlone() {
     var table = filled();
-    for (int from = 0; from < 2 * MANY; from += Batch.MOST) {
+    for (int from = 0; from < 2 * MANY; from += PairBatch.MAX) {
       var batch = batch(from, 2 * MANY);
       table.find(batch);
       for (int i = 0; i < batch.size; i++) {
@@ -58,7 +58,7 @@ class PairTableTest {
   @Test
   void manyTogetherAreNumberedInTheirOrder() {
     var table = new PairTable();
-    for (int from = 0; from < MANY; from += Batch.MOST / 2) {
+    for (int from = 0; from < MANY; from += PairBatch.MAX / 2) {
       var batch = batch(from, MANY);
       table.number(batch);
       for (int i = 0; i < batch.size; i++) {
@@ -69,7 +69,7 @@ class PairTableTest {
 
   @Test
   void aRootIsRecentUntilAnotherTakesItsPlace() {
-    var recent = new Recent();
+    var recent = new RecentRoots();
     assertTrue(recent.add(0));
     assertFalse(recent.add(0));
     for (int i = 1; i < MANY; i++) {

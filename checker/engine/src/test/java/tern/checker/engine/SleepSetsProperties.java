@@ -18,7 +18,7 @@ import tern.harness.StateMachine;
 
 /// Leaving out steps changes nothing: not the states, nor their order, parents and counts.
 class SleepSetsProperties {
-  private static final int MOST = 5_000;
+  private static final int MAX = 5_000;
 
   private static <S, N, M, E> StateGraph<S, E> explore(NodeSystem<S, N, M, E> system, int threads) {
     return new Explorer(threads).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);
@@ -58,7 +58,7 @@ class SleepSetsProperties {
   @Property(tries = 500, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
   void aSystemHasTheSameGraphAsWithoutThem(@ForAll long seed) {
     var system = RandomSystem.of(seed);
-    var plain = new PlainSearch<>(system, MOST);
+    var plain = new PlainSearch<>(system, MAX);
     Assume.that(plain.isWithin());
     var graph = explore(system, 1);
     Statistics.label("some step is left out")
@@ -77,14 +77,14 @@ class SleepSetsProperties {
   void systemsInWhichAMessageHasSeveralOutcomesHaveTheSameGraphAsWithoutThem() {
     for (int seed : new int[] {165, 170, 228}) {
       var system = RandomSystem.of(seed);
-      assertFindsTheSame(new PlainSearch<>(system, MOST), explore(system, 2));
+      assertFindsTheSame(new PlainSearch<>(system, MAX), explore(system, 2));
     }
   }
 
   @Example
   void aMessageWhoseOutcomesHaveOneEventIsNotLeftOut() {
     var system = new TwoOutcomes();
-    assertFindsTheSame(new PlainSearch<>(system, MOST), explore(system, 1));
+    assertFindsTheSame(new PlainSearch<>(system, MAX), explore(system, 1));
   }
 
   /// Has two steps, and a mistake after the second.
@@ -119,7 +119,7 @@ class SleepSetsProperties {
   @Example
   void theCommitOfTwoPhasesHasTheSameGraphAsWithoutThem() {
     var system = new TwoPhaseCommit(4);
-    assertFindsTheSame(new PlainSearch<>(system, MOST), explore(system, 2));
+    assertFindsTheSame(new PlainSearch<>(system, MAX), explore(system, 2));
   }
 
   @Example

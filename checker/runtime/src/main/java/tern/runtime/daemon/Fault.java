@@ -42,10 +42,10 @@ public enum Fault {
   /// The host with this fault.
   public Host breaking(Host host, Supplier<Mds> rank) {
     return switch (this) {
-      case EARLY_ACK, THAWED -> host.with(new Hasty(this, host, rank));
-      case EMPTY_EXPORT, LOSSY -> host.with(new Careless(this, host.transport()));
-      case EMPTY_IMPORT, EMPTY_CHECKPOINT -> host.with(new Forgetful(this, host.journal()));
-      case UNSYNCED -> host.with(new Boastful(host.journal()));
+      case EARLY_ACK, THAWED -> host.with(new FaultyRequests(this, host, rank));
+      case EMPTY_EXPORT, LOSSY -> host.with(new FaultyTransport(this, host.transport()));
+      case EMPTY_IMPORT, EMPTY_CHECKPOINT -> host.with(new FaultyJournal(this, host.journal()));
+      case UNSYNCED -> host.with(new UnsyncedJournal(host.journal()));
     };
   }
 
@@ -54,7 +54,7 @@ public enum Fault {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private record Hasty(Fault fault, Host host, Supplier<Mds> rank) implements Requests {
+  private record FaultyRequests(Fault fault, Host host, Supplier<Mds> rank) implements Requests {
     @Override
     public @Nullable Request receive() {
       var request = host.requests().receive();
@@ -86,7 +86,7 @@ public enum Fault {
     }
   }
 
-  private record Careless(Fault fault, Transport transport) implements Transport {
+  private record FaultyTransport(Fault fault, Transport transport) implements Transport {
     @Override
     public void send(Parcel parcel) {
       if (fault == EMPTY_EXPORT
@@ -103,7 +103,7 @@ public enum Fault {
     }
   }
 
-  private record Forgetful(Fault fault, Journal journal) implements Journal {
+  private record FaultyJournal(Fault fault, Journal journal) implements Journal {
     @Override
     public Vector<JournalRecord> read() {
       return journal.read();
@@ -138,14 +138,14 @@ public enum Fault {
   }
 
   /// Keeps the last updates in memory, like a disk with a cache.
-  private static final class Boastful implements Journal {
+  private static final class UnsyncedJournal implements Journal {
     private static final int CACHED = 16;
 
     private final Journal journal;
     private final Queue<JournalRecord> cache = new ArrayDeque<>();
     private int unreported;
 
-    Boastful(Journal journal) {
+    UnsyncedJournal(Journal journal) {
       this.journal = journal;
     }
 

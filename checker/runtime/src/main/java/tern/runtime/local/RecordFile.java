@@ -28,7 +28,7 @@ final class RecordFile<T> implements AutoCloseable {
   private final Path path;
   private final Class<T> type;
   private final Disk disk;
-  private final Claim claim;
+  private final LockFile lockFile;
   private @Nullable FileChannel file;
 
   RecordFile(Path path, Class<T> type, Disk disk) {
@@ -36,7 +36,7 @@ final class RecordFile<T> implements AutoCloseable {
     this.type = type;
     this.disk = disk;
     try {
-      claim = new Claim(path);
+      lockFile = new LockFile(path);
     } catch (IOException e) {
       throw new StopException("cannot open " + path, e);
     }
@@ -47,7 +47,7 @@ final class RecordFile<T> implements AutoCloseable {
       if (Files.exists(path)) {
         return records(ByteBuffer.wrap(Files.readAllBytes(path)));
       }
-      if (claim.wasUsed()) {
+      if (lockFile.wasUsed()) {
         throw new StopException(path + " is missing");
       }
       return Vector.empty();
@@ -115,7 +115,7 @@ final class RecordFile<T> implements AutoCloseable {
       disk.sync(next);
       Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
       Disk.syncNames(path.resolveSibling("."));
-      claim.markUsed();
+      lockFile.markUsed();
     } catch (IOException | WireException e) {
       throw new StopException("cannot write " + path, e);
     }
@@ -153,7 +153,7 @@ final class RecordFile<T> implements AutoCloseable {
 
   @Override
   public void close() {
-    try (claim) {
+    try (lockFile) {
       if (file != null) {
         file.close();
       }

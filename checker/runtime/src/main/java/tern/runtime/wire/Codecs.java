@@ -64,7 +64,7 @@ final class Codecs {
       }
     } else if (type instanceof Class<?> plain) {
       if (plain.isRecord()) {
-        return new RecordCodec(plain);
+        return new BinaryRecordCodec(plain);
       }
       if (plain.isEnum() || plain.isSealed()) {
         return new CaseCodec(plain);

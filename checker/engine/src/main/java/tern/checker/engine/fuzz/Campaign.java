@@ -27,7 +27,7 @@ public final class Campaign {
   private final @Nullable CorpusDirectory directory;
 
   /// The events up to the last round that found a novel state.
-  private long fruitful;
+  private long eventsAtLastNovelty;
 
   /// One that has not begun.
   ///
@@ -100,7 +100,7 @@ public final class Campaign {
   private List<Hit> collect() {
     var hits = new ArrayList<Hit>();
     for (var fuzzer : fuzzers) {
-      fruitful = fuzzer.novel.isEmpty() ? fruitful : events();
+      eventsAtLastNovelty = fuzzer.novel.isEmpty() ? eventsAtLastNovelty : events();
       fuzzer.novel.forEach(this::share);
       if (directory != null) {
         directory.add(fuzzer.novel);
@@ -140,7 +140,7 @@ public final class Campaign {
 
   /// Whether the last nine tenths of a long run have found no novel state.
   public boolean isSaturated() {
-    return events() > 10 * Math.max(fruitful, ROUND);
+    return events() > 10 * Math.max(eventsAtLastNovelty, ROUND);
   }
 
   /// Whether some step was an instance of an action.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// The novel states that one thread knows, each by the schedule that led there first.
 final class Corpus {
   /// Past so many states of a kind, each new one replaces a random one.
-  private static final int MOST = 250_000;
+  private static final int MAX = 250_000;
 
   private static final int CONTESTANTS = 6;
 
@@ -54,10 +54,10 @@ final class Corpus {
     if (features.add(entry.feature)) {
       var copy = new Entry(entry.feature, entry.trail, entry.state);
       var entries = kinds.get((int) (entry.feature & 1));
-      if (entries.size() < MOST) {
+      if (entries.size() < MAX) {
         entries.add(copy);
       } else {
-        features.remove(entries.set(random.nextInt(MOST), copy).feature);
+        features.remove(entries.set(random.nextInt(MAX), copy).feature);
       }
     }
   }

@@ -24,7 +24,7 @@ public final class Shrinker {
   public static final int STATES = 12_000;
 
   private static final int MOVES = 3_000;
-  private static final int MOST_REFUSALS = 50;
+  private static final int MAX_REFUSALS = 50;
 
   private final Subject subject;
   private final String name;
@@ -134,10 +134,10 @@ public final class Shrinker {
   private void reorder() {
     var random = new SplittableRandom(0);
     var current = best;
-    for (int vain = 0; vain < MOVES && best.size() > 1; vain++) {
+    for (int failures = 0; failures < MOVES && best.size() > 1; failures++) {
       current = violating(changed(current, random), best.size()).orElse(current);
       if (current.size() < best.size()) {
-        vain = adopt(current) ? 0 : vain + MOVES / MOST_REFUSALS;
+        failures = adopt(current) ? 0 : failures + MOVES / MAX_REFUSALS;
         current = best;
       }
     }
@@ -194,7 +194,7 @@ public final class Shrinker {
             List.of(new Node(state(), Trail.START, costs == null ? List.of() : costs)));
     int refused = 0;
     while (!queue.isEmpty() && queue.element().trail.length + 1 < best.size()) {
-      if (seen.size() > states || refused > MOST_REFUSALS) {
+      if (seen.size() > states || refused > MAX_REFUSALS) {
         return false;
       }
       var node = queue.remove();

@@ -7,7 +7,7 @@ import java.util.function.IntConsumer;
 /// node, and what the longest path takes.
 final class Components {
   private static final int UNSEEN = 0;
-  private static final int TOLD = Integer.MAX_VALUE;
+  private static final int FINISHED = Integer.MAX_VALUE;
 
   /// Nodes from 0 up and the edges between them.
   interface Graph {
@@ -20,7 +20,7 @@ final class Components {
   /// Who is told.
   interface Listener {
     /// An edge leads to a node of a component that was told before.
-    default void leadsOn(int from, int to) {}
+    default void edgeToFinished(int from, int to) {}
 
     /// A component is complete.
     void component(int[] members);
@@ -50,7 +50,7 @@ final class Components {
     this.low = new int[graph.size()];
   }
 
-  static void tell(Graph graph, Listener listener) {
+  static void find(Graph graph, Listener listener) {
     var components = new Components(graph, listener);
     for (int node = 0; node < graph.size(); node++) {
       if (components.low[node] == UNSEEN) {
@@ -82,8 +82,8 @@ final class Components {
   }
 
   private void settle(int from, int to) {
-    if (low[to] == TOLD) {
-      listener.leadsOn(from, to);
+    if (low[to] == FINISHED) {
+      listener.edgeToFinished(from, to);
     } else {
       low[from] = Math.min(low[from], low[to]);
     }
@@ -106,7 +106,7 @@ final class Components {
     }
     int[] members = open.popFrom(from);
     for (int member : members) {
-      low[member] = TOLD;
+      low[member] = FINISHED;
     }
     listener.component(members);
   }

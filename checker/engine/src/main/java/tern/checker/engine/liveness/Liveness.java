@@ -30,7 +30,7 @@ public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends)
     }
     var ends = new ArrayList<Ends<S, E>>();
     for (var property : demands.properties()) {
-      ends.add(sweep.traps().ends(property));
+      ends.add(sweep.lassos().ends(property));
     }
     return Optional.of(new Liveness<>(graph.size(), sweep.reach().rest(graph), ends));
   }

@@ -13,9 +13,9 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
   private final IntPredicate goOn;
-  private final Sources sources;
-  private final Reach reach = new Reach();
-  private final Traps<S, E> traps;
+  private final FairSources sources;
+  private final Reachability reach = new Reachability();
+  private final LassoFinder<S, E> lassos;
   private int visited;
 
   /// It was not to go on.
@@ -31,26 +31,26 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     this.graph = graph;
     this.cursor = graph.cursor();
     this.goOn = goOn;
-    this.sources = new Sources(event -> demands.fairness().source(cursor.event(event)));
-    this.traps = new Traps<>(graph, cursor, sources, demands.tasks());
+    this.sources = new FairSources(event -> demands.fairness().source(cursor.event(event)));
+    this.lassos = new LassoFinder<>(graph, cursor, sources, demands.tasks());
   }
 
   /// Goes over all states; returns whether it has come to the end.
   boolean run() {
     try {
-      Components.tell(this, this);
+      Components.find(this, this);
       return true;
     } catch (Stopped _) {
       return false;
     }
   }
 
-  Reach reach() {
+  Reachability reach() {
     return reach;
   }
 
-  Traps<S, E> traps() {
-    return traps;
+  LassoFinder<S, E> lassos() {
+    return lassos;
   }
 
   @Override
@@ -69,7 +69,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     boolean failed = cursor.failure() != null;
     reach.enter(state, failed, cursor.isQuiet(), !follow.owes && cursor.isSettled());
     if (follow.offered == 0) {
-      traps.stopsAtCursor(state, failed);
+      lassos.stopsAtCursor(state, failed);
     }
   }
 
@@ -97,15 +97,15 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
   }
 
   @Override
-  public void leadsOn(int from, int to) {
-    reach.leadsOn(from, to);
+  public void edgeToFinished(int from, int to) {
+    reach.edgeToFinished(from, to);
   }
 
   @Override
   public void component(int[] members) {
     if (members.length > 1) {
       reach.component(members);
-      traps.component(members);
+      lassos.component(members);
     }
   }
 }

@@ -1,0 +1,27 @@
+package tern.checker.engine;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/// A [PairTable] in a checkpoint.
+record SavedPairs(PairTable pairs) implements AppendOnlyTable {
+  @Override
+  public int size() {
+    return pairs.size();
+  }
+
+  @Override
+  public void write(int from, int to, DataOutputStream out) throws IOException {
+    for (int entry = from; entry < to; entry++) {
+      out.writeLong(pairs.get(entry + 1));
+    }
+  }
+
+  @Override
+  public void read(int from, int to, DataInputStream in) throws IOException {
+    for (int entry = from; entry < to; entry++) {
+      AppendOnlyTable.expect(entry, pairs.number(in.readLong()) - 1);
+    }
+  }
+}

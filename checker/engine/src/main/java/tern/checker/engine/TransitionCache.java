@@ -1,0 +1,356 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// A system in numbers: each value, message and step is worked out once and remembered. Any thread
+/// may ask.
+///
+/// A state is a vector: a place for each node, for each link, and the last for the purse.
+final class TransitionCache<S, N, M, E> {
+  /// Stands for a message where a link is emptied.
+  private static final int NO_MESSAGE = -1;
+
+  final NodeSystem<S, N, M, E> system;
+  private final List<List<N>> starts;
+  private final int nodeCount;
+  private final List<Link> links;
+  private final List<Interner<N>> values = new ArrayList<>();
+  private final Interner<M> messages = new Interner<>();
+  private final Interner<Object> notes = new Interner<>();
+  private final Interner<E> events = new Interner<>();
+  private final LinkContents contents = new LinkContents();
+  private final BudgetTable budgets = new BudgetTable();
+  private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
+  private final List<Table<PackedMoves>> receipts = new ArrayList<>();
+  private final List<Table<Integer>> told = new ArrayList<>();
+  final VectorTree tree;
+  final TransitionClasses classes;
+
+  /// What is remembered of pairs of numbers.
+  private static final class Table<T> {
+    private final PairTable pairs = new PairTable();
+    private final PagedArray<T> results = new PagedArray<>();
+
+    int size() {
+      return pairs.size();
+    }
+
+    long bytes() {
+      return pairs.bytes() + results.bytes();
+    }
+  }
+
+  TransitionCache(NodeSystem<S, N, M, E> system) {
+    this.system = system;
+    this.starts = system.starts().stream().distinct().toList();
+    this.nodeCount = starts.getFirst().size();
+    this.links = List.copyOf(system.links());
+    for (int node = 0; node < nodeCount; node++) {
+      values.add(new Interner<>());
+      moves.add(new PagedArray<>());
+      told.add(new Table<>());
+    }
+    links.forEach(_ -> receipts.add(new Table<>()));
+    classes = new TransitionClasses(nodeCount, links);
+    tree = new VectorTree(nodeCount, nodeCount + links.size() + 1);
+  }
+
+  int nodeCount() {
+    return nodeCount;
+  }
+
+  List<Link> links() {
+    return links;
+  }
+
+  private int budgetPlace() {
+    return nodeCount + links.size();
+  }
+
+  /// How many initial states there are.
+  int starts() {
+    return starts.size();
+  }
+
+  /// Writes the vector of an initial state into the first cells.
+  void initial(int start, int[] cells) {
+    for (int node = 0; node < nodeCount; node++) {
+      cells[node] = values.get(node).number(starts.get(start).get(node));
+    }
+    for (int link = 0; link < links.size(); link++) {
+      cells[nodeCount + link] = contents.empty;
+    }
+    cells[budgetPlace()] = budgets.number(system.purse());
+  }
+
+  /// The state that a vector stands for.
+  S state(int[] cells) {
+    var contentOfLinks = new ArrayList<List<M>>();
+    for (int link = 0; link < links.size(); link++) {
+      contentOfLinks.add(messages(cells[nodeCount + link]));
+    }
+    return system.state(nodes(cells), contentOfLinks, budgets.value(cells[budgetPlace()]));
+  }
+
+  List<M> messages(int content) {
+    return contents.value(content).stream().map(messages::value).toList();
+  }
+
+  private List<N> nodes(int[] cells) {
+    var nodes = new ArrayList<N>();
+    for (int node = 0; node < nodeCount; node++) {
+      nodes.add(value(node, cells[node]));
+    }
+    return nodes;
+  }
+
+  N value(int node, int number) {
+    return values.get(node).value(number);
+  }
+
+  /// Whether no link has a message in it that may be taken.
+  boolean linksAreEmpty(int[] cells) {
+    for (int link = 0; link < links.size(); link++) {
+      if (!isEmpty(cells[nodeCount + link]) && !ignores(link, cells)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean ignores(int link, int[] cells) {
+    int node = links.get(link).to();
+    return system.ignores(link, value(node, cells[node]));
+  }
+
+  E event(int number) {
+    return events.value(number);
+  }
+
+  String action(int event) {
+    return system.action(event(event));
+  }
+
+  boolean isEmpty(int content) {
+    return content == contents.empty;
+  }
+
+  LinkContents.Inbox inbox(int link, int content) {
+    return contents.inbox(content, skips(link));
+  }
+
+  boolean skips(int link) {
+    return links.get(link).skips();
+  }
+
+  /// What a node can do on its own.
+  PackedMoves moves(int node, int number) {
+    var known = moves.get(node).get(number);
+    return known != null ? known : moves.get(node).get(number, () -> firstMoves(node, number));
+  }
+
+  /// The same, if it is known.
+  @Nullable PackedMoves knownMoves(int node, int number) {
+    return moves.get(node).get(number);
+  }
+
+  private PackedMoves firstMoves(int node, int number) {
+    var value = value(node, number);
+    var failure = system.failure(value).orElse(null);
+    return packAll(node, Trigger.NO_LINK, failure, system.moves(node, value));
+  }
+
+  /// What the node at the end of a link can do with what it is offered, see [LinkContents].
+  PackedMoves receive(int link, int number, int offer) {
+    var table = receipts.get(link);
+    int pair = table.pairs.number(number, offer);
+    var known = table.results.get(pair);
+    return known != null ? known : table.results.get(pair, () -> firstReceipt(link, number, offer));
+  }
+
+  /// The same, if it is known.
+  @Nullable PackedMoves knownReceipt(int link, int number, int offer) {
+    var table = receipts.get(link);
+    int pair = table.pairs.find(PairTable.pair(number, offer));
+    return pair == PairTable.ABSENT ? null : table.results.get(pair);
+  }
+
+  private PackedMoves firstReceipt(int link, int number, int offer) {
+    int node = links.get(link).to();
+    long taken = contents.offer(offer);
+    var message = messages.value(PairTable.first(taken));
+    int place = PairTable.second(taken);
+    var moves = system.receive(link, value(node, number), message, place);
+    return packAll(node, link, null, moves);
+  }
+
+  private PackedMoves packAll(
+      int node, int link, @Nullable String failure, List<Move<N, M, E>> moves) {
+    return new PackedMoves(
+        failure, packAll(node, link, moves, true), packAll(node, link, moves, false));
+  }
+
+  private int[] packAll(int node, int link, List<Move<N, M, E>> moves, boolean owed) {
+    return moves.stream()
+        .filter(move -> move.owed() == owed)
+        .flatMapToInt(move -> pack(node, link, move))
+        .toArray();
+  }
+
+  private IntStream pack(int node, int link, Move<N, M, E> move) {
+    int event = events.number(move.event());
+    int next = values.get(node).number(move.next());
+    int[] effects = move.effects().stream().flatMapToInt(this::effect).toArray();
+    boolean local = isLocal(node, move);
+    int transitionClass = local ? transitionClass(node, link, event) : TransitionClasses.NONE;
+    return PackedMoves.pack(move.cost(), event, next, local, transitionClass, effects);
+  }
+
+  private int transitionClass(int node, int link, int event) {
+    return link == Trigger.NO_LINK ? classes.ofOwn(node, event) : link;
+  }
+
+  private boolean isLocal(int node, Move<N, M, E> move) {
+    return system.failure(move.next()).isEmpty()
+        && move.effects().stream().allMatch(effect -> isSentFrom(node, effect));
+  }
+
+  /// Links that skip are left out, since what is sent there can change what is offered.
+  private boolean isSentFrom(int node, Effect<M> effect) {
+    return effect instanceof Effect.Send<M>(int link, _)
+        && links.get(link).from() == node
+        && !skips(link);
+  }
+
+  private IntStream effect(Effect<M> effect) {
+    return switch (effect) {
+      case Effect.Send<M>(int link, M message) ->
+          IntStream.of(nodeCount + link, messages.number(message));
+      case Effect.Empty<M>(int link) -> IntStream.of(nodeCount + link, NO_MESSAGE);
+      case Effect.Tell<M>(int other, Object note) -> IntStream.of(other, notes.number(note));
+    };
+  }
+
+  /// What is at a place after an effect on it.
+  int after(int place, int number, int given) {
+    if (place < nodeCount) {
+      return told(place, number, given);
+    }
+    return given == NO_MESSAGE ? contents.empty : contents.append(number, given);
+  }
+
+  private int told(int node, int number, int note) {
+    var table = told.get(node);
+    return table.results.get(table.pairs.number(number, note), () -> firstTold(node, number, note));
+  }
+
+  private int firstTold(int node, int number, int note) {
+    return values.get(node).number(system.told(node, value(node, number), notes.value(note)));
+  }
+
+  /// The kinds of cost that can be paid from a purse, as bits.
+  long affordable(int number) {
+    return budgets.affordable(number);
+  }
+
+  /// The purse after something of this kind was paid.
+  int pay(int number, int cost) {
+    return budgets.pay(number, cost);
+  }
+
+  // The same in another memory.
+
+  /// What is at a place: the value of a node, the messages in a link, or what is left in the purse.
+  Object valueAt(int place, int number) {
+    if (place < nodeCount) {
+      return value(place, number);
+    }
+    return place == budgetPlace() ? budgets.value(number) : messages(number);
+  }
+
+  /// The number of what is at that place, or [Interner#ABSENT].
+  int numberAt(int place, Object value) {
+    if (place < nodeCount) {
+      return values.get(place).find(value);
+    }
+    return place == budgetPlace() ? budgets.find(value) : contentNumber((List<?>) value);
+  }
+
+  private int contentNumber(List<?> messages) {
+    var numbers = new ArrayList<Integer>();
+    for (var message : messages) {
+      numbers.add(this.messages.find(Objects.requireNonNull(message)));
+    }
+    return contents.find(numbers);
+  }
+
+  int eventNumber(Object event) {
+    return events.find(event);
+  }
+
+  /// What a checkpoint keeps: tables whose entries name those of later ones only. What nodes do is
+  /// found out again.
+  List<AppendOnlyTable> savedTables(Encoding<N, M, E> encoding) {
+    var savedTables = new ArrayList<AppendOnlyTable>();
+    for (int cell = 1; cell < tree.places - 1; cell++) {
+      savedTables.add(new SavedPairs(tree.table(cell)));
+    }
+    savedTables.add(contents.savedTable());
+    savedTables.add(budgets.savedTable());
+    values.forEach(
+        each -> savedTables.add(new SavedValues<>(each, encoding::ofNode, encoding::node)));
+    savedTables.add(new SavedValues<>(messages, encoding::ofMessage, encoding::message));
+    savedTables.add(new SavedValues<>(events, encoding::ofEvent, encoding::event));
+    return savedTables;
+  }
+
+  // What it takes.
+
+  List<Footprint> footprints() {
+    return List.of(
+        new Footprint("inner tables", tree.innerPairs(), tree.innerBytes()),
+        new Footprint("node values", size(values), bytes(values)),
+        new Footprint("messages", messages.size(), messages.bytes()),
+        new Footprint("contents of links", contents.size(), contents.bytes()),
+        new Footprint("events", events.size(), events.bytes()),
+        steps());
+  }
+
+  private static long size(List<? extends Interner<?>> interners) {
+    return interners.stream().mapToLong(Interner::size).sum();
+  }
+
+  private static long bytes(List<? extends Interner<?>> interners) {
+    return interners.stream().mapToLong(Interner::bytes).sum();
+  }
+
+  /// What nodes can do, and what becomes of them when they are told something.
+  private Footprint steps() {
+    var bytes = new LongAdder();
+    var total = new LongAdder();
+    Consumer<PackedMoves> count =
+        each -> {
+          total.add(each.count());
+          bytes.add(each.bytes());
+        };
+    for (var column : moves) {
+      column.forEach(count);
+      bytes.add(column.bytes());
+    }
+    for (var table : receipts) {
+      table.results.forEach(count);
+      bytes.add(table.bytes());
+    }
+    for (var table : told) {
+      total.add(table.size());
+      bytes.add(table.bytes());
+    }
+    return new Footprint("steps of one node", total.sum(), bytes.sum());
+  }
+}

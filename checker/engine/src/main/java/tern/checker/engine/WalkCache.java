@@ -1,0 +1,97 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.engine.Subject.Choice;
+
+/// What the [Walker]s of a system have computed, until the heap is full. Thread-safe.
+final class WalkCache<S, N, M, E> {
+  final TransitionCache<S, N, M, E> cache;
+  final PropertyEvaluator<S, N> evaluator;
+
+  /// Stands for this memory in saved states, which must not keep it alive.
+  final Object stamp = new Object();
+
+  private final Outline<N, M, E> outline;
+  private final PairTable together = new PairTable();
+  private final List<PagedArray<Integer>> outlines = new ArrayList<>();
+  private final List<PagedArray<Integer>> details = new ArrayList<>();
+  private final Interner<String> names = new Interner<>();
+  private final Ints nameOfEvent = new Ints();
+  private final PairTable keys = new PairTable();
+  private final PagedArray<Choice> choices = new PagedArray<>();
+
+  WalkCache(
+      NodeSystem<S, N, M, E> system, List<Question<S, N>> questions, Outline<N, M, E> outline) {
+    this.cache = new TransitionCache<>(system);
+    this.evaluator = new PropertyEvaluator<>(questions, cache);
+    this.outline = outline;
+    for (int place = 0; place <= cache.nodeCount(); place++) {
+      details.add(new PagedArray<>());
+      outlines.add(new PagedArray<>()); // the last is for all links
+    }
+  }
+
+  /// One number for the values of all nodes.
+  int together(int[] cells) {
+    int number = 0;
+    for (int node = 0; node < cache.nodeCount(); node++) {
+      number = together.number(number, cells[node]);
+    }
+    return number;
+  }
+
+  /// The hash of the outline of a node's value or a link's content.
+  int outline(int place, int number) {
+    var column = outlines.get(Math.min(place, cache.nodeCount()));
+    var known = column.get(number);
+    return known != null ? known : column.get(number, () -> firstOutline(place, number));
+  }
+
+  /// The hash of the finer outline of a node's value, or of a purse.
+  int detail(int place, int number) {
+    boolean node = place < cache.nodeCount();
+    var column = details.get(node ? place : cache.nodeCount());
+    var known = column.get(number);
+    return known != null
+        ? known
+        : column.get(
+            number,
+            () ->
+                (node
+                        ? outline.detail().apply(cache.value(place, number))
+                        : cache.valueAt(place, number))
+                    .hashCode());
+  }
+
+  private int firstOutline(int place, int number) {
+    return place < cache.nodeCount()
+        ? outline.node().apply(cache.value(place, number)).hashCode()
+        : cache.messages(number).stream().map(outline.message()).toList().hashCode();
+  }
+
+  /// The number of an event's name, which other events may have, too.
+  int name(int event) {
+    if (nameOfEvent.get(event) == 0) {
+      nameOfEvent.set(event, 1 + names.number(outline.event().apply(cache.event(event))));
+    }
+    return nameOfEvent.get(event) - 1;
+  }
+
+  /// A step as a scheduler sees it.
+  ///
+  /// @param twins how many enabled steps before it have the same name
+  Choice choice(int node, int link, int event, int twins, int cost, boolean owed) {
+    int source = link == Trigger.NO_LINK ? node : cache.nodeCount() + link;
+    int named = twins == 0 ? event : -keys.number(event, -twins);
+    int key = keys.number(named, (source << 8) | ((cost + 1) << 1) | (owed ? 1 : 0));
+    var known = choices.get(key);
+    if (known == null) {
+      var name = names.value(name(event)) + (twins == 0 ? "" : " #" + (twins + 1));
+      int strand = link == Trigger.NO_LINK || cache.skips(link) ? cache.links().size() + key : link;
+      known = new Choice(name, cache.action(event), key, strand, node, cost, owed);
+      choices.set(key, known);
+    }
+    return known;
+  }
+}

@@ -1,0 +1,49 @@
+package tern.checker.engine.liveness;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// The fair sources of steps as bits, by the numbers of events.
+final class FairSources {
+  private static final int MAX = 63;
+  private static final long UNKNOWN = -1;
+
+  private final IntFunction<@Nullable Object> source;
+  private final Map<Object, Long> bits = new HashMap<>();
+  private long[] known = new long[0];
+
+  /// @param source returns the source of the event with a given number, or null if it is not fair
+  FairSources(IntFunction<@Nullable Object> source) {
+    this.source = source;
+  }
+
+  /// The bit of an event's source, 0 if it has none.
+  long bit(int event) {
+    if (event >= known.length) {
+      int before = known.length;
+      known = Arrays.copyOf(known, Math.max(2 * before, event + 1));
+      Arrays.fill(known, before, known.length, UNKNOWN);
+    }
+    if (known[event] == UNKNOWN) {
+      known[event] = firstBit(event);
+    }
+    return known[event];
+  }
+
+  private long firstBit(int event) {
+    var of = source.apply(event);
+    if (of == null) {
+      return 0;
+    }
+    if (bits.size() == MAX && !bits.containsKey(of)) {
+      throw new IllegalArgumentException(
+          "cannot check liveness with more than "
+              + MAX
+              + " weak fairness conditions: use fewer actions or ranks");
+    }
+    return bits.computeIfAbsent(of, _ -> 1L << bits.size());
+  }
+}

@@ -1,0 +1,60 @@
+package tern.runtime;
+
+import io.vavr.control.Option;
+import java.util.ArrayList;
+import java.util.List;
+import tern.kernel.Mds;
+import tern.kernel.Rules;
+
+/// What the parts of a [Node] share: the rank's value, and what goes into the next [Ready].
+final class NodeState {
+  final Storage storage;
+  final List<Ready.Stepped> steps = new ArrayList<>();
+  final List<JournalRecord> records = new ArrayList<>();
+  final List<Parcel> parcels = new ArrayList<>();
+  final List<Report> reports = new ArrayList<>();
+  private final List<Ready.Answered> answers = new ArrayList<>();
+
+  Rules rules;
+  Mds mds;
+  int life = 1;
+  int treeVersion;
+  boolean led;
+  Option<String> end = Option.none();
+
+  NodeState(Rules rules, Mds mds, Storage storage) {
+    this.rules = rules;
+    this.mds = mds;
+    this.storage = storage;
+  }
+
+  String name() {
+    return Names.of(mds.rank());
+  }
+
+  void answer(Request request, Answer answer) {
+    answers.add(new Ready.Answered(request, answer));
+  }
+
+  void stop(String why) {
+    end = end.orElse(Option.some(name() + " " + why));
+  }
+
+  Ready ready(Mds before) {
+    return new Ready(
+        before,
+        mds,
+        drain(steps),
+        drain(records),
+        drain(parcels),
+        drain(reports),
+        drain(answers),
+        end);
+  }
+
+  private static <T> List<T> drain(List<T> list) {
+    var all = List.copyOf(list);
+    list.clear();
+    return all;
+  }
+}

@@ -1,0 +1,60 @@
+package tern.runtime.local;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import tern.runtime.StopException;
+
+/// The exclusive right to a file, which ends with the process: the fence against a predecessor.
+final class LockFile implements AutoCloseable {
+  /// To close a second channel to a locked file would release the lock of this process.
+  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+  private final Path path;
+  private final FileChannel lock;
+
+  LockFile(Path file) throws IOException {
+    var directory = Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
+    path = directory.toRealPath().resolve(file.getFileName() + ".lock");
+    if (!HELD.add(path)) {
+      throw inUse(file);
+    }
+    try {
+      lock = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    } catch (IOException e) {
+      HELD.remove(path);
+      throw e;
+    }
+    if (lock.tryLock() == null) {
+      close();
+      throw inUse(file);
+    }
+  }
+
+  private static StopException inUse(Path file) {
+    return new StopException(file + " is in use by another instance");
+  }
+
+  /// Whether the file has ever been there.
+  boolean wasUsed() throws IOException {
+    return lock.size() > 0;
+  }
+
+  void markUsed() throws IOException {
+    lock.write(ByteBuffer.allocate(1), 0);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      lock.close();
+    } finally {
+      HELD.remove(path);
+    }
+  }
+}
