@@ -11,11 +11,11 @@
   </parent>
   <artifactId>engine</artifactId>
   <name>Tern engine</name>
-  <description>Explores any protocol of pure state machines and channels; needs the JDK alone</description>
+  <description>A model checker and fuzzer for any protocol of pure state machines and channels; depends only on the JDK</description>
 
   <build>
     <plugins>
-      <!-- Systems that tests of the engine and of the checker share. -->
+      <!-- Adds the test systems that other modules' tests also use. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

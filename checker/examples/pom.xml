@@ -11,16 +11,16 @@
   </parent>
   <artifactId>examples</artifactId>
   <name>Tern examples</name>
-  <description>Small protocols of others, each in Java and in TLA+</description>
+  <description>Textbook protocols in Java and TLA+, and an example server built on the runtime</description>
 
   <dependencies>
-    <!-- Explores them, and compares them with their specs. -->
+    <!-- Explores the examples, and compares them with their TLA+ specs. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>checker</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Their schedules as parameters of properties. -->
+    <!-- Generates schedules of the examples for jqwik properties. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>jqwik</artifactId>

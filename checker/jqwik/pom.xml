@@ -11,16 +11,16 @@
   </parent>
   <artifactId>jqwik</artifactId>
   <name>Tern for jqwik</name>
-  <description>Schedules of a protocol as a jqwik Arbitrary; the only artifact that brings jqwik</description>
+  <description>Random schedules of a protocol as a jqwik Arbitrary; the only artifact with a compile dependency on jqwik</description>
 
   <dependencies>
-    <!-- Draws and shrinks the schedules. -->
+    <!-- Generates and shrinks the schedules. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>engine</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Its Arbitrary is this artifact's API, and its engine runs the user's properties. -->
+    <!-- Compile scope: this artifact's API returns jqwik's Arbitrary, and jqwik runs the user's properties. -->
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>

@@ -11,10 +11,10 @@
   </parent>
   <artifactId>runtime</artifactId>
   <name>Tern runtime</name>
-  <description>The kernel in real servers: a node to embed, and a host for one machine</description>
+  <description>Runs the kernel in real servers: an embeddable node, and a host for a cluster on one machine</description>
 
   <dependencies>
-    <!-- Takes every step. -->
+    <!-- Implements every protocol step. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>kernel</artifactId>

@@ -1,12 +1,12 @@
 ----------------------------- MODULE LeaseLock ------------------------------
 (***************************************************************************)
-(* A lock service that lends its lock for a few ticks, so that a client    *)
-(* that is gone cannot keep it. Two clients can hold the lock at once:     *)
-(* find out how, then mend Held.                                           *)
+(* A lock service that grants its lock as a lease of a few ticks, so that  *)
+(* a crashed client cannot keep it. It has a deliberate bug: two clients   *)
+(* can hold the lock at the same time. Find out how, then fix Held.        *)
 (***************************************************************************)
 EXTENDS Naturals
 
-CONSTANTS clients, lease  \* how many clients; for how many ticks
+CONSTANTS clients, lease  \* the number of clients; the length of a lease in ticks
 
 VARIABLES client, owner, left, granted
 
@@ -23,7 +23,7 @@ Init ==
     /\ left = 0
     /\ granted = {}
 
-(* For how many ticks a client holds the lock when the grant arrives. *)
+(* The ticks for which a client assumes that it holds a new grant. *)
 Held(c) == lease
 
 Ask(c) ==
@@ -46,7 +46,7 @@ Receive(c) ==
     /\ granted' = granted \ {c}
     /\ UNCHANGED <<owner, left>>
 
-(* Clocks run alike everywhere; only messages take their time. *)
+(* All clocks advance together. Only messages can be delayed. *)
 Tick ==
     /\ client' = [c \in Client |->
            [client[c] EXCEPT !.waited = IF client[c].asking THEN Min(lease, @ + 1) ELSE 0,
@@ -63,6 +63,6 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-(* At most one client believes to hold the lock. *)
+(* At most one client believes that it holds the lock. *)
 Exclusive == \A a, b \in Client : (client[a].left > 0 /\ client[b].left > 0) => a = b
 =============================================================================

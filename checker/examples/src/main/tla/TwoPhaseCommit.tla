@@ -1,12 +1,12 @@
 --------------------------- MODULE TwoPhaseCommit ---------------------------
 (***************************************************************************)
 (* Two-phase commit. A transaction manager (TM) asks resource managers     *)
-(* (RM) whether all can commit, then tells them to commit or to abort.     *)
+(* (RM) whether all can commit, then orders them to commit or to abort.    *)
 (* Messages are never lost and may be received more than once.             *)
 (***************************************************************************)
 EXTENDS Naturals
 
-CONSTANT managers  \* how many resource managers there are
+CONSTANT managers  \* the number of resource managers
 
 VARIABLES rmState, tmState, tmPrepared, msgs
 
@@ -71,9 +71,9 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-(* No resource manager commits what another aborts. *)
+(* No resource manager commits while another aborts. *)
 Consistent == \A a, b \in RM : ~(rmState[a] = "COMMITTED" /\ rmState[b] = "ABORTED")
 
-(* Reachable, so that Consistent does not hold for want of a commit. *)
+(* Must be reachable, so that Consistent does not hold vacuously. *)
 AllCommitted == \A rm \in RM : rmState[rm] = "COMMITTED"
 =============================================================================

@@ -20,7 +20,8 @@ import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.Task;
 import tern.harness.Property.Kind;
 
-/// Explores every reachable state of a protocol and checks properties in each.
+/// Model-checks a protocol: explores every reachable state and checks safety and liveness
+/// properties.
 ///
 /// ```java
 /// Check.of(new TwoPhaseCommit(3), always("Consistent", State::isConsistent)).run().requireHolds();
@@ -55,9 +56,13 @@ public final class Check<S, E> {
     this.properties = List.copyOf(properties);
   }
 
-  /// A protocol, a [StateMachine] or a [NodeSystem], with what must hold of it.
+  /// Creates a check of a [StateMachine] or a [NodeSystem]. It covers the properties that the
+  /// protocol declares through [Promises], followed by `properties`.
+  ///
+  /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
+  ///   shows that it is not pure or compares its values by identity
   @SafeVarargs
-  @SuppressWarnings("varargs") // they are only read
+  @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, Property<S>... properties) {
     return of(protocol, List.of(), properties);
@@ -70,7 +75,7 @@ public final class Check<S, E> {
   /// question of kind `REACH` that no state satisfies is a violation, as a `sometimes` property is.
   /// A check takes at most 64 questions and `always` or `sometimes` properties in all.
   @SafeVarargs
-  @SuppressWarnings("varargs") // they are only read
+  @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
     Purity.require(protocol);
@@ -87,7 +92,7 @@ public final class Check<S, E> {
     return Question.ofState(property.name(), kind, property.test());
   }
 
-  @SuppressWarnings("unchecked") // a protocol makes promises about its own states
+  @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
   static <S> List<Property<S>> all(NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
     var all = new ArrayList<Property<S>>();
     if (protocol instanceof Promises<?> promises) {
@@ -97,20 +102,24 @@ public final class Check<S, E> {
     return all;
   }
 
-  /// How far to go; by default ten million states, ten minutes and the heap. Past that [#run]
-  /// throws, unless something is wrong in what it has seen.
+  /// Sets the limits of the search (default: ten million states, ten minutes and the JVM's heap).
   public Check<S, E> within(Limits limits) {
     this.limits = limits;
     return this;
   }
 
-  /// What diagrams are written on; by default, 100 columns without colour.
+  /// Sets the width and colour of diagrams (default: 100 columns, no colour).
   public Check<S, E> on(Paper paper) {
     this.paper = paper;
     return this;
   }
 
-  /// Explores and judges.
+  /// Explores the protocol and returns the violations. If a limit is reached after a violation was
+  /// found, the result's graph is incomplete, and `sometimes` and `eventually` properties are not
+  /// checked.
+  ///
+  /// @throws UnboundedException if a limit is reached before any violation is found
+  /// @throws tern.checker.engine.ExplorationException if the protocol's own code throws
   public Result<S, E> run() {
     return evaluate(protocol.explore(limits));
   }
@@ -205,7 +214,7 @@ public final class Check<S, E> {
     return Liveness.check(graph, demands, _ -> true);
   }
 
-  /// Each action is weakly fair.
+  /// Returns the weak fairness condition that an event belongs to. Each action has its own.
   private @Nullable Object source(E event) {
     return protocol.system().action(event);
   }

@@ -11,8 +11,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What differs between two values, field by field: `state: WORKING → PREPARED`. As in TLA+, lists
-/// begin with 1.
+/// Lists the differences between two values field by field, such as `state: WORKING → PREPARED`.
+/// Looks inside records and collections, including those of other libraries. List indices start at
+/// 1, as in TLA+.
 final class Differences {
   private static final int LONGEST = 120;
 

@@ -2,15 +2,16 @@ package tern.harness;
 
 import java.util.Locale;
 
-/// What an [Unreliable] network may do to the next message of a channel.
+/// A fault that an [Unreliable] network can inject at the head of a channel.
 public enum Fault {
-  /// The message is delayed, and later ones of its channel may overtake it.
+  /// The message is delayed, and later messages on its channel may overtake it.
   REORDER("Delay"),
   /// The message is lost.
   LOSS("Lose"),
   /// The message arrives twice in a row.
   DUPLICATION("Duplicate"),
-  /// The connection is reset: all in flight between its two nodes is lost, and neither notices.
+  /// The connection is reset: all messages in flight between its two nodes are lost, and neither
+  /// node is notified.
   RESET("Reset");
 
   private final String action;
@@ -19,7 +20,7 @@ public enum Fault {
     this.action = action;
   }
 
-  /// What its step is called in a trace.
+  /// Returns the action name of this fault's step in a trace.
   public String action() {
     return action;
   }

@@ -23,8 +23,9 @@ import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
 import tern.harness.Property.Kind;
 
-/// Takes the steps of a protocol in random orders, checks invariants after each, and reduces what
-/// it finds. It is for protocols that are too large for [Check].
+/// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
+/// shrinks each violation to a short schedule. Use it for protocols that are too large for [Check].
+/// A run without violations is not a proof.
 ///
 /// ```java
 /// Fuzz.of(new TwoPhaseCommit(12)).time(Duration.ofSeconds(5)).run().requireHolds();
@@ -35,7 +36,7 @@ import tern.harness.Property.Kind;
 public final class Fuzz<S, E> {
   private static final long EVENTS = 100_000;
 
-  /// The protocol with some invariants.
+  /// Creates a sampler of the protocol that checks the given invariants.
   private final Function<List<Property<S>>, Sampler<S, E>> protocol;
 
   private final List<Property<S>> properties;
@@ -54,86 +55,93 @@ public final class Fuzz<S, E> {
     this.properties = new ArrayList<>(properties);
   }
 
-  /// A [StateMachine] or a [NodeSystem], with its own [Promises].
+  /// Creates a fuzzer for a [StateMachine] or a [NodeSystem], with the properties that it declares
+  /// through [Promises].
+  ///
+  /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
+  ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
     Purity.require(protocol);
     return new Fuzz<>(
         invariants -> Sampler.of(protocol, invariants), Check.all(protocol, List.of()));
   }
 
-  /// A system whose states cannot be copied; `start` makes a new one.
+  /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
+  /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
     return new Fuzz<>(invariants -> Sampler.of(start, invariants), List.of());
   }
 
-  /// Adds properties.
+  /// Adds properties to check.
   @SafeVarargs
-  @SuppressWarnings("varargs") // they are only read
+  @SuppressWarnings("varargs") // the array is only read
   public final Fuzz<S, E> check(Property<S>... more) {
     return check(List.of(more));
   }
 
-  /// Adds properties.
+  /// Adds a list of properties to check.
   public Fuzz<S, E> check(List<Property<S>> more) {
     properties.addAll(more);
     return this;
   }
 
-  /// When to cut the run off.
+  /// Sets the time limit of the run (default: none).
   public Fuzz<S, E> time(Duration time) {
     this.time = time;
     return this;
   }
 
-  /// How many steps to take; 100,000 unless a time is set.
+  /// Sets the total number of steps to take (default: 100,000, or unlimited if a time limit is
+  /// set).
   public Fuzz<S, E> events(long events) {
     this.events = events;
     return this;
   }
 
-  /// The random seed; by default one is drawn, and the result names it.
+  /// Sets the random seed (default: a random one, which the result reports).
   public Fuzz<S, E> seed(long seed) {
     this.seed = seed;
     return this;
   }
 
-  /// How many threads walk; 1 by default.
+  /// Sets the number of threads (default: 1).
   public Fuzz<S, E> threads(int threads) {
     this.threads = threads;
     return this;
   }
 
-  /// The length of the longest walk; 400 by default.
+  /// Sets the maximum number of steps in one walk (default: 400).
   public Fuzz<S, E> steps(int steps) {
     this.steps = steps;
     return this;
   }
 
-  /// How walks are chosen; guided by default.
+  /// Sets the strategy for choosing walks (default: [Strategy#GUIDED]).
   public Fuzz<S, E> strategy(Strategy strategy) {
     this.strategy = strategy;
     return this;
   }
 
-  /// A directory to go on from and to add to. Violations that it holds are tried first.
+  /// Sets a corpus directory, which carries novel states and violations from one run to the next.
+  /// The run replays the stored violations first.
   public Fuzz<S, E> corpus(Path directory) {
     this.corpus = directory;
     return this;
   }
 
-  /// Stops at the first violation.
+  /// Makes the run stop at the first violation.
   public Fuzz<S, E> untilFirst() {
     this.untilFirst = true;
     return this;
   }
 
-  /// Reports the number of events now and then.
+  /// Sets a listener that periodically receives the number of steps taken so far.
   public Fuzz<S, E> progress(LongConsumer progress) {
     this.progress = progress;
     return this;
   }
 
-  /// Walks, and reduces each violation.
+  /// Runs the fuzzer, and returns one shrunk schedule for each violated invariant and each failure.
   public FuzzResult<S, E> run() {
     var plan =
         new Plan(
@@ -143,7 +151,7 @@ public final class Fuzz<S, E> {
             threads,
             steps,
             strategy);
-    // A goal is reached where its negation is violated.
+    // A `sometimes` property is detected as a violation of its negation.
     var negated = ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), it.test().negate()));
     var subject = protocol.apply(Stream.concat(ofKind(Kind.ALWAYS), negated).toList()).subject();
     var goals = ofKind(Kind.SOMETIMES).map(Property::name).toList();
@@ -176,17 +184,23 @@ public final class Fuzz<S, E> {
     return properties.stream().filter(it -> it.kind() == kind);
   }
 
-  /// Takes steps by their names; an [IllegalArgumentException] names one that is not enabled.
+  /// Replays the named steps from the initial state, checking the invariants.
+  ///
+  /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(String... steps) {
     return replay(List.of(steps));
   }
 
-  /// The same for the [Schedule#steps] of a schedule.
+  /// Replays the named steps, such as the [Schedule#steps] of an earlier result, checking the
+  /// invariants.
+  ///
+  /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
     return sampler().replay(steps);
   }
 
-  /// Single schedules of the protocol with these invariants.
+  /// Returns a generator of single random schedules, which checks this fuzzer's `always`
+  /// properties.
   public Sampler<S, E> sampler() {
     return protocol.apply(ofKind(Kind.ALWAYS).toList());
   }

@@ -6,11 +6,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// What a [Fuzz] has found.
+/// The result of a [Fuzz] run.
 ///
-/// @param events how many steps were taken
-/// @param violations a reduced schedule for each violated invariant and each failure, by its name
-/// @param unreached the `sometimes` properties that no walk made true, which proves nothing
+/// @param seed the random seed, which reproduces the run
+/// @param events the number of steps taken
+/// @param violations a shrunk schedule for each violated invariant and each failure, by name
+/// @param unreached the `sometimes` properties that no walk satisfied; they may still be reachable
 /// @param unchecked the `eventually` properties, which only [Check] can decide
 public record FuzzResult<S, E>(
     long seed,
@@ -24,12 +25,14 @@ public record FuzzResult<S, E>(
     unchecked = List.copyOf(unchecked);
   }
 
-  /// Whether no violation was found.
+  /// Whether the run found no violation.
   public boolean holds() {
     return violations.isEmpty();
   }
 
-  /// For tests: throws an [AssertionError] with each violation as a diagram, and with the seed.
+  /// Returns this result if the run found no violation. Intended for tests.
+  ///
+  /// @throws AssertionError with a diagram of each violation and the random seed
   public FuzzResult<S, E> requireHolds() {
     if (!holds()) {
       throw new AssertionError("\n" + this);

@@ -3,19 +3,20 @@ package tern.harness;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One step of a behaviour: what happened at which node.
+/// The description of one step of a trace, as a sequence diagram shows it.
 ///
 /// @param event the action with its parameters
-/// @param node where it happened
-/// @param received the message that the step took, null if it took none
-/// @param changes what changed at the node, a line each
-/// @param sent what it sent, a line each
+/// @param node the index of the node that took the step
+/// @param received the message that the step consumed, or null
+/// @param changes the changes to the node's value, one line each
+/// @param sent the step's effects, such as sent messages, one line each
 public record Happening(
     String event, int node, @Nullable Received received, List<String> changes, List<String> sent) {
 
-  /// A message that was taken.
+  /// A message that a step consumed.
   ///
-  /// @param sentIn the step that had sent it, from 1
+  /// @param from the index of the sending node
+  /// @param sentIn the number of the step that sent the message, from 1
   public record Received(int from, String message, int sentIn) {}
 
   public Happening {

@@ -6,13 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The left part of a sequence diagram: a vertical line for each node, arrows between them.
+/// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows
+/// for messages. Announce all messages with [#sent], then request the rows from top to bottom.
 ///
 /// A message leaves its sender in the step that sends it, runs down a track beside the sender's
-/// line, and turns to its receiver in the step that takes it: so messages that cross are seen to
-/// cross. All that a node sends to one side shares a track.
+/// lifeline, and turns towards its receiver in the step that consumes it. So messages that cross in
+/// flight cross in the diagram. All messages that a node sends to the same side share a track.
 ///
-/// With room enough a message's name is on its arrow; else the lines stand close together.
+/// If the width allows, each arrow carries its message's name. Otherwise the lifelines are drawn
+/// close together.
 public final class Lanes {
   private static final int MARGIN = 6;
   private static final int CLOSE = 8;
@@ -22,13 +24,13 @@ public final class Lanes {
   private static final char FLYING = '╎';
   private static final char GONE = ' ';
 
-  /// What a node's line looks like after a step.
+  /// The style of a node's lifeline after a step.
   public enum Line {
-    /// The node goes on.
+    /// The node is running.
     SOLID('│'),
-    /// It has stopped, in good order.
+    /// The node has shut down cleanly.
     DOTTED('┊'),
-    /// It is no more.
+    /// The node has crashed, and its lifeline ends.
     NONE(GONE);
 
     private final char stroke;
@@ -42,17 +44,19 @@ public final class Lanes {
   private final int spacing;
   private final char[] strokes;
 
-  /// How many messages are on the track in each column.
+  /// The number of messages in flight on the track in each column.
   private final int[] flying;
 
-  /// What each step sends.
+  /// The messages that each step sends, by step number.
   private final Map<Integer, List<Flight>> flights = new HashMap<>();
 
   private record Flight(int from, int to) {}
 
-  /// @param names of the nodes, from left to right
-  /// @param label the length of the longest name of a message
-  /// @param width of the whole diagram, the text at the right included
+  /// Lays out the lifelines.
+  ///
+  /// @param names the node names, from left to right
+  /// @param label the length of the longest message name
+  /// @param width the width of the whole diagram, including the text on the right
   public Lanes(List<String> names, int label, int width) {
     this.names = List.copyOf(names);
     int wide = label + FRAME;
@@ -63,7 +67,7 @@ public final class Lanes {
     Arrays.fill(strokes, Line.SOLID.stroke);
   }
 
-  /// Where the text begins.
+  /// Returns the width of the lifelines' part, which is the column at which the text begins.
   public int width() {
     return at(names.size() - 1) + 4;
   }
@@ -72,7 +76,7 @@ public final class Lanes {
     return MARGIN + spacing * node;
   }
 
-  /// The row with the nodes' names.
+  /// Returns the header row with the node names.
   public String names() {
     char[] row = blank(width() + names.getLast().length());
     for (int node = 0; node < names.size(); node++) {
@@ -81,20 +85,20 @@ public final class Lanes {
     return new String(row).stripTrailing();
   }
 
-  /// A row in which nothing happens.
+  /// Returns a row that only continues the lifelines and the messages in flight.
   public String idle() {
     return new String(lines());
   }
 
-  /// Announces, before any row is drawn, that a step sends a message.
+  /// Announces that a step sends a message. Call this for every message before drawing any row.
   public void sent(int step, int from, int to) {
     if (from != to) {
       flights.computeIfAbsent(step, _ -> new ArrayList<>()).add(new Flight(from, to));
     }
   }
 
-  /// The row in which the messages of a step leave. A message that has not left in such a row gets
-  /// a level arrow when it arrives.
+  /// Returns the row in which a step's messages leave their sender. A message for which this row is
+  /// not drawn gets a horizontal arrow when it arrives.
   public String departures(int step) {
     char[] row = lines();
     for (var flight : flights.getOrDefault(step, List.of())) {
@@ -111,10 +115,11 @@ public final class Lanes {
     return new String(row);
   }
 
-  /// The row of a step; from here on the line of its node is as `line` says.
+  /// Returns the row of step `number` at `node`. From this row on, the node's lifeline has the
+  /// style `line`.
   ///
-  /// @param from the node that a message comes from, or `node` itself
-  /// @param message its name
+  /// @param from the sender of the message that the step consumes, or `node` if it consumes none
+  /// @param message the name of that message
   public String row(int number, int node, int from, String message, Line line) {
     char[] row = lines();
     String step = Integer.toString(number);
@@ -122,7 +127,7 @@ public final class Lanes {
     if (from != node) {
       arrow(row, at(from), at(node), message);
     }
-    // What is left of a node that is no more may still act.
+    // Only the crash itself is marked with a cross: a crashed node may still have later steps.
     row[at(node)] = line == Line.NONE && strokes[node] != GONE ? '✗' : '●';
     strokes[node] = line.stroke;
     return new String(row);

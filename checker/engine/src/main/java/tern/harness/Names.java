@@ -13,11 +13,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Values as a reader knows them from the spec: `Prepared(1)`, `{1, 2}`.
+/// Formats values in the notation of TLA+, such as `Prepared(1)` and `{1, 2}`.
 final class Names {
   private Names() {}
 
-  /// The type of a record, the constant of an enum, else the text up to its parameters.
+  /// Returns an event's action name: a record's class name, an enum constant, or else the text
+  /// before the first parenthesis.
   static String ofAction(Object event) {
     if (event instanceof Record) {
       return event.getClass().getSimpleName();
@@ -64,7 +65,7 @@ final class Names {
     return texts.collect(joining(", ", begin, end));
   }
 
-  /// Whether nobody has written a `toString` for it: the compiler's is final.
+  /// Whether a record uses the generated `toString`, which is recognisable because it is final.
   private static boolean isPlain(Record record) {
     try {
       return Modifier.isFinal(record.getClass().getMethod("toString").getModifiers());
@@ -73,7 +74,7 @@ final class Names {
     }
   }
 
-  /// The components of a record, each with its name; of anything else the text.
+  /// Returns a record's components as `name: value` pairs, or the usual text for any other value.
   static String components(@Nullable Object value) {
     return value instanceof Record record && isPlain(record)
         ? Arrays.stream(record.getClass().getRecordComponents())
@@ -90,11 +91,11 @@ final class Names {
         : joined(Arrays.stream(components).map(it -> part.apply(get(it, record))), name + "(", ")");
   }
 
-  /// The value of a component.
+  /// Reads a record component by reflection.
   static @Nullable Object get(RecordComponent component, Object owner) {
     try {
       var accessor = component.getAccessor();
-      accessor.setAccessible(true); // records of tests are seldom public
+      accessor.setAccessible(true); // records in tests are rarely public
       return accessor.invoke(owner);
     } catch (IllegalAccessException | InvocationTargetException e) {
       throw new IllegalStateException(component + " cannot be read", e);

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Text for an error message that may repeat what a user has brought: one line that a person can
-/// read and that a terminal does not act on.
+/// Sanitises error messages that may quote user input. The result is one line of bounded length,
+/// without control characters that a terminal would interpret.
 public final class OneLine {
   private static final int NAME = 80;
   private static final int WORD = 400;
@@ -16,8 +16,8 @@ public final class OneLine {
 
   private OneLine() {}
 
-  /// A message as one line; what is too long is shortened in the middle, since the place is at the
-  /// beginning and the cause at the end.
+  /// Returns `message` as one sanitised line. Overlong text is cut in the middle, because a message
+  /// has its location at the beginning and its cause at the end.
   public static String of(String message) {
     String line = Plain.of(message.lines().map(String::strip).collect(joining(" ")));
     String words =
@@ -27,12 +27,12 @@ public final class OneLine {
     return shorten(words, LINE);
   }
 
-  /// A name that somebody has written, for a message about it.
+  /// Returns a user-supplied name, sanitised and shortened for quoting in a message.
   public static String name(String text) {
     return Plain.of(shorten(text, NAME));
   }
 
-  /// At most `most` characters: the beginning and the end.
+  /// Shortens `text` to at most `most` characters by replacing its middle with an ellipsis.
   private static String shorten(String text, int most) {
     if (text.length() <= most) {
       return text;

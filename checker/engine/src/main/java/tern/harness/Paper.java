@@ -3,29 +3,29 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a text is written on: so many columns wide, in colour or not.
+/// The output format of text diagrams: the width in columns, and whether to use ANSI colours.
 public record Paper(int width, boolean colour) {
-  /// What a file or a pipe gets.
+  /// The format for files and pipes: 100 columns, no colour.
   public static final Paper PLAIN = new Paper(100, false);
 
-  /// Fewer columns are not enough for a diagram.
+  /// The minimum width of a diagram. A smaller width is raised to this value.
   public static final int LEAST = 80;
 
   public Paper {
     width = Math.max(LEAST, width);
   }
 
-  /// How a piece of text looks where there is colour.
+  /// A text style for coloured output.
   public enum Ink {
-    /// As all else.
+    /// The terminal's default style.
     NORMAL(""),
-    /// What one looks for.
+    /// Bold, for emphasis.
     BOLD("1"),
-    /// What one may pass over.
+    /// Faint, for minor details.
     FAINT("2"),
-    /// What is wrong.
+    /// Bold red, for errors and violations.
     BAD("1;31"),
-    /// Messages.
+    /// Cyan, for protocol messages.
     MESSAGE("36");
 
     private final String code;
@@ -35,15 +35,16 @@ public record Paper(int width, boolean colour) {
     }
   }
 
-  /// A piece of text as it looks where there is colour.
+  /// Returns `text` wrapped in the ANSI codes of a style, or unchanged if colour is off.
   public String dress(String text, Ink ink) {
     return colour && ink != Ink.NORMAL && !text.isEmpty()
         ? "\033[" + ink.code + "m" + text + "\033[0m"
         : text;
   }
 
-  /// `words` in lines of at most `width` characters, all but the first indented by `hang`. It keeps
-  /// the blanks that it begins with. Names in it may be anyone's: they are shown as [Plain] does.
+  /// Wraps `words` at spaces into lines of at most `width` characters; a longer word is not split.
+  /// The first line keeps its leading spaces, and the others are indented by `hang`. Control
+  /// characters are escaped by [Plain], so the text may be untrusted.
   public static List<String> wrap(String words, int width, int hang) {
     String text = Plain.of(words);
     List<String> lines = new ArrayList<>();

@@ -1,19 +1,19 @@
 package tern.harness;
 
-/// Text from outside as one line that shows every character: a name may hold line breaks, escape
-/// sequences that a terminal obeys, and characters that turn the direction of writing.
+/// Escapes invisible characters in untrusted text, so that it prints safely on one line. Such text
+/// may contain line breaks, terminal escape sequences, or characters that reverse the writing
+/// direction.
 public final class Plain {
   private static final int ZERO_WIDTH_JOINER = 0x200D;
 
   private Plain() {}
 
-  /// `text` with each character that would not be seen as its code, in the way that Java writes it.
-  /// What is plain already stays as it is.
+  /// Returns `text` with each invisible character replaced by a Java-style Unicode escape.
   public static String of(String text) {
     return of(text, "");
   }
 
-  /// The same, but these characters stay as they are.
+  /// Returns `text` with each invisible character escaped, apart from the characters in `except`.
   public static String of(String text, String except) {
     if (text.codePoints().allMatch(Plain::isSeen)) {
       return text;
@@ -32,7 +32,7 @@ public final class Plain {
 
   private static boolean isSeen(int character) {
     if (character == ZERO_WIDTH_JOINER) {
-      return true; // as in many an emoji
+      return true; // many emoji contain it
     }
     return switch (Character.getType(character)) {
       case Character.CONTROL,
@@ -41,7 +41,7 @@ public final class Plain {
           Character.PARAGRAPH_SEPARATOR,
           Character.SURROGATE ->
           false;
-      default -> (character & 0xFFFE) != 0xFFFE; // these two of each plane are no characters
+      default -> (character & 0xFFFE) != 0xFFFE; // each plane ends in two noncharacters
     };
   }
 

@@ -2,19 +2,19 @@ package tern.harness;
 
 import java.util.List;
 
-/// What a protocol says of itself: a [Check] of it looks at these properties, too, and commands
-/// have nothing else to go by.
+/// Declares a protocol's properties and its TLA+ module. [Check] and [Fuzz] include these
+/// properties automatically, and the command line checks only these.
 ///
 /// @param <S> a state
 public interface Promises<S> {
 
-  /// What must hold.
+  /// Returns the properties that the protocol must satisfy (default: none).
   default List<Property<S>> properties() {
     return List.of();
   }
 
-  /// The TLA+ module that has the same states and steps; empty for `NAME.tla`, by the name of the
-  /// class.
+  /// Returns the TLA+ module that specifies the same states and steps. The default, an empty
+  /// string, means `NAME.tla`, where `NAME` is the name of the class.
   default String module() {
     return "";
   }

@@ -2,34 +2,35 @@ package tern.harness;
 
 import java.util.function.Predicate;
 
-/// A claim about a protocol.
+/// A named property of a protocol, for [Check] and [Fuzz].
 ///
-/// @param name as it is reported, and as the spec calls it if it has it, too
-/// @param test what it looks at: a state as a whole
+/// @param name the name in reports; if the TLA+ spec has the same property, use its name
+/// @param test a pure predicate on the global state
 public record Property<S>(String name, Kind kind, Predicate<S> test) {
 
-  /// In which states the test has to be true.
+  /// The temporal operator of a property: the states in which its test must be true.
   public enum Kind {
     /// In every reachable state: an invariant, `[]P`.
     ALWAYS,
-    /// In at least one reachable state, so that no invariant holds for want of anything happening.
+    /// In at least one reachable state. This guards against invariants that hold only because
+    /// nothing happens.
     SOMETIMES,
-    /// Again and again in every behaviour, `[]<>P`, if every action is weakly fair.
+    /// Infinitely often in every behaviour, `[]<>P`, assuming that every action is weakly fair.
     EVENTUALLY
   }
 
-  /// An invariant.
+  /// Returns an invariant: `test` must be true in every reachable state.
   public static <S> Property<S> always(String name, Predicate<S> test) {
     return new Property<>(name, Kind.ALWAYS, test);
   }
 
-  /// Something that has to be reachable.
+  /// Returns a reachability property: `test` must be true in at least one reachable state.
   public static <S> Property<S> sometimes(String name, Predicate<S> test) {
     return new Property<>(name, Kind.SOMETIMES, test);
   }
 
-  /// What every behaviour reaches, and returns to if it leaves it: no behaviour stays without it
-  /// for ever, unless an action that is enabled all the time is never taken.
+  /// Returns a liveness property: `test` must never stay false forever, assuming that every action
+  /// is weakly fair. Only [Check] evaluates such a property.
   public static <S> Property<S> eventually(String name, Predicate<S> test) {
     return new Property<>(name, Kind.EVENTUALLY, test);
   }

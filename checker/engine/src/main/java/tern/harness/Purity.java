@@ -4,10 +4,10 @@ import java.util.List;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 
-/// Says at once what would make every result wrong: values that are compared by identity, and
-/// functions that answer differently the second time.
+/// Detects early two mistakes in a protocol that would invalidate every result: values that are
+/// compared by identity, and methods that return different results for the same arguments.
 final class Purity {
-  /// How far a behaviour is followed: what is impure shows at the first step nearly always.
+  /// The length of the trial run. Impurity nearly always shows in the first step.
   private static final int STEPS = 20;
 
   private Purity() {}
@@ -34,7 +34,8 @@ final class Purity {
     }
   }
 
-  /// None where the protocol fails: the exploration tells that with the steps that lead there.
+  /// Returns the enabled steps, or none if the protocol throws. The exploration reports that
+  /// exception later, with the path to it.
   private static <S, E> List<Step<S, E>> steps(Walk<S, ?, ?, E> walk) {
     try {
       return walk.steps();

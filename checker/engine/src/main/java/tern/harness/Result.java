@@ -5,12 +5,12 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import tern.checker.engine.StateGraph;
 
-/// What a [Check] has found.
+/// The result of a [Check].
 ///
-/// @param graph every reachable state, and the steps between them; not all of them if a limit was
-///   met after a violation
-/// @param properties how many were checked
-/// @param violations in the order of the properties; failures come first
+/// @param graph the reachable states and steps; incomplete if a limit was reached after a violation
+///   was found
+/// @param properties the number of properties checked
+/// @param violations the fatal failures, then the violated properties in their order
 public record Result<S, E>(
     StateGraph<S, E> graph, int properties, List<Violation<S, E>> violations) {
 
@@ -23,8 +23,9 @@ public record Result<S, E>(
     return violations.isEmpty();
   }
 
-  /// For tests: throws an [AssertionError] that shows each violation as a diagram, or says that
-  /// there was no property to check.
+  /// Returns this result if every property holds. Intended for tests.
+  ///
+  /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {
     if (!holds() || properties == 0) {
       throw new AssertionError("\n" + this);
@@ -32,7 +33,7 @@ public record Result<S, E>(
     return this;
   }
 
-  /// The violations as diagrams, then how much was explored.
+  /// Returns a diagram of each violation, followed by a summary line with the size of the graph.
   @Override
   public String toString() {
     return violations.stream().map(it -> it + "\n").collect(joining())

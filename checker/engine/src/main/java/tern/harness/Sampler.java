@@ -16,8 +16,8 @@ import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.Scheduler;
 import tern.checker.engine.fuzz.Shrinker;
 
-/// Single schedules of a protocol, for libraries of property-based testing. Each ends at its first
-/// violation. Not thread-safe.
+/// Generates and shrinks random schedules of a protocol, for property-based testing libraries such
+/// as jqwik. Each schedule ends at its first violation. Not thread-safe.
 ///
 /// @param <S> a state
 /// @param <E> an event
@@ -65,8 +65,8 @@ public final class Sampler<S, E> {
         });
   }
 
-  /// The outline of a value: its words without their order and without numbers, so how many of its
-  /// parts are in which phase.
+  /// Abstracts a value for the fuzzer's coverage signal: the sorted words of its text, without
+  /// numbers. This captures how many of the value's parts are in each phase.
   private static String words(Object value) {
     return WORD.matcher(Names.stored(value))
         .results()
@@ -97,7 +97,7 @@ public final class Sampler<S, E> {
     return replay.apply(steps);
   }
 
-  /// A schedule of at most so many steps, by random priorities; the same for the same seed.
+  /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule.
   public Schedule<S, E> draw(long seed, int steps) {
     var scheduler = new Scheduler(new SplittableRandom(seed));
     scheduler.begin();
@@ -124,8 +124,9 @@ public final class Sampler<S, E> {
     return !subject.violated().isEmpty();
   }
 
-  /// Shorter schedules: the reduced one if it violates something, then those without a run of steps
-  /// and without the steps that need them.
+  /// Returns shrinking candidates for a schedule. If the schedule has a violation, its fully shrunk
+  /// form comes first. The other candidates each omit a run of steps, and any later steps that this
+  /// disables.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
     var steps = schedule.steps();
     var reduced =

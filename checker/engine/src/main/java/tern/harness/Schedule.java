@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Steps of a protocol from its start. It prints as a diagram, and equals another with the same
-/// steps.
+/// A sequence of protocol steps from the initial state, as the fuzzer produces it. It prints as a
+/// diagram. Two schedules are equal if their step names are.
 ///
 /// @param <S> a state
 /// @param <E> an event
@@ -32,38 +32,44 @@ public final class Schedule<S, E> {
     this.diagram = diagram;
   }
 
-  /// The names of its steps, as [Fuzz#replay] takes them.
+  /// Returns the step names, in the form that [Fuzz#replay] takes.
   public List<String> steps() {
     return steps;
   }
 
+  /// Returns the event of each step.
   public List<E> events() {
     return events;
   }
 
-  /// The initial state and the one after each event; of a [Simulation], only the last.
+  /// Returns the initial state and the state after each event. For a [Simulation], returns only the
+  /// last state.
   public List<S> states() {
     return states;
   }
 
-  /// The names of the failure and of the invariants that its last state violates.
+  /// Returns the names of the invariants that the last state violates, and of its fatal failure if
+  /// it has one.
   public List<String> violated() {
     return violated;
   }
 
-  /// Whether its last state violates nothing.
+  /// Whether the last state has no violation and no failure.
   public boolean holds() {
     return violated.isEmpty();
   }
 
-  /// For tests: throws an [AssertionError] with the diagram unless it [#holds].
+  /// Checks that the last state has no violation. Intended for tests.
+  ///
+  /// @throws AssertionError with the schedule's diagram
   public void requireHolds() {
     if (!holds()) {
       throw new AssertionError("\n" + this);
     }
   }
 
-  /// An exception of the protocol, and the first place outside the JDK that it came by.
+  /// Formats an exception from the protocol as one line, with its innermost stack frame outside the
+  /// JDK.
   static String line(Throwable e) {
     return e
         + Stream.of(e.getStackTrace())
@@ -74,7 +80,7 @@ public final class Schedule<S, E> {
         + "\n";
   }
 
-  /// The diagram, what is violated, and the call that replays it.
+  /// Returns the diagram, the violations, and a Java call that replays the schedule.
   @Override
   public String toString() {
     return diagram.get()

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 
-/// A [Simulation] as a fuzzer drives it.
+/// Adapts a [Simulation] to the fuzzer's [Subject] interface.
 final class Simulated<S extends Simulation> implements Subject {
   private final Supplier<S> start;
   private final List<Property<S>> invariants;
@@ -93,7 +93,7 @@ final class Simulated<S extends Simulation> implements Subject {
     return new Simulated<>(start, invariants);
   }
 
-  /// Takes steps from the start.
+  /// Replays the named steps on a fresh simulation, and returns the schedule.
   Schedule<S, String> schedule(List<String> steps) {
     reset();
     var text = new StringBuilder();

@@ -2,18 +2,20 @@ package tern.harness;
 
 import java.util.List;
 
-/// A system that changes in place, such as real servers on a simulated network. [Fuzz] starts a new
-/// one for each walk; the same steps from the start must do the same.
+/// A mutable system to fuzz, such as real server code on a simulated network. [Fuzz] creates a new
+/// instance for each walk. It must be deterministic: the same steps from the start must have the
+/// same result.
 public interface Simulation {
-  /// The names of the steps that can happen now, such as `Deliver(a, b)`: distinct, and in the same
-  /// order in every run.
+  /// Returns the names of the enabled steps, such as `Deliver(a, b)`. The names must be distinct,
+  /// and in the same order in every run.
   List<String> enabled();
 
-  /// Takes one of them. An exception or a failed assertion is a violation.
+  /// Executes one of the enabled steps. A runtime exception or a failed assertion counts as a
+  /// violation.
   void take(String step);
 
-  /// The state in a few words, with phases and without counters. Walks return to states whose
-  /// outline was novel.
+  /// Returns a short abstraction of the state, with protocol phases but without counters. The
+  /// fuzzer uses it as a coverage signal, and revisits states whose text was new.
   default String outline() {
     return "";
   }

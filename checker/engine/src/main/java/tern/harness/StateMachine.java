@@ -6,29 +6,30 @@ import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 
-/// A protocol as one state machine: a start and the steps from each state. It is the smallest thing
-/// that can be checked; a protocol of many servers is explored faster as a [NodeSystem].
+/// A protocol as a single state machine: an initial state and a next-state function. This is the
+/// simplest way to write a checkable protocol. A protocol of many servers is explored faster as a
+/// [NodeSystem].
 ///
-/// Both functions are pure, and states and events are values: records, enums, strings and
-/// unmodifiable collections of them.
+/// Both methods must be pure and thread-safe. States and events must be immutable values, such as
+/// records, enums, strings and unmodifiable collections of them.
 ///
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters
 public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<S> {
 
-  /// The initial state.
+  /// Returns the initial state.
   S initial();
 
-  /// All initial states, where there are several; [#initial] is the first of them.
+  /// Returns all initial states. Override this if there are several; [#initial] must be the first.
   default List<S> initialStates() {
     return List.of(initial());
   }
 
-  /// The steps that are enabled in a state, always in the same order. A step that is not listed is
-  /// not enabled.
+  /// Returns all steps that are enabled in a state, always in the same order.
   List<Step<S, E>> steps(S state);
 
-  /// The name of the action that an event is an instance of, as the spec has it.
+  /// Returns the name of an event's action, as in the TLA+ spec. The default is a record's class
+  /// name, an enum constant, or else the event's text before the first parenthesis.
   @Override
   default String action(E event) {
     return Names.ofAction(event);

@@ -6,17 +6,17 @@ import java.util.stream.IntStream;
 import tern.checker.engine.NodeSystem;
 import tern.harness.Paper.Ink;
 
-/// A trace of any protocol as text: a sequence diagram where there are several nodes, else a list
+/// Renders a trace as text: a sequence diagram if the protocol has several nodes, otherwise a list
 /// of steps.
 final class TraceText {
-  /// What stands left of the text where there is one node.
+  /// The left margin when there is only one node, and hence no lifelines.
   private static final String ALONE = " ".repeat(5);
 
   private final NodeSystem<?, ?, ?, ?> system;
   private final Paper paper;
   private final StringBuilder out = new StringBuilder();
 
-  /// A line of text and how it looks.
+  /// A line of text with its style.
   private record Line(String text, Ink ink) {}
 
   private TraceText(NodeSystem<?, ?, ?, ?> system, Paper paper) {
@@ -24,8 +24,11 @@ final class TraceText {
     this.paper = paper;
   }
 
-  /// @param beginning what is to be said of the initial state, if anything
-  /// @param repeated how many of the last steps are repeated for ever; less than 0 if none is
+  /// Renders a trace.
+  ///
+  /// @param beginning a description of the initial state, or an empty string
+  /// @param repeated the number of final steps that repeat forever; 0 if the trace stutters
+  ///   forever, negative if it is finite
   static String of(
       NodeSystem<?, ?, ?, ?> system,
       String beginning,

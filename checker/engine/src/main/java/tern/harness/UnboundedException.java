@@ -2,7 +2,8 @@ package tern.harness;
 
 import tern.checker.engine.Limits;
 
-/// A protocol has more states than it was to have: most often a counter or a list that only grows.
+/// Thrown when a [Check] reaches a limit before it has explored all states or found a violation.
+/// The usual cause is a counter or list that grows without bound.
 public final class UnboundedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -12,14 +12,15 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 
-/// A protocol on a network that breaks its promises. The protocol knows nothing of it, and its
-/// states and properties stay the same, so this goes wherever the protocol does:
+/// Wraps a protocol in a faulty network that loses, duplicates or reorders messages, or resets
+/// connections. The protocol needs no change and keeps its state type and properties, so the
+/// wrapper can be used wherever the protocol can:
 ///
 /// ```java
 /// Check.of(Unreliable.of(new TwoPhaseCommit(3), 1, Fault.LOSS)).run();
 /// ```
 ///
-/// A channel suffers one delay or duplication at a time.
+/// Each channel has at most one delayed or duplicated message at a time.
 public final class Unreliable<S, N, M, E>
     implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>, Promises<S> {
   private final NodeSystem<S, N, M, E> protocol;
@@ -28,7 +29,7 @@ public final class Unreliable<S, N, M, E>
   private final int times;
   private final Predicate<Link> affected;
 
-  /// A node of the protocol, and the messages for it that the network holds back.
+  /// A node of the wrapped protocol, with the incoming messages that the network is holding back.
   public record Host<N, M>(N node, List<Held<M>> held) {
     private Optional<Held<M>> heldOn(int link) {
       return held.stream().filter(it -> it.link == link).findFirst();
@@ -46,15 +47,16 @@ public final class Unreliable<S, N, M, E>
     }
   }
 
-  /// A message that was delayed or duplicated; in a state it is at the head of its channel.
+  /// A delayed or duplicated message that awaits delivery. The global state shows it at the head of
+  /// its channel.
   public record Held<M>(int link, M message, int copies, Fault fault) {}
 
-  /// An event of the protocol or of the network.
+  /// An event of the wrapped system: a protocol step or a network fault.
   public sealed interface Act<E> {}
 
-  /// An event of the protocol.
+  /// An event of the wrapped protocol.
   ///
-  /// @param overtakes whether it takes a message that was sent after a delayed one
+  /// @param overtakes whether the step consumes a message that was sent after a delayed one
   public record OfProtocol<E>(E event, boolean overtakes) implements Act<E> {
     @Override
     public String toString() {
@@ -62,7 +64,7 @@ public final class Unreliable<S, N, M, E>
     }
   }
 
-  /// A fault on the channel between two nodes, by their numbers.
+  /// A network fault on the channel from node `from` to node `to`.
   public record OfNetwork<E>(Fault fault, int from, int to) implements Act<E> {
     @Override
     public String toString() {
@@ -70,7 +72,7 @@ public final class Unreliable<S, N, M, E>
     }
   }
 
-  /// The note that a channel was emptied.
+  /// Notifies a receiver that a channel was emptied, so that it drops the message held back there.
   private record Emptied(int link) {}
 
   private Unreliable(
@@ -82,8 +84,10 @@ public final class Unreliable<S, N, M, E>
     this.affected = affected;
   }
 
-  /// The protocol with at most so many of these faults in a trace, on any channel that does not
-  /// skip.
+  /// Wraps a protocol so that each trace has at most `times` faults of the given kinds. Faults can
+  /// occur on every channel that does not [skip][Link#skips].
+  ///
+  /// @throws IllegalArgumentException if `times` is negative or the protocol has no channels
   public static <S, N, M, E> Unreliable<S, N, M, E> of(
       NodeSystem<S, N, M, E> protocol, int times, Fault... faults) {
     if (times < 0 || protocol.links().isEmpty()) {
@@ -97,7 +101,7 @@ public final class Unreliable<S, N, M, E>
         protocol, times, Stream.of(faults).distinct().sorted().toList(), link -> !link.skips());
   }
 
-  /// The same with faults on some channels only.
+  /// Returns a copy that injects faults only on the channels that satisfy `channels`.
   public Unreliable<S, N, M, E> on(Predicate<Link> channels) {
     return new Unreliable<>(protocol, times, faults, affected.and(channels));
   }
@@ -190,7 +194,7 @@ public final class Unreliable<S, N, M, E>
     return lifted;
   }
 
-  /// Emptying a channel also loses the message that is held back on it.
+  /// Returns `effects`, extended so that emptying a channel also drops the message held back on it.
   private List<Effect<M>> reachingHeld(List<Effect<M>> effects) {
     var all = new ArrayList<>(effects);
     for (var effect : effects) {

@@ -4,13 +4,14 @@ import java.util.List;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// A property that does not hold, with a shortest counterexample.
+/// A violated property or a fatal failure, with a shortest counterexample.
 ///
-/// @param property its name; of a failure, the name of that
-/// @param what is wrong, in one line
-/// @param path the steps from the initial state; none where a state was never reached
-/// @param cycle the steps that are repeated for ever after them
-/// @param text all of it, as a diagram
+/// @param property the name of the property or failure
+/// @param what a one-line description of the violation
+/// @param path the steps from the initial state; empty for a `sometimes` property that was never
+///   satisfied
+/// @param cycle for a liveness violation, the steps that repeat forever after `path`
+/// @param text the counterexample as a diagram, followed by the description
 public record Violation<S, E>(
     String property, String what, Path<S, E> path, List<Step<S, E>> cycle, String text) {
   public Violation {

@@ -10,9 +10,9 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// Takes steps of a protocol one by one from an initial state, and tells of each at which node it
-/// happened, what that received and what it sent: a graph knows only states as a whole. Not
-/// thread-safe.
+/// Executes a protocol step by step from an initial state. Unlike a state graph, it records for
+/// each step the node that took it and the messages that it received and sent, so it can draw a
+/// sequence diagram. Not thread-safe.
 public final class Walk<S, N, M, E> {
   private final NodeSystem<S, N, M, E> system;
   private final List<Happening> happenings = new ArrayList<>();
@@ -21,16 +21,17 @@ public final class Walk<S, N, M, E> {
   private List<List<Sent<M>>> links;
   private List<Integer> budget;
 
-  /// A message in flight, and the step that has sent it.
+  /// A message in flight, with the number of the step that sent it.
   private record Sent<M>(M message, int step) {}
 
-  /// A move that is enabled.
+  /// An enabled move of one node.
   ///
-  /// @param link where it takes a message from, or less than 0
-  /// @param place which one it takes
+  /// @param link the channel that the move receives from, or a negative number if it receives
+  ///   nothing
+  /// @param place the position of the received message in the channel, from 1
   private record Option<N, M, E>(int node, int link, int place, Move<N, M, E> move) {}
 
-  /// One that begins in the initial state, or in the first of several.
+  /// Creates a walk in the initial state, or in the first one if there are several.
   public Walk(NodeSystem<S, N, M, E> system) {
     this(system, system.starts().getFirst());
   }
@@ -43,12 +44,12 @@ public final class Walk<S, N, M, E> {
     this.initial = state();
   }
 
-  /// One for each initial state.
+  /// Returns a new walk for each distinct initial state.
   public static <S, N, M, E> List<Walk<S, N, M, E>> all(NodeSystem<S, N, M, E> system) {
     return system.starts().stream().distinct().map(nodes -> new Walk<>(system, nodes)).toList();
   }
 
-  /// One that begins in this initial state and has taken these steps.
+  /// Returns a walk that has taken all steps of `path` from the path's initial state.
   public static <S, N, M, E> Walk<S, N, M, E> along(
       NodeSystem<S, N, M, E> system, Path<S, E> path) {
     var walk =
@@ -62,21 +63,22 @@ public final class Walk<S, N, M, E> {
     return walk;
   }
 
-  /// What has happened so far.
+  /// Returns a description of each step taken so far.
   public List<Happening> happenings() {
     return List.copyOf(happenings);
   }
 
-  /// What has happened so far as a diagram.
+  /// Returns the steps taken so far as a diagram.
   ///
-  /// @param repeated how many of the last steps are repeated for ever; less than 0 if none is
+  /// @param repeated the number of final steps that repeat forever; 0 if the trace stutters
+  ///   forever, negative if it is finite
   public String diagram(int repeated, Paper paper) {
     var beginning =
         system.starts().size() == 1 ? "" : "Initial state: " + Names.components(initial);
     return TraceText.of(system, beginning, happenings, repeated, paper);
   }
 
-  /// The state that it is in.
+  /// Returns the current state.
   public S state() {
     return system.state(
         nodes,
@@ -84,7 +86,7 @@ public final class Walk<S, N, M, E> {
         budget);
   }
 
-  /// The steps that are enabled.
+  /// Returns the steps that are enabled in the current state.
   public List<Step<S, E>> steps() {
     var steps = new ArrayList<Step<S, E>>();
     for (var option : options()) {
@@ -96,7 +98,9 @@ public final class Walk<S, N, M, E> {
     return steps;
   }
 
-  /// Takes a step that is enabled.
+  /// Takes one of the steps that [#steps] returns.
+  ///
+  /// @throws IllegalStateException if the step is not enabled
   public void take(Step<S, E> step) {
     for (var option : options()) {
       if (option.move().event().equals(step.event())) {
@@ -118,7 +122,7 @@ public final class Walk<S, N, M, E> {
                     : " after step " + happenings.size()));
   }
 
-  @SuppressWarnings("unchecked") // what `take` has put there
+  @SuppressWarnings("unchecked") // the array holds the earlier values of these fields
   private void restore(Object[] before) {
     nodes = (List<N>) before[0];
     links = (List<List<Sent<M>>>) before[1];

@@ -21,7 +21,8 @@ import tern.checker.engine.Question;
 import tern.checker.engine.Step;
 
 class CheckTest {
-  /// A machine whose steps are a lambda; its events are the numbers of its states.
+  /// A state machine whose successors come from a function. Each event is named after its target
+  /// state.
   private record Steps<S>(S initial, Function<S, List<S>> next) implements StateMachine<S, String> {
     @Override
     public List<Step<S, String>> steps(S state) {
@@ -29,7 +30,7 @@ class CheckTest {
     }
   }
 
-  /// Counts up to 9 from any of some numbers.
+  /// A state machine that counts up to 9 from any of several initial values.
   private record Count(List<Integer> initialStates) implements StateMachine<Integer, String> {
     @Override
     public Integer initial() {
@@ -46,7 +47,7 @@ class CheckTest {
     return Check.of(machine, property).run().toString();
   }
 
-  /// A switch that turns a lamp on by a message, once.
+  /// A system in which a switch sends one message that turns a lamp on.
   private record Lamp() implements NodeSystem<List<Boolean>, Boolean, String, String> {
     @Override
     public List<Boolean> nodes() {

@@ -53,7 +53,8 @@ class FuzzTest {
     assertEquals(List.of("Never"), result.requireHolds().unreached());
   }
 
-  /// Counts down from 1 or from -1, and divides by the result.
+  /// A state machine that starts at -1 or 1, counts down and divides by its state, so it throws at
+  /// 0.
   private record Divider() implements StateMachine<Integer, String> {
     @Override
     public Integer initial() {
@@ -79,7 +80,7 @@ class FuzzTest {
     assertTrue(found.toString().contains("FuzzTest.java:"), found.toString());
   }
 
-  /// Opens after twelve right keys in a row; a wrong one ends the walk.
+  /// A safe that opens after twelve correct keys in a row. A wrong key ends the walk.
   private static final class Safe implements Simulation {
     private int right;
 

@@ -8,8 +8,8 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 
-/// A sender counts to three, and each of some receivers notes what arrives. A state is what the
-/// first has noted.
+/// A test system in which a sender broadcasts 1, 2 and 3, and each receiver records what arrives.
+/// The global state is the first receiver's record.
 record Pipe(int receivers) implements NodeSystem<String, String, Integer, String> {
   @Override
   public List<String> nodes() {

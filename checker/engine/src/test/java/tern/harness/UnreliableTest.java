@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class UnreliableTest {
-  /// All that the receiver can have noted when nothing happens any more.
+  /// Returns every sequence that the receiver can have recorded in a terminal state.
   private static Set<String> ends(int times, Fault... faults) {
     var graph = Check.of(Unreliable.of(new Pipe(1), times, faults)).run().graph();
     var ends = new TreeSet<String>();

@@ -23,10 +23,11 @@ import tern.runtime.Storage;
 import tern.runtime.local.Site;
 import tern.runtime.wire.Bytes;
 
-/// A service with a counter in each directory, which migrates and survives crashes.
+/// An example of embedding the runtime: a service with one counter per directory. Counters migrate
+/// between ranks and survive crashes.
 ///
-/// Arguments: a directory for the cluster, then `monitor`, `rank N`, `add PATH` or `export PATH
-/// FROM TO`.
+/// Arguments: the cluster's directory, then `monitor`, `rank N`, `add PATH` or `export PATH FROM
+/// TO`.
 public final class CounterServer implements Storage {
   private static final Model MODEL =
       Model.of(
@@ -39,7 +40,7 @@ public final class CounterServer implements Storage {
           Budget.NONE,
           TreeSet.of(Repair.values()));
 
-  /// Memory is enough: the journal brings it back.
+  /// The counters are kept only in memory, because the journal restores them after a crash.
   private TreeMap<Dir, Long> counters = TreeMap.empty();
 
   @Override

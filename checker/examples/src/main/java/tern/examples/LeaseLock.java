@@ -15,28 +15,28 @@ import tern.checker.engine.Step;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
-/// A lock service that lends its lock for a few ticks, so that a client that is gone cannot keep
-/// it. Two clients can hold the lock at once: find out how, then mend [#held]. TLA+:
-/// `LeaseLock.tla`.
+/// A lock service that grants its lock as a lease of a few ticks, so that a crashed client cannot
+/// keep it. It has a deliberate bug: two clients can hold the lock at the same time. Find out how,
+/// then fix [#held]. TLA+: `LeaseLock.tla`.
 ///
-/// @param clients how many clients there are
-/// @param lease for how many ticks the lock is lent
+/// @param clients the number of clients
+/// @param lease the length of a lease, in ticks
 public record LeaseLock(int clients, int lease)
     implements StateMachine<LeaseLock.State, LeaseLock.Event> {
 
-  /// A client.
+  /// The state of one client.
   ///
-  /// @param waited how many ticks ago it has asked, counted up to the length of a lease
-  /// @param left for how many ticks it believes to hold the lock, 0 if it does not
+  /// @param waited the ticks since the client asked for the lock, capped at the length of a lease
+  /// @param left the ticks for which the client believes that it still holds the lock, or 0
   public record Client(boolean asking, int waited, int left) {
     static final Client IDLE = new Client(false, 0, 0);
   }
 
-  /// A state; each component is a variable of the spec.
+  /// The global state. Each component is a variable of the spec.
   ///
-  /// @param owner whom the service has lent the lock to, 0 for nobody
-  /// @param left for how many more ticks
-  /// @param granted the clients that a grant is on its way to
+  /// @param owner the client that holds the lease according to the service, or 0 for none
+  /// @param left the ticks until that lease expires
+  /// @param granted the clients to which a grant message is in flight
   public record State(Map<Integer, Client> client, int owner, int left, Set<Integer> granted) {
 
     State with(int number, Client changed) {
@@ -66,12 +66,13 @@ public record LeaseLock(int clients, int lease)
     return List.of(always("Exclusive", LeaseLock::isExclusive));
   }
 
-  /// At most one client believes to hold the lock.
+  /// Whether at most one client believes that it holds the lock.
   private static boolean isExclusive(State state) {
     return state.client().values().stream().filter(client -> client.left() > 0).count() <= 1;
   }
 
-  /// For how many ticks a client holds the lock when the grant arrives.
+  /// Returns the number of ticks for which a client assumes that it holds the lock when its grant
+  /// arrives.
   int held(Client client) {
     return lease;
   }

@@ -16,14 +16,14 @@ import tern.harness.Property;
 import tern.harness.StateMachine;
 
 /// Two-phase commit: a transaction manager (TM) asks resource managers (RM) whether all can commit,
-/// then tells them to commit or to abort. Messages are never lost and may be received more than
+/// then orders them to commit or to abort. Messages are never lost and may be received more than
 /// once, so they stay in a set. TLA+: `TwoPhaseCommit.tla`.
 ///
-/// @param managers how many resource managers there are
+/// @param managers the number of resource managers
 public record TwoPhaseCommit(int managers)
     implements StateMachine<TwoPhaseCommit.State, TwoPhaseCommit.Event> {
 
-  /// Where a manager is.
+  /// The phase of a resource manager or of the transaction manager.
   public enum Phase {
     WORKING,
     PREPARED,
@@ -31,7 +31,7 @@ public record TwoPhaseCommit(int managers)
     ABORTED
   }
 
-  /// What is sent: `Prepared` by a resource manager, the others by the transaction manager.
+  /// A message. Resource managers send `Prepared`; the transaction manager sends the others.
   public sealed interface Message {
     record Prepared(int rm) implements Message {}
 
@@ -40,7 +40,7 @@ public record TwoPhaseCommit(int managers)
     record Abort() implements Message {}
   }
 
-  /// A state; each component is a variable of the spec.
+  /// The global state. Each component is a variable of the spec.
   ///
   /// @param tmPrepared the resource managers that the transaction manager knows to be prepared
   public record State(
@@ -97,7 +97,7 @@ public record TwoPhaseCommit(int managers)
             state -> Set.copyOf(state.rmState().values()).equals(Set.of(Phase.COMMITTED))));
   }
 
-  /// No resource manager commits what another aborts.
+  /// Whether no resource manager has committed while another has aborted.
   private static boolean isConsistent(State state) {
     var phases = state.rmState().values();
     return !(phases.contains(Phase.COMMITTED) && phases.contains(Phase.ABORTED));

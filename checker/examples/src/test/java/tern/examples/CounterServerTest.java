@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The session of docs/embed.md.
+/// Runs the counter service in real processes, with the commands that the manual shows.
 class CounterServerTest {
   private final List<Process> started = new ArrayList<>();
 

@@ -26,7 +26,8 @@ class LeaseLockProperties {
     return Schedules.of(LOCK);
   }
 
-  /// Take [PerProperty] away to see how jqwik reports the error in the lock.
+  /// This property is expected to fail. Remove [PerProperty] to see how jqwik reports the lock's
+  /// bug.
   @Property(seed = "1", afterFailure = AfterFailureMode.RANDOM_SEED, shrinking = ShrinkingMode.FULL)
   @PerProperty(ShrinksToEightSteps.class)
   void theLockIsExclusive(@ForAll("schedules") Schedule<State, Event> schedule) {

@@ -19,7 +19,8 @@ import tern.harness.StateMachine;
 class LeaseLockTest {
   private static final LeaseLock LOCK = new LeaseLock(2, 2);
 
-  /// Once [LeaseLock#held] is mended this fails: then `requireHolds()` is what the test should say.
+  /// This test pins the deliberate bug. After fixing [LeaseLock#held], make it call
+  /// `requireHolds()`.
   @Test
   void twoClientsCanHoldTheLockAtOnce() {
     var result = Check.of(LOCK).run();
@@ -39,7 +40,7 @@ class LeaseLockTest {
     SameGraph.require(LOCK, Path.of("src/main/tla/LeaseLock.tla"));
   }
 
-  /// The solution: what the grant has taken on its way is gone from the lease.
+  /// The fixed lock: a client subtracts the time that it waited for the grant from its lease.
   private record Mended(LeaseLock lock) implements StateMachine<State, Event> {
     @Override
     public List<Property<State>> properties() {

@@ -12,7 +12,7 @@ import tern.harness.Check;
 import tern.harness.Fuzz;
 
 class TwoPhaseCommitTest {
-  /// The counts are those of Lamport's spec of the same protocol.
+  /// The expected state counts are those of Lamport's TLA+ spec of the same protocol.
   @ParameterizedTest
   @CsvSource({"3, 288", "5, 8832", "7, 296448"})
   void nobodyCommitsWhatAnotherAborts(int managers, int states) {
@@ -20,7 +20,7 @@ class TwoPhaseCommitTest {
     assertEquals(states, result.graph().size());
   }
 
-  /// Ten managers have too many states for a test to explore.
+  /// Uses the fuzzer, because ten resource managers have too many states to explore in a test.
   @Test
   void randomWalksFindNothingAndReachTheCommit() {
     var result = Fuzz.of(new TwoPhaseCommit(10)).seed(1).events(30_000).run().requireHolds();

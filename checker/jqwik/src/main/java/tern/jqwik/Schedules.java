@@ -10,8 +10,9 @@ import tern.harness.Fuzz;
 import tern.harness.Sampler;
 import tern.harness.Schedule;
 
-/// Random schedules of a protocol. They shrink by whole steps: a list of random numbers would not,
-/// since leaving one out changes the meaning of all that follow.
+/// A jqwik generator of random schedules of a protocol. Schedules shrink by whole steps. A plain
+/// list of random choices would shrink badly, because removing one choice changes the meaning of
+/// all later ones.
 ///
 /// ```java
 /// @Provide
@@ -24,13 +25,16 @@ public final class Schedules {
 
   private Schedules() {}
 
-  /// Schedules of up to 100 steps, which end early where one of the protocol's invariants is
-  /// violated.
+  /// Returns a generator of schedules of up to 100 steps. A schedule ends early if it violates one
+  /// of the invariants that the protocol declares.
   public static <S, N, M, E> Arbitrary<Schedule<S, E>> of(NodeSystem<S, N, M, E> protocol) {
     return of(Fuzz.of(protocol), STEPS);
   }
 
-  /// The same with the protocol and the invariants of a [Fuzz], and another length.
+  /// Returns a generator of schedules of up to `steps` steps, for the protocol and the invariants
+  /// of `fuzz`. A schedule ends early if it violates an invariant.
+  ///
+  /// @throws IllegalArgumentException if `steps` is less than 1
   public static <S, E> Arbitrary<Schedule<S, E>> of(Fuzz<S, E> fuzz, int steps) {
     if (steps < 1) {
       throw new IllegalArgumentException("steps must be at least 1: " + steps);

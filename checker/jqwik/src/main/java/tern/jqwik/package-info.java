@@ -1,4 +1,4 @@
-/// Schedules of a protocol as parameters of jqwik properties.
+/// Generates random schedules of a protocol as parameters of jqwik properties.
 ///
 /// Stable: programs may rely on this package.
 @NullMarked

@@ -3,16 +3,16 @@ package tern.runtime;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 
-/// What a rank does with a request in a directory.
+/// A rank's decision on a request in a directory: serve it, delay it or redirect it.
 public enum Access {
-  /// It serves it.
+  /// The rank serves the request.
   HERE,
-  /// It lets it wait: the directory freezes or is frozen, or the rank recovers.
+  /// The request waits, because the directory is freezing or frozen, or the rank is recovering.
   WAIT,
-  /// It sends it to another rank.
+  /// The rank is not authoritative for the directory, and redirects the request.
   ELSEWHERE;
 
-  /// At a rank with this value.
+  /// Returns the decision of a rank in state `m` on a request in directory `d`.
   public static Access of(Mds m, Dir d) {
     if (m.halted() || m.state().isRecovering()) {
       return WAIT;

@@ -3,20 +3,22 @@ package tern.runtime;
 import tern.kernel.Rank;
 import tern.runtime.wire.Bytes;
 
-/// How a [Request] has ended.
+/// The outcome of a [Request].
 public sealed interface Answer {
-  /// Done, with nothing to tell.
+  /// Success with an empty result.
   Answer DONE = new Done(Bytes.EMPTY);
 
-  /// It has happened.
+  /// The operation succeeded, with the given result.
   record Done(Bytes result) implements Answer {}
 
-  /// It has not happened; this rank knows more of the directory.
+  /// The operation was not executed here. Retry at the rank `hint`, which knows more about the
+  /// directory's authority.
   record Elsewhere(Rank hint) implements Answer {}
 
-  /// It has not happened.
+  /// The operation was refused and had no effect.
   record Refused(String reason) implements Answer {}
 
-  /// The connection is lost: it may have happened or not.
+  /// The connection was lost or the call timed out. The operation may or may not have been
+  /// executed.
   record Unknown() implements Answer {}
 }

@@ -8,16 +8,19 @@ import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.session.Client;
 
-/// All that the monitor has decided.
+/// A numbered update that the monitor broadcasts. It holds the monitor's complete state: the MDS
+/// map, the current processes, the evicted clients and the version of the directory tree.
 ///
-/// @param number its place in the sequence, from 1
-/// @param cause the event of the kernel that has led to it, if one has
-/// @param map the kernel's map
-/// @param lives which process is each rank's instance, as its beacon numbers it
-/// @param gone the clients that were silent for too long, and are shut out
-/// @param treeVersion how often the tree has changed
-/// @param change its last change; no rank is further behind, since all vote on each
-/// @param proposal a change on which the ranks vote until the next bulletin
+/// @param number the sequence number, from 1
+/// @param cause the kernel event that caused this update, if any
+/// @param map the kernel's MDS map
+/// @param lives for each rank, the process that is its current incarnation, as a
+///   [Report.Beacon#life]
+/// @param gone the clients that were evicted because they sent no beacon in time
+/// @param treeVersion the number of changes to the directory tree so far
+/// @param change the latest change to the tree; no rank lags further, because all ranks vote on
+///   each change
+/// @param proposal a change to the tree on which the ranks vote until the next bulletin
 public record Bulletin(
     int number,
     Option<Event> cause,
@@ -27,7 +30,7 @@ public record Bulletin(
     int treeVersion,
     Option<TreeChange> change,
     Option<TreeChange> proposal) {
-  /// What holds before the monitor has said anything.
+  /// Returns bulletin 0, which applies until the monitor publishes its first one.
   static Bulletin none(MdsMap first) {
     return new Bulletin(
         0,

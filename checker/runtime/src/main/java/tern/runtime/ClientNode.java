@@ -20,9 +20,11 @@ import tern.kernel.cluster.Model;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// A client's sessions and capabilities, stepped by the kernel's [Clients].
+/// A file-system client with sessions and caps, driven by the kernel's [Clients]. The host calls
+/// [#receive] and [#settle] when input arrives, and [#tick] periodically. Not thread-safe.
 public final class ClientNode {
-  /// An event, what it has taken from a rank, and the client's value after it.
+  /// A step of the client: the event, the message that it consumed from a rank, if any, and the
+  /// client's state afterwards.
   public record Stepped(Event.AtClient event, Option<Call> heard, ClientState next) {}
 
   private final Rules rules;
@@ -34,9 +36,10 @@ public final class ClientNode {
   private ClientState state;
   private Bulletin last;
 
-  /// A client as the model starts it.
+  /// Creates a client in the model's initial state.
   ///
-  /// @param observer sees each step before anybody else does
+  /// @param observer is called with each step, before the step's messages are sent
+  /// @throws IllegalArgumentException if the model has no such client
   public ClientNode(
       Model model,
       Client client,
@@ -57,29 +60,29 @@ public final class ClientNode {
     last = Bulletin.none(rules.firstMap());
   }
 
-  /// The kernel's value.
+  /// Returns the client's kernel state.
   public ClientState state() {
     return state;
   }
 
-  /// The number of the last bulletin.
+  /// Returns the number of the latest [Bulletin] received from the monitor.
   public int seen() {
     return last.number();
   }
 
-  /// Whether it has handled all that has arrived.
+  /// Whether the client has handled every message that it has received.
   public boolean isIdle() {
     return heard.values().stream().allMatch(Queue::isEmpty);
   }
 
-  /// [Clock#TICK] milliseconds have passed.
+  /// Sends a beacon to the monitor. Call this every [Clock#TICK] milliseconds.
   public void tick() {
     monitor.report(new Report.Beacon(client.name(), 1, seen(), Option.none()));
   }
 
-  /// Collects what has arrived, without a step.
+  /// Queues the bulletins and messages that have arrived, without taking a step.
   ///
-  /// @throws StopException if the client is shut out
+  /// @throws StopException if the monitor has evicted the client
   public void receive() {
     for (var it = monitor.receive(); it != null; it = monitor.receive()) {
       last = it.number() > seen() ? it : last;
@@ -98,7 +101,7 @@ public final class ClientNode {
     return heard.computeIfAbsent(r, _ -> new ArrayDeque<>());
   }
 
-  /// Takes all steps that can be taken.
+  /// Handles queued messages until none can be handled.
   public void settle() {
     var events = Vector.ofAll(heard.keySet()).flatMap(r -> Enabled.listen(client, r, Budget.NONE));
     boolean moved = true;
@@ -107,9 +110,9 @@ public final class ClientNode {
     }
   }
 
-  /// Takes one step, or tells which guard does not hold.
+  /// Takes one step. Returns empty on success, or else the precondition that does not hold.
   ///
-  /// @throws StopException if the client aborts
+  /// @throws StopException if the client fails an assertion or leaves the cluster
   public Option<String> take(Event.AtClient event) {
     var line = event instanceof Event.Listening at ? from(at.r()) : new ArrayDeque<Call>();
     var reaction = Clients.step(rules, state, event, line.peek(), last.map().down());

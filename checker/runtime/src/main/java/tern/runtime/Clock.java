@@ -1,15 +1,16 @@
 package tern.runtime;
 
-/// Time, for beacons and timeouts.
+/// The source of time for beacons and timeouts.
 ///
-/// Contract: it advances, and never goes back. Safety does not depend on it.
+/// Contract: time advances and never goes back. Safety does not depend on the clock.
 public interface Clock {
-  /// The milliseconds between two ticks of a node.
+  /// The interval between two ticks of a node, in milliseconds.
   int TICK = 100;
 
-  /// Milliseconds since some moment.
+  /// Returns the milliseconds since an arbitrary fixed origin.
   long millis();
 
-  /// Waits at most so long, and only until something arrives or a record becomes durable.
+  /// Waits for up to `millis` milliseconds. Must return early when input arrives or a journal
+  /// record becomes durable.
   void await(long millis);
 }

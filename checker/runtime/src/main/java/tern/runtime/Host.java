@@ -1,13 +1,14 @@
 package tern.runtime;
 
-/// All that a [Server] needs from the world.
+/// The services that the embedding application provides to a [Server]. Each must keep the contract
+/// stated on its interface.
 ///
-/// @param transport to other ranks and to clients
-/// @param journal what survives a crash
-/// @param storage the contents of directories
-/// @param monitor to the monitor
-/// @param clock time
-/// @param requests from users
+/// @param transport carries messages to and from other ranks and clients
+/// @param journal stores the records that must survive a crash
+/// @param storage holds the contents of directories
+/// @param monitor connects to the monitor
+/// @param clock provides time and waiting
+/// @param requests delivers users' requests and takes the answers
 public record Host(
     Transport transport,
     Journal journal,
@@ -15,17 +16,17 @@ public record Host(
     MonitorLink monitor,
     Clock clock,
     Requests requests) {
-  /// The same with another transport.
+  /// Returns a copy with a different transport.
   public Host with(Transport other) {
     return new Host(other, journal, storage, monitor, clock, requests);
   }
 
-  /// The same with another journal.
+  /// Returns a copy with a different journal.
   public Host with(Journal other) {
     return new Host(transport, other, storage, monitor, clock, requests);
   }
 
-  /// The same with other requests.
+  /// Returns a copy with a different source of requests.
   public Host with(Requests other) {
     return new Host(transport, journal, storage, monitor, clock, other);
   }

@@ -17,7 +17,8 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// What has arrived at a rank, and what of it an event takes: its end of the model's channels.
+/// A rank's queues of received messages and maps: the receiving end of the model's channels. It
+/// supplies the input that each kernel event consumes.
 final class Inbox {
   private final Map<Rank, Queue<Parcel.Mail>> mail = new LinkedHashMap<>();
   private final Map<Client, Queue<Call>> calls = new LinkedHashMap<>();
@@ -52,7 +53,8 @@ final class Inbox {
     gone.forEach(calls::remove);
   }
 
-  /// This instance calls on a client: what that has said to its predecessors is void.
+  /// Records that this incarnation has asked a client to reconnect, and discards the messages that
+  /// the client sent to earlier incarnations.
   void called(Client c, int instance) {
     called = instance;
     calls.remove(c);
@@ -62,7 +64,7 @@ final class Inbox {
     return Vector.ofAll(mail.values()).flatMap(queue -> queue).map(Parcel.Mail::message);
   }
 
-  /// The events that would take the head of a channel.
+  /// Returns the events that would consume the message at the head of each channel.
   List<Event.AtRank> offers(Rank r) {
     var all = new ArrayList<Event.AtRank>();
     mail.forEach((p, queue) -> {
@@ -89,7 +91,7 @@ final class Inbox {
       case Event.ReconnectTick(_, var c) when gone.contains(c) -> new Input.Lease(true);
       case Event.Hearing e when !from(e.c()).isEmpty() -> new Input.Said(from(e.c()).element());
       case Event.FindIdleSessions(_, var c) -> new Input.Lease(gone.contains(c));
-      // A server has no blacklist of its own: it takes this step only when its host orders it.
+      // A server keeps no blacklist of its own. It takes this step only when its host orders it.
       case Event.ApplyBlacklist _ -> new Input.Blacklisted();
       default -> Input.NOTHING;
     };

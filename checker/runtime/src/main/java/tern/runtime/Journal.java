@@ -2,20 +2,23 @@ package tern.runtime;
 
 import io.vavr.collection.Vector;
 
-/// The durable records of one rank.
+/// The write-ahead log of one rank.
 ///
-/// Contract: records become durable in order, each whole or not at all, and none is reported before
-/// it would survive a loss of power. Only one process has the journal at a time: that a process
-/// could open it is the proof that its predecessor writes no more, here or to the [Storage].
+/// Contract: records become durable in order and atomically. [#saved] must not count a record
+/// before it would survive a power loss. Only one process may have the journal open at a time. This
+/// is the fence: opening the journal proves that the previous process no longer writes to it or to
+/// the [Storage].
 public interface Journal {
-  /// What was there when it was opened, from the last checkpoint on; nothing for a new rank.
+  /// Returns the records that were durable when the journal was opened, starting at the last
+  /// checkpoint. Empty for a new rank.
   Vector<JournalRecord> read();
 
-  /// Appends without waiting. Once a checkpoint is durable, all before it may go.
+  /// Appends a record without blocking. Once a checkpoint is durable, all earlier records may be
+  /// deleted.
   void append(JournalRecord record);
 
-  /// How many records have become durable since the last call.
+  /// Returns the number of records that have become durable since the previous call.
   ///
-  /// @throws StopException if one could not be written; a failed sync must not be tried again
+  /// @throws StopException if a record could not be written; a failed sync must not be retried
   int saved();
 }

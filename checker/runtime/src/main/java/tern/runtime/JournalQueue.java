@@ -18,13 +18,14 @@ import tern.runtime.JournalRecord.Checkpoint;
 import tern.runtime.JournalRecord.Logged;
 import tern.runtime.wire.Bytes;
 
-/// A node's side of its journal: what is not durable yet, what the storage learns when it is, and
-/// when to trim.
+/// A node's bookkeeping for its journal. It tracks the records that are not durable yet, applies
+/// them to the storage once they are, and decides when to write a checkpoint.
 final class JournalQueue {
-  /// The journal is trimmed when it has grown by this many bytes, and by four checkpoints.
+  /// A checkpoint is due when the journal has grown by this many bytes, or by four times the last
+  /// checkpoint's size if that is more.
   private static final long GROWTH = 1 << 20;
 
-  /// What a record or a directory is taken to need, without contents.
+  /// The estimated size in bytes of a record or a directory, excluding its contents.
   private static final int OVERHEAD = 64;
 
   private record Pending(JournalRecord record, Runnable then) {}
@@ -39,7 +40,7 @@ final class JournalQueue {
     this.shared = shared;
   }
 
-  /// Restores the rank and its storage from the records of a predecessor.
+  /// Restores a rank and its storage from the journal records of the previous process.
   static NodeState recover(Rules first, Rank rank, Vector<JournalRecord> records, Storage storage) {
     if (!(records.head() instanceof Checkpoint start) || !start.rank().equals(rank)) {
       throw new StopException("the journal does not begin with a checkpoint of " + Names.of(rank));
@@ -92,7 +93,8 @@ final class JournalQueue {
     return contents.foldLeft((long) OVERHEAD, (sum, dir) -> sum + OVERHEAD + dir._2.size());
   }
 
-  /// `ExportGo` only waits for what is before it.
+  /// Whether a record goes to disk. `ExportGo` does not: it is only a barrier that waits for
+  /// earlier records.
   private static boolean isWritten(JournalRecord record) {
     return !(record instanceof Logged(Entry.ExportGo _, _));
   }
@@ -101,13 +103,14 @@ final class JournalQueue {
     saved += records;
   }
 
-  /// The oldest record if it is durable, else null.
+  /// Returns the oldest pending record if it has become durable, or else null.
   @Nullable JournalRecord durable() {
     var head = pending.peek();
     return head != null && (saved > 0 || !isWritten(head.record())) ? head.record() : null;
   }
 
-  /// Ends the wait for that record; the kernel has taken its step, if it has one.
+  /// Applies the oldest pending record to the storage and runs its callback. The record must be
+  /// durable, and the kernel must already have taken any step that waited for it.
   void commit() {
     var head = pending.remove();
     saved -= isWritten(head.record()) ? 1 : 0;
@@ -115,8 +118,9 @@ final class JournalQueue {
     head.then().run();
   }
 
-  /// Commits up to the next entry of the kernel, and trims if it is time. The storage equals the
-  /// journal only when nothing is pending. A checkpoint that can wait stays out of a migration.
+  /// Commits durable records up to the next kernel entry, and writes a checkpoint if one is due. A
+  /// checkpoint needs an empty queue, because only then does the storage match the journal. One
+  /// that is not urgent is postponed during a migration.
   void advance() {
     while (durable() != null && !(durable() instanceof Logged)) {
       commit();
@@ -141,7 +145,7 @@ final class JournalQueue {
     }
   }
 
-  /// Something has changed that only a checkpoint records.
+  /// Requests a checkpoint, because some state has changed that no other record stores.
   void demandCheckpoint() {
     due = true;
   }

@@ -9,20 +9,20 @@ import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 import tern.runtime.wire.Bytes;
 
-/// What a [Journal] holds.
+/// A record in a rank's [Journal].
 public sealed interface JournalRecord {
-  /// All that the records before it come to.
+  /// A snapshot of the rank's durable state, which replaces all earlier records.
   ///
-  /// @param rank whose journal it is
-  /// @param life how many processes have opened it
-  /// @param incarnation the instance that has run last
-  /// @param treeVersion how often the tree has changed
-  /// @param parent the tree
-  /// @param entries for `Mds.recovered`
-  /// @param error the assertion that the replay of the trimmed entries reaches
-  /// @param askedToStop whether the rank has asked to be let go
-  /// @param maxSize its limit on the size of an export
-  /// @param contents what the storage has packed
+  /// @param rank the rank that owns the journal
+  /// @param life the number of processes that have opened the journal
+  /// @param incarnation the rank's latest incarnation
+  /// @param treeVersion the number of changes to the directory tree so far
+  /// @param parent the directory tree, as a map from each directory to its parent
+  /// @param entries the kernel's journal entries, for `Mds.recovered`
+  /// @param error the assertion that would fail when the trimmed entries are replayed, if any
+  /// @param askedToStop whether the rank has asked the monitor to mark it stopped
+  /// @param maxSize the rank's limit on the size of an export
+  /// @param contents the result of [Storage#pack] for all directories
   record Checkpoint(
       Rank rank,
       int life,
@@ -36,9 +36,10 @@ public sealed interface JournalRecord {
       TreeMap<Dir, Bytes> contents)
       implements JournalRecord {}
 
-  /// An entry of the kernel. An `EImportStart` has the contents that came with its tree.
+  /// A journal entry of the kernel. For an `EImportStart`, `contents` holds the imported
+  /// directories' contents.
   record Logged(Entry entry, TreeMap<Dir, Bytes> contents) implements JournalRecord {}
 
-  /// A user's write.
+  /// A user's write to a directory, for [Storage#apply].
   record Update(Dir dir, Bytes update) implements JournalRecord {}
 }

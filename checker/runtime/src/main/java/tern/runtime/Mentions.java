@@ -5,7 +5,8 @@ import io.vavr.collection.Vector;
 import java.lang.reflect.RecordComponent;
 import org.jspecify.annotations.Nullable;
 
-/// Finds what a value of the kernel names, whatever its type.
+/// Finds by reflection all values of a given type, such as directories or ranks, that are nested in
+/// a kernel value.
 final class Mentions {
   private Mentions() {}
 

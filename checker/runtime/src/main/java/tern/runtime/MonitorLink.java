@@ -2,14 +2,14 @@ package tern.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/// The connection to the [MonitorNode].
+/// A rank's or client's connection to the [MonitorNode].
 ///
-/// Contract: there is one sequence of bulletins, each durable before anybody sees it. They arrive
-/// in order, perhaps repeated. Reports may be lost.
+/// Contract: the cluster has a single sequence of bulletins, each of which is durable before it is
+/// delivered. Bulletins arrive in order, possibly more than once. Reports may be lost.
 public interface MonitorLink {
-  /// Sends without waiting for the monitor.
+  /// Sends a report to the monitor without blocking.
   void report(Report report);
 
-  /// The next bulletin that has arrived, or null.
+  /// Returns the next bulletin that has arrived, or null. Must not block.
   @Nullable Bulletin receive();
 }

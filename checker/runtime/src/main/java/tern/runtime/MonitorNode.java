@@ -21,27 +21,30 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Monitor;
 
-/// The monitor, stepped by the kernel's [Monitor]. It knows only what [Report]s say. Silence makes
-/// it give a rank up; but it appoints a successor only when another process has the rank's journal.
+/// The cluster's monitor, driven by the kernel's [Monitor]. Its only knowledge of ranks and clients
+/// comes from their [Report]s. It marks a rank as failed when its beacons stop, but starts a new
+/// incarnation only after another process has opened the rank's journal. Not thread-safe.
 public final class MonitorNode {
-  /// Ticks of silence after which a rank has failed, or a vote has.
+  /// The number of ticks after which a silent rank is marked as failed, or an unfinished vote is
+  /// rejected.
   private static final int GRACE = 30;
 
-  /// The same for a client.
+  /// The number of ticks after which a silent client is evicted.
   private static final int LEASE = 600;
 
-  /// So many bulletins are kept for those who lag. A rank may skip maps.
+  /// The number of recent bulletins kept for processes that lag behind. Older ones can be dropped,
+  /// because a rank may skip maps.
   public static final int KEPT = 256;
 
-  /// What the monitor needs from the world.
+  /// The storage and network services that the host provides to the monitor.
   public interface World {
-    /// Returns when the bulletin is durable.
+    /// Stores a bulletin. Must not return until it is durable.
     void save(Bulletin bulletin);
 
-    /// Sends to the process that a beacon came from.
+    /// Sends a bulletin to the process that sent the beacon `to`.
     void send(Report.Beacon to, Bulletin bulletin);
 
-    /// Answers a request.
+    /// Sends the answer to an administrator's request.
     void answer(Request request, Answer answer);
   }
 
@@ -50,7 +53,7 @@ public final class MonitorNode {
   private final TreeSet<String> members;
   private final Map<String, Report.Beacon> beacons = new LinkedHashMap<>();
 
-  /// The last beacon of each rank's instance, which may have died since.
+  /// The last beacon from each rank's current incarnation, whose process may have died since.
   private final Map<Rank, Report.Beacon> appointed = new HashMap<>();
 
   private final Map<String, Integer> silence = new HashMap<>();
@@ -60,8 +63,8 @@ public final class MonitorNode {
   private int votingTicks;
   private boolean led;
 
-  /// A monitor with the last bulletins that its predecessors have saved. A new one says nothing
-  /// until it has heard from all ranks and clients.
+  /// Creates a monitor from the latest bulletins that earlier monitor processes saved. With none
+  /// saved, it publishes nothing until every rank and client has sent a beacon.
   public MonitorNode(Rules rules, Vector<Bulletin> saved, World world) {
     this.rules = rules;
     this.world = world;
@@ -70,17 +73,18 @@ public final class MonitorNode {
     votingTicks = GRACE;
   }
 
-  /// What holds now.
+  /// Returns the latest bulletin, which is the monitor's current state.
   public Bulletin last() {
     return history.last();
   }
 
-  /// From now on it takes no step but by [#take].
+  /// Switches to manual stepping, for replaying a trace: from now on, the monitor takes kernel
+  /// steps only through [#take].
   public void lead() {
     led = true;
   }
 
-  /// A report has arrived from a member.
+  /// Handles a beacon or a vote from a rank or client.
   public void report(Report report) {
     switch (report) {
       case Report.Beacon beacon -> heard(beacon);
@@ -113,7 +117,8 @@ public final class MonitorNode {
     return life._2 == beacon.life() && Names.of(life._1).equals(beacon.member());
   }
 
-  /// A process needs the bulletins since it was appointed, and at least the last.
+  /// Sends a process the bulletins that it has not seen: all since it became its rank's
+  /// incarnation, and always the latest.
   private void inform(Report.Beacon to) {
     for (var bulletin : history.takeRight(last().number() - to.seen())) {
       if (bulletin.number() == last().number() || bulletin.lives().exists(it -> isFrom(to, it))) {
@@ -131,8 +136,8 @@ public final class MonitorNode {
     beacons.values().forEach(this::inform);
   }
 
-  /// [Clock#TICK] milliseconds have passed. Ticks that were missed are not made up for, so a
-  /// monitor that was paused blames nobody.
+  /// Advances the monitor's timeouts. Call this every [Clock#TICK] milliseconds. Do not make up for
+  /// missed ticks, so that a monitor that was paused does not mark healthy ranks as failed.
   public void tick() {
     if (last().number() == 0) {
       return;
@@ -182,7 +187,8 @@ public final class MonitorNode {
     return last().lives().map((r, life) -> Tuple.of(r, instance(r, life)));
   }
 
-  /// A rank asks to stop until it has seen that it has.
+  /// Infers from the latest beacon whether a rank's incarnation runs, has crashed or has stopped. A
+  /// stopping rank keeps asking to stop until it has seen the map that marks it stopped.
   private Instance instance(Rank r, int life) {
     var beacon = beacon(r);
     if (beacon.life() > life) {
@@ -195,7 +201,8 @@ public final class MonitorNode {
         : Instance.RUNS;
   }
 
-  /// Takes a step of the monitor or shuts a client out, or tells which guard does not hold.
+  /// Takes a monitor step, or evicts a client for a `ClientGone` event. Returns empty on success,
+  /// or else the precondition that does not hold.
   public Option<String> take(Event event) {
     var last = last();
     if (last.number() == 0) {
@@ -228,7 +235,8 @@ public final class MonitorNode {
     };
   }
 
-  /// An administrator asks for something.
+  /// Handles an administrator's request. The answer goes to [World#answer]; for a tree change,
+  /// after the vote.
   public void request(Request request) {
     switch (request.operation()) {
       case Operation.Wish(var event) ->

@@ -5,19 +5,20 @@ import tern.kernel.Rank;
 import tern.kernel.Rules;
 import tern.kernel.session.Client;
 
-/// What the members of a cluster call each other. A client goes by its own name.
+/// The names by which the processes of a cluster address each other. A client's name is
+/// `Client.name()`.
 public final class Names {
-  /// The monitor.
+  /// The monitor's name.
   public static final String MONITOR = "monitor";
 
   private Names() {}
 
-  /// `r0`, `r1`, …
+  /// Returns a rank's name: `r0`, `r1` and so on.
   public static String of(Rank rank) {
     return "r" + rank;
   }
 
-  /// All ranks and clients.
+  /// Returns the names of all ranks and clients.
   public static TreeSet<String> members(Rules rules) {
     return rules
         .clients()

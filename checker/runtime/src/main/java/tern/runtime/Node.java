@@ -15,8 +15,10 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 import tern.runtime.JournalRecord.Logged;
 
-/// One rank. Tell it what has happened, call [#ready], and do what that says; [Server] is such a
-/// loop. Its value changes only by `Kernel.step` and by a [TreeChange].
+/// One rank as a state machine without I/O. The host reports each input ([#receive], [#published],
+/// [#saved], [#request], [#tick]), calls [#ready], and carries out the result. [Server] implements
+/// that loop. The rank's kernel state changes only through `Kernel.step` and [TreeChange]s. Not
+/// thread-safe.
 public final class Node {
   private final NodeState shared;
   private final Inbox inbox = new Inbox();
@@ -33,10 +35,12 @@ public final class Node {
   private boolean opened;
   private boolean ticked;
 
-  /// A rank as the model starts it or, with records, the successor of the process that wrote them.
-  /// It takes no step before its first bulletin. The model's bounds do not apply.
+  /// Creates a rank in the model's initial state or, if `records` is not empty, recovers it from
+  /// that journal. The rank takes no step until it receives a bulletin. The model's bounds do not
+  /// apply.
   ///
-  /// @param storage an empty one
+  /// @param records the result of [Journal#read]
+  /// @param storage an empty storage, which the node fills from the records
   public Node(Model model, Rank rank, Vector<JournalRecord> records, Storage storage) {
     if (!model.shape().allRanks().contains(rank)) {
       throw new IllegalArgumentException("the model has no rank " + rank);
@@ -53,7 +57,8 @@ public final class Node {
     epoch = shared.mds.map().epoch();
   }
 
-  /// The rules under which an event is taken: a model lists its exports, a server allows any.
+  /// Returns `rules`, adjusted to permit `event`. A model allows only the exports that it lists,
+  /// whereas a server allows any.
   public static Rules allowing(Rules rules, Event event) {
     return switch (event) {
       case Event.ExportDir(var r, var d, var p) ->
@@ -64,27 +69,30 @@ public final class Node {
     };
   }
 
-  /// The kernel's value.
+  /// Returns the rank's kernel state.
   public Mds mds() {
     return shared.mds;
   }
 
-  /// How many changes of the tree that value has.
+  /// Returns the number of changes to the directory tree that the rank has applied.
   public int treeVersion() {
     return shared.treeVersion;
   }
 
-  /// The number of the last bulletin.
+  /// Returns the number of the latest [Bulletin] received from the monitor.
   public int seen() {
     return seen;
   }
 
-  /// Whether the storage may write to a directory now.
+  /// Whether the storage may currently write directory `d` to shared storage; see
+  /// [Storage#writeBack].
   public boolean isWritable(Dir d) {
     return seen > 0 && !journalQueue.awaitsCheckpoint() && Access.of(shared.mds, d) == Access.HERE;
   }
 
-  /// A parcel has arrived from a member of the cluster.
+  /// Queues a message from another rank or a client.
+  ///
+  /// @throws IllegalArgumentException if the message is addressed to a client
   public void receive(Parcel parcel) {
     switch (parcel) {
       case Parcel.Mail mail -> inbox.from(mail.from()).add(mail);
@@ -96,7 +104,7 @@ public final class Node {
     }
   }
 
-  /// A bulletin has arrived.
+  /// Handles a bulletin from the monitor. Repeated and outdated bulletins are ignored.
   public void published(Bulletin bulletin) {
     if (bulletin.number() <= seen) {
       return;
@@ -115,37 +123,40 @@ public final class Node {
     }
   }
 
-  /// So many more records are durable.
+  /// Reports that `records` more journal records have become durable.
   public void saved(int records) {
     journalQueue.saved(records);
   }
 
-  /// A user asks for something.
+  /// Queues a user's request. A later [Ready] carries the answer.
   public void request(Request request) {
     requestServer.add(request);
   }
 
-  /// [Clock#TICK] milliseconds have passed.
+  /// Reports a clock tick. Call this every [Clock#TICK] milliseconds.
   public void tick() {
     ticked = true;
   }
 
-  /// From now on it takes no step but by [#take].
+  /// Switches to manual stepping, for replaying a trace: from now on, the rank takes kernel steps
+  /// only through [#take].
   public void lead() {
     shared.led = true;
   }
 
-  /// Takes one step with what has arrived, or tells which guard does not hold.
+  /// Takes one step, using the inputs that have arrived. Returns empty on success, or else the
+  /// precondition that does not hold.
   public Option<String> take(Event.AtRank event) {
     return stepper.take(event);
   }
 
-  /// The maps that have arrived, as the `k` of an event counts them.
+  /// Returns the MDS maps that have arrived and are not yet processed. An event's parameter `k`
+  /// indexes this list from 1.
   public Vector<MdsMap> maps() {
     return inbox.maps();
   }
 
-  /// Takes all steps that can be taken.
+  /// Takes all enabled steps, and returns the output that the host must now carry out.
   public Ready ready() {
     settle();
     if (ticked && moves()) {
@@ -197,13 +208,14 @@ public final class Node {
     if (maps.head().stateOf(m.rank()) == State.FAILED) {
       shared.stop("sent no beacon in time, and the monitor has given it up as failed");
     } else if (!stepper.takes(event)) {
-      // It has stopped, and this map does not start it.
+      // The rank has stopped and this map does not restart it, so discard the map.
       inbox.consume(event);
     }
     return true;
   }
 
-  /// The monitor hears of this process, and of what it asks for, only once the journal knows.
+  /// Sends a beacon on each tick, and when the requested state changes. The process and its request
+  /// are announced only after the journal has recorded them.
   private void beacon() {
     boolean news = !journalQueue.awaitsCheckpoint() && (!opened || !asked.equals(stepper.wanted()));
     if (news) {

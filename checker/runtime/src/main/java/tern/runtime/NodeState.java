@@ -6,7 +6,8 @@ import java.util.List;
 import tern.kernel.Mds;
 import tern.kernel.Rules;
 
-/// What the parts of a [Node] share: the rank's value, and what goes into the next [Ready].
+/// The mutable state that the parts of a [Node] share: the rank's kernel state, and the output
+/// collected for the next [Ready].
 final class NodeState {
   final Storage storage;
   final List<Ready.Stepped> steps = new ArrayList<>();

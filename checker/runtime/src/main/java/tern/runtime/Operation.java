@@ -4,24 +4,26 @@ import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.runtime.wire.Bytes;
 
-/// What a user or an administrator can ask for.
+/// An operation that a user or an administrator can request.
 public sealed interface Operation {
-  /// What only the owner of a directory can do.
+  /// An operation on one directory, which only the authoritative rank can execute.
   sealed interface InDir extends Operation {
-    /// Where.
+    /// Returns the directory that the operation applies to.
     Dir dir();
   }
 
-  /// An update for [Storage#apply], acknowledged when it is durable.
+  /// A write: an update for [Storage#apply]. It is acknowledged once it is durable.
   record Write(Dir dir, Bytes update) implements InDir {}
 
-  /// A query for [Storage#read].
+  /// A read: a query for [Storage#read].
   record Read(Dir dir, Bytes query) implements InDir {}
 
-  /// An event of the environment, such as `ExportDir` at a rank or `PublishStopping` at the
-  /// monitor. It is done when that one step is taken.
+  /// A request to take one environment event, such as `ExportDir` at a rank or `PublishStopping` at
+  /// the monitor. Success means that this one step was taken, not that a migration it starts has
+  /// finished.
   record Wish(Event event) implements Operation {}
 
-  /// A change of the tree, which the monitor decides.
+  /// A request to create, remove or rename a directory. Send it to the monitor, which holds a vote
+  /// of all ranks.
   record Reshape(TreeChange change) implements Operation {}
 }

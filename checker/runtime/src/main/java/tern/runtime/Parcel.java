@@ -8,9 +8,10 @@ import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 import tern.runtime.wire.Bytes;
 
-/// What a [Transport] carries.
+/// A network message between ranks and clients, with its sender and receiver. A [Transport] carries
+/// it.
 public sealed interface Parcel {
-  /// The sender, by [Names].
+  /// Returns the sender's name, as [Names] defines it.
   default String sender() {
     return switch (this) {
       case Mail mail -> Names.of(mail.from());
@@ -20,7 +21,7 @@ public sealed interface Parcel {
     };
   }
 
-  /// The receiver, by [Names].
+  /// Returns the receiver's name, as [Names] defines it.
   default String receiver() {
     return switch (this) {
       case Mail mail -> Names.of(mail.to());
@@ -30,21 +31,24 @@ public sealed interface Parcel {
     };
   }
 
-  /// The incarnation of the receiver, or 0 for any.
+  /// Returns the incarnation of the receiver that the message is addressed to, or 0 for any.
   default int instance() {
     return this instanceof Mail mail ? mail.message().receiver() : 0;
   }
 
-  /// A message of the kernel. Beside an `MExportDir` travel the contents of its tree.
+  /// A kernel message from one rank to another. For an `MExportDir`, `contents` holds the contents
+  /// of the exported directories.
   record Mail(Rank from, Rank to, Message message, TreeMap<Dir, Bytes> contents)
       implements Parcel {}
 
-  /// What a rank says to a client.
+  /// A message from a rank to a client.
   record ToClient(Rank from, Client to, Call call) implements Parcel {}
 
-  /// What a client says to the instance that has last called on it.
+  /// A message from a client to a rank, addressed to the incarnation that last asked the client to
+  /// reconnect.
   record FromClient(Client from, Rank to, int instance, Call call) implements Parcel {}
 
-  /// No message follows until the proposal of this bulletin is decided.
+  /// A barrier for the vote on a [TreeChange]: the sender sends no further message until the
+  /// proposal in this bulletin is decided.
   record Marker(Rank from, Rank to, int bulletin) implements Parcel {}
 }

@@ -8,19 +8,20 @@ import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.cache.Dirfrag;
 
-/// What a [Node] has done, and what its host owes now.
+/// A batch of output from a [Node], which the host must now carry out.
 ///
-/// Nothing in it waits for the records beside it. What must wait comes in a later one: the kernel
-/// has that order inside, and is checked with a crash after every step.
+/// The host may send the parcels, reports and answers without waiting for the journal writes of the
+/// same `Ready`. Output that depends on a record appears only in a later `Ready`, after the record
+/// is durable. The kernel enforces that order, and is model-checked with a crash after every step.
 ///
-/// @param before the rank's value at the last `Ready`
-/// @param after its value now
-/// @param steps the kernel's steps, to be noted, if at all, before anything is sent
-/// @param records for the journal, in order
-/// @param parcels for the transport, in order
-/// @param reports for the monitor
-/// @param answers for users
-/// @param end why the process must end after this, if it must
+/// @param before the rank's kernel state at the previous `Ready`
+/// @param after the rank's kernel state now
+/// @param steps the kernel steps taken; a host that logs them must do so before it sends anything
+/// @param records the records to append to the journal, in order
+/// @param parcels the messages to send, in order
+/// @param reports the reports to send to the monitor
+/// @param answers the answers to send to users
+/// @param end if present, the reason why the process must exit after carrying out this batch
 public record Ready(
     Mds before,
     Mds after,
@@ -30,25 +31,26 @@ public record Ready(
     List<Report> reports,
     List<Answered> answers,
     Option<String> end) {
-  /// An event, and the rank's value after it.
+  /// A kernel step: the event, and the rank's state after it.
   public record Stepped(Event.AtRank event, Mds next) {}
 
-  /// A request that has ended.
+  /// A completed request with its answer.
   public record Answered(Request request, Answer answer) {}
 
-  /// What has become of a directory.
+  /// A change in a directory's status at this rank.
   public enum Change {
-    /// It is this rank's, and takes no requests any more.
+    /// The rank is still authoritative for the directory, but has stopped serving it.
     FROZEN,
-    /// It takes requests.
+    /// The rank has started or resumed serving the directory.
     THAWED,
-    /// This rank has it, but does not serve it yet.
+    /// The rank has become authoritative for the directory, but does not serve it yet.
     CAME,
-    /// This rank has it no more.
+    /// The rank is no longer authoritative for the directory.
     GONE
   }
 
-  /// The directories that have changed. This looks at the whole cache.
+  /// Returns the directories whose status differs between `before` and `after`. Scans the rank's
+  /// whole cache.
   public TreeMap<Dir, Change> changes() {
     TreeMap<Dir, Change> all = TreeMap.empty();
     for (var d : before.cache().keysIterator().concat(after.cache().keysIterator())) {

@@ -3,19 +3,20 @@ package tern.runtime;
 import io.vavr.control.Option;
 import tern.kernel.MdsMap.State;
 
-/// All that the monitor is told.
+/// A message from a rank or client to the monitor.
 public sealed interface Report {
-  /// Who tells it, by [Names].
+  /// Returns the sender's name, as [Names] defines it.
   String member();
 
-  /// A process lives.
+  /// A heartbeat from a rank or client.
   ///
-  /// @param member a rank or a client
-  /// @param life how many processes have opened the rank's journal, this one being the last
-  /// @param seen the number of its last bulletin
-  /// @param wanted the state that it asks for
+  /// @param member the sender's name
+  /// @param life the number of processes that have opened the rank's journal, including the sender
+  /// @param seen the number of the latest bulletin that the sender has received
+  /// @param wanted the MDS state that the rank asks the monitor for, if any
   record Beacon(String member, int life, int seen, Option<State> wanted) implements Report {}
 
-  /// What a rank says to the proposal of a bulletin.
+  /// A rank's vote on the tree change that a bulletin proposes. An empty `objection` is a vote in
+  /// favour.
   record Vote(String member, int bulletin, Option<String> objection) implements Report {}
 }

@@ -1,8 +1,8 @@
 package tern.runtime;
 
-/// An operation, with what the host needs to answer it.
+/// A user's operation, with the return address that the host needs to answer it.
 ///
-/// @param from who asks
-/// @param id which of their requests it is
-/// @param operation what they ask for
+/// @param from the requester's name
+/// @param id identifies the request among those of the same requester
+/// @param operation the requested operation
 public record Request(String from, long id, Operation operation) {}

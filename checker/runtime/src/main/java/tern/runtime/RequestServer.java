@@ -13,8 +13,9 @@ import tern.kernel.Rank;
 import tern.kernel.cache.Authority;
 import tern.runtime.wire.Bytes;
 
-/// Serves requests. The kernel has one pin a directory, which all writes there share: it is held
-/// until they are durable, and then until a freeze or the next tick.
+/// Serves users' requests at a rank. The kernel has one client auth pin per directory, which all
+/// writes there share. The pin is held until they are durable, and then until a freeze or the next
+/// tick.
 final class RequestServer {
   private static final int MOST_WAITING = 100_000;
   private static final int LONGEST_UPDATE = 1 << 20;
@@ -42,7 +43,8 @@ final class RequestServer {
     }
   }
 
-  /// Serves the requests of one directory that need not wait; false if there is none.
+  /// Serves the queued requests of one directory that need not wait. Returns false if there is
+  /// none.
   boolean serve() {
     for (var d : waiting.keySet()) {
       if (d.equals(Dir.NONE) || Access.of(shared.mds, d) != Access.WAIT) {
@@ -123,7 +125,8 @@ final class RequestServer {
     shared.answer(request, new Answer.Refused(why));
   }
 
-  /// The owner of the nearest directory on the path that this rank holds.
+  /// Returns the rank to redirect to: the authority of the nearest directory on the path to `d`
+  /// that this rank has in its cache.
   private Rank hint(Dir d) {
     var tree = shared.rules.tree();
     return tree.path(d)
@@ -133,7 +136,8 @@ final class RequestServer {
         .getOrElse(Rank.ROOT);
   }
 
-  /// Drops a pin that no write needs: any, or one that a freeze waits for.
+  /// Releases one auth pin that no pending write needs, and returns whether it did. Unless `any` is
+  /// set, only releases a pin that blocks a freeze.
   boolean unpin(boolean any) {
     var m = shared.mds;
     return m.clientPins()

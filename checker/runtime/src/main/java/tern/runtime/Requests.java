@@ -2,14 +2,15 @@ package tern.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/// What users ask of a rank.
+/// The source of users' requests to a rank, and the destination of the answers.
 ///
-/// Contract: every read and write goes through the node, which pins the directory; nobody is told
-/// of success but by [#answer]. A request that is repeated is applied again.
+/// Contract: every read and write goes through the node, which pins the directory. The host must
+/// report success to a user only through [#answer]. Requests are not deduplicated: a repeated one
+/// is applied again.
 public interface Requests {
-  /// The next request that has arrived, or null.
+  /// Returns the next request that has arrived, or null. Must not block.
   @Nullable Request receive();
 
-  /// Answers without waiting for the user.
+  /// Sends the answer to a request without blocking.
   void answer(Request request, Answer answer);
 }

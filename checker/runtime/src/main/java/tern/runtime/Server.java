@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Model;
 
-/// The loop that joins a [Node] to its [Host], on one thread. Beacons come from it, too, so a loop
-/// that hangs is taken for dead.
+/// The single-threaded event loop that connects a [Node] to its [Host]. The loop also sends the
+/// beacons, so the monitor marks a rank whose loop hangs as failed.
 public final class Server {
   private final Host host;
   private final Node node;
@@ -14,7 +14,7 @@ public final class Server {
 
   /// Starts a rank, or recovers it from its journal.
   ///
-  /// @param observer sees each `Ready` before anybody else does
+  /// @param observer is called with each `Ready` before its output is carried out
   public Server(Model model, Rank rank, Host host, Consumer<Ready> observer) {
     this.host = host;
     this.observer = observer;
@@ -22,14 +22,14 @@ public final class Server {
     nextTick = host.clock().millis();
   }
 
-  /// The node, for use between two turns.
+  /// Returns the node. Use it only on the loop's thread, between calls of [#turn].
   public Node node() {
     return node;
   }
 
-  /// Serves until the thread is interrupted.
+  /// Runs the loop until the thread is interrupted.
   ///
-  /// @throws StopException if the rank must end
+  /// @throws StopException if the rank's process must exit
   public void run() {
     while (!Thread.currentThread().isInterrupted()) {
       await();
@@ -37,14 +37,15 @@ public final class Server {
     }
   }
 
-  /// Waits until there is something to do.
+  /// Blocks until input arrives, a journal record becomes durable, or the next tick is due.
   public void await() {
     host.clock().await(nextTick - host.clock().millis());
   }
 
-  /// Does all that can be done without waiting.
+  /// Runs one iteration of the loop: passes all pending input to the node, and carries out its
+  /// output.
   ///
-  /// @throws StopException if the rank must end
+  /// @throws StopException if the rank's process must exit
   public void turn() {
     node.saved(host.journal().saved());
     for (var it = host.monitor().receive(); it != null; it = host.monitor().receive()) {
@@ -70,7 +71,7 @@ public final class Server {
     if (ready.end().isDefined()) {
       throw new StopException(ready.end().get());
     }
-    // Its syncs would prolong a freeze.
+    // No write-back during a migration, because its syncs would prolong the freeze.
     if (ticks && node.mds().exports().isEmpty() && node.mds().imports().isEmpty()) {
       host.storage().writeBack(node::isWritable);
     }

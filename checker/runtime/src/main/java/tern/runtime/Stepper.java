@@ -18,13 +18,14 @@ import tern.kernel.session.Call;
 import tern.runtime.JournalRecord.Logged;
 import tern.runtime.wire.Bytes;
 
-/// Takes a step of the kernel, and derives from the values before and after it what a server owes.
+/// Takes kernel steps, and turns their results into journal records and outgoing messages.
 final class Stepper {
   private final NodeState shared;
   private final Inbox inbox;
   private final JournalQueue journalQueue;
 
-  /// The contents of trees that have arrived and have no `EImportStart` yet.
+  /// The directory contents of imported subtrees that have arrived but have no `EImportStart` entry
+  /// yet.
   private final Map<Dir, TreeMap<Dir, Bytes>> arrived = new HashMap<>();
 
   private Option<State> wanted = Option.none();
@@ -35,7 +36,7 @@ final class Stepper {
     this.journalQueue = journalQueue;
   }
 
-  /// The state that the rank waits for.
+  /// Returns the MDS state that the rank has asked the monitor for, if any.
   Option<State> wanted() {
     return wanted;
   }
@@ -44,7 +45,7 @@ final class Stepper {
     return take(event).isEmpty();
   }
 
-  /// Takes the step, or tells which guard does not hold.
+  /// Takes one step. Returns empty on success, or else the precondition that does not hold.
   Option<String> take(Event.AtRank event) {
     var before = shared.mds;
     boolean completes =
@@ -99,8 +100,8 @@ final class Stepper {
       journalQueue.submit(
           new Logged(entry, contents == null ? TreeMap.empty() : contents), () -> {});
     }
-    // No entry records these. A rank that starts anew changes the first, and so empties its
-    // journal.
+    // No journal entry stores these two fields, so they need a checkpoint. A stopped rank that
+    // starts again changes askedToStop, which thereby also empties its journal.
     if (next.askedToStop() != before.askedToStop()
         || next.exportQueue().maxSize() != before.exportQueue().maxSize()) {
       journalQueue.demandCheckpoint();
@@ -127,7 +128,8 @@ final class Stepper {
       }
       case Effect.Ask(var state) -> wanted = Option.some(state);
       case Effect.LoseMail _ -> {
-        // Whoever leads decides how much of the journal survives, and kills then.
+        // With manual stepping, the driver decides how much of the journal survives, and then kills
+        // the process.
         if (!shared.led) {
           shared.stop("has reached a kill point");
         }

@@ -2,16 +2,18 @@ package tern.runtime;
 
 import java.nio.file.FileSystemException;
 
-/// A process cannot go on safely and must end. The message is one line for its operator.
+/// Thrown when a process cannot continue safely and must exit. The message is one line for the
+/// operator.
 public final class StopException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /// With what has happened.
+  /// Creates an exception whose message states what went wrong.
   public StopException(String message) {
     super(message);
   }
 
-  /// With what could not be done, to which the cause adds why.
+  /// Creates an exception whose message is the failed operation, followed by the reason from
+  /// `cause`.
   public StopException(String message, Exception cause) {
     super(message + ": " + reason(cause), cause);
   }

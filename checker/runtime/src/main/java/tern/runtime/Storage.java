@@ -6,40 +6,47 @@ import java.util.function.Predicate;
 import tern.kernel.Dir;
 import tern.runtime.wire.Bytes;
 
-/// The contents of a rank's directories, of which the kernel knows nothing.
+/// The application's data: the contents of a rank's directories, which are opaque to the kernel.
 ///
-/// Contract: it changes only by these calls, which follow the durable journal, and are repeated
-/// from it after a crash. So it may live in memory alone. What it keeps in a place that all ranks
-/// share need not be packed, once it is durable there.
+/// Contract: the contents change only through these methods. The node applies a change only after
+/// it is durable, and repeats the calls from the journal after a crash, so a storage may be purely
+/// in memory. Data that is already durable in storage shared by all ranks may be omitted from
+/// [#pack].
 public interface Storage {
-  /// Why an update cannot be applied, if so. It is asked before the update is journaled.
+  /// Returns the reason to refuse an update, if there is one. Called before the update is
+  /// journalled.
   default Option<String> objection(Dir dir, Bytes update) {
     return Option.none();
   }
 
-  /// Why the tree cannot change so, if so. Only the owner is asked.
+  /// Returns the reason to refuse a change of the directory tree, if there is one. Called only at
+  /// the authoritative rank. The default refuses every change.
   default Option<String> objection(TreeChange change) {
     return Option.some("this storage does not support mkdir, rmdir or rename");
   }
 
-  /// Applies a durable update.
+  /// Applies an update that is durable in the journal.
   void apply(Dir dir, Bytes update);
 
-  /// Answers a query.
+  /// Answers a query about a directory's contents.
   Answer read(Dir dir, Bytes query);
 
-  /// All that another process needs to serve these directories; empty ones may be left out.
+  /// Serialises everything that another process needs to serve the selected directories, for an
+  /// export or a checkpoint. Empty directories may be omitted.
   TreeMap<Dir, Bytes> pack(Predicate<Dir> dirs);
 
-  /// Takes what was packed of a directory.
+  /// Installs a directory's contents from bytes that [#pack] produced.
   void unpack(Dir dir, Bytes contents);
 
-  /// Forgets all other directories: they have another owner now.
+  /// Discards all directories except the selected ones, because other ranks are now authoritative
+  /// for them.
   void retain(Predicate<Dir> dirs);
 
-  /// Makes a change to which it had no objection. After a crash the last one may come again.
+  /// Applies a tree change that this storage did not object to. Must be idempotent, because the
+  /// last change may be repeated after a crash.
   default void reshape(TreeChange change) {}
 
-  /// May write to the shared place: only in these directories, and only until it returns.
+  /// Lets the storage flush data to storage shared by all ranks. It may write only in the
+  /// `writable` directories, and only until this method returns.
   default void writeBack(Predicate<Dir> writable) {}
 }

@@ -8,16 +8,17 @@ import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Enabled;
 
-/// What a rank does when time has passed. In the model, a timeout may strike at any moment.
+/// Chooses the events that a rank tries on each clock tick, such as timeouts. In the model, a
+/// timeout can fire at any moment; here it needs elapsed time.
 final class Timers {
-  /// A freeze is stale after so many ticks.
+  /// The number of ticks after which an export's freeze counts as stale.
   private static final int STALE = 20;
 
   private record Attempt(Dir dir, int tid) {}
 
   private Map<Attempt, Integer> ages = Map.of();
 
-  /// The events to try at a tick.
+  /// Ages the running exports by one tick, and returns the events to try.
   Vector<Event.AtRank> tick(Mds m) {
     var older = new HashMap<Attempt, Integer>();
     m.exports()

@@ -2,15 +2,15 @@ package tern.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/// Carries parcels between ranks and clients.
+/// Carries messages between ranks and clients.
 ///
-/// Contract: between two processes that both live, every parcel arrives once, whole and in order.
-/// Of what a process sent before it died, the end may be missing. A parcel for an instance must not
-/// go to its predecessor; one for a dead instance may be lost, or reach the successor.
+/// Contract: between two live processes, every message arrives exactly once, intact and in order.
+/// If the sender dies, its last messages may be lost. A message for an incarnation must never reach
+/// an earlier incarnation. A message for a dead incarnation may be lost, or may reach a later one.
 public interface Transport {
-  /// Sends without waiting for the receiver.
+  /// Sends a message without blocking.
   void send(Parcel parcel);
 
-  /// The next parcel that has arrived, or null.
+  /// Returns the next message that has arrived, or null. Must not block.
   @Nullable Parcel receive();
 }

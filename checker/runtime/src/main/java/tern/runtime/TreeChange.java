@@ -4,54 +4,55 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rules;
 
-/// A directory is made, removed or renamed. The spec has no such step.
+/// The creation, removal or renaming of a directory. The TLA+ spec has no such step, so these
+/// changes are not model-checked.
 ///
-/// @param from the directory that goes, or [Dir#NONE]
-/// @param to the directory that comes, or [Dir#NONE]
+/// @param from the old path, or [Dir#NONE] for a creation
+/// @param to the new path, or [Dir#NONE] for a removal
 public record TreeChange(Dir from, Dir to) {
-  /// A new directory, which the owner of its parent owns.
+  /// Returns the change that creates directory `d`. The parent's authority becomes its authority.
   public static TreeChange make(Dir d) {
     return new TreeChange(Dir.NONE, d);
   }
 
-  /// An empty directory goes.
+  /// Returns the change that removes the empty directory `d`.
   public static TreeChange remove(Dir d) {
     return new TreeChange(d, Dir.NONE);
   }
 
-  /// Whether it makes a directory.
+  /// Whether this change creates a directory.
   public boolean makes() {
     return from.equals(Dir.NONE);
   }
 
-  /// Whether it removes one.
+  /// Whether this change removes a directory.
   public boolean removes() {
     return to.equals(Dir.NONE);
   }
 
-  /// Whether a directory loses its name.
+  /// Whether this change renames or removes `d` or one of its ancestors.
   public boolean moves(Dir d) {
     return !makes() && (d.equals(from) || d.path().startsWith(from + "/"));
   }
 
-  /// The name of a directory after a rename.
+  /// Returns the path of `d` after this rename, which is `d` itself if it is not affected.
   public Dir renamed(Dir d) {
     return moves(d) ? new Dir(to + d.path().substring(from.path().length())) : d;
   }
 
-  /// The directory in which the new name is.
+  /// Returns the parent directory of the new path, or [Dir#NONE] for a removal.
   public Dir target() {
     return removes()
         ? Dir.NONE
         : new Dir(to.path().substring(0, Math.max(1, to.path().lastIndexOf('/'))));
   }
 
-  /// The rules after it.
+  /// Returns the kernel's rules with this change applied to their tree.
   public Rules apply(Rules rules) {
     return TreeChanges.apply(this, rules);
   }
 
-  /// A rank after it.
+  /// Returns a rank's state with this change applied. Only the authoritative rank's state changes.
   public Mds apply(Mds m) {
     return TreeChanges.apply(this, m);
   }

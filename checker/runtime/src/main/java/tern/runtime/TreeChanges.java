@@ -18,7 +18,7 @@ import tern.kernel.cluster.Model;
 import tern.kernel.journal.Replay;
 import tern.runtime.wire.Bytes;
 
-/// When a [TreeChange] is allowed, and what it does to the kernel's values.
+/// Validates a [TreeChange], and applies it to the kernel's rules and rank states.
 final class TreeChanges {
   private static final int LONGEST_PATH = 1024;
 
@@ -63,7 +63,8 @@ final class TreeChanges {
     return m.durable().containsKey(change.makes() ? change.target() : change.from());
   }
 
-  /// Why no tree like this one can change so.
+  /// Returns the reason why the change is invalid for this tree, whatever the ranks' states, if
+  /// there is one.
   static Option<String> impossible(TreeChange change, Tree tree) {
     var dirs = tree.parent();
     if (change.from().equals(Dir.ROOT) || (change.makes() && change.removes())) {
@@ -95,7 +96,8 @@ final class TreeChanges {
             .forAll(name -> !name.matches("\\.{0,2}") && name.matches("\\P{Cntrl}+"));
   }
 
-  /// Why a rank objects whose journal has nothing pending, and which has all that was sent to it.
+  /// Returns a rank's reason to vote against the change, if it has one. The rank must have no
+  /// pending journal records, and `messages` must hold all messages that were in flight to it.
   static Option<String> objection(TreeChange change, Model model, Mds m, Vector<Message> messages) {
     var tree = model.rules().tree();
     Predicate<Dir> touches =

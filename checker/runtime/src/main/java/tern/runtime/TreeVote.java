@@ -6,9 +6,10 @@ import java.util.Map;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Model;
 
-/// A rank's part in a change of the tree. It lets its journal run empty, stands still, and sends a
-/// marker down every channel. With the markers of all others it has every message that was in
-/// flight, and votes. It moves again when the monitor has decided.
+/// A rank's part in the vote on a [TreeChange]. The rank waits until its journal is durable,
+/// pauses, and sends a marker on every channel. Once it has every other rank's marker, it has
+/// received all messages that were in flight, and it votes. It resumes when the monitor has
+/// decided.
 final class TreeVote {
   private final Model model;
   private final NodeState shared;

@@ -25,8 +25,8 @@ import tern.runtime.daemon.Fault;
 import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
 
-/// Servers in one thread, in a seeded order. A crash loses what is not synced, as a loss of power
-/// does. Each directory holds the list of its updates.
+/// An in-memory cluster whose servers run on one thread, in a seeded random order. A crash loses
+/// unsynced records, like a power loss. Each directory stores the concatenation of its updates.
 final class MemoryCluster implements MonitorNode.World {
   final Map<String, Member> members = new LinkedHashMap<>();
   final Map<Long, Answer> answers = new HashMap<>();

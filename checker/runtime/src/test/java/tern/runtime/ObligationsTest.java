@@ -18,11 +18,13 @@ import tern.kernel.Rank;
 import tern.runtime.daemon.Fault;
 import tern.runtime.wire.Bytes;
 
-/// A host that keeps its contracts loses nothing, and each contract is needed.
+/// Tests that no acknowledged write is lost if the host keeps its contracts, and that breaking any
+/// one contract causes harm.
 class ObligationsTest {
   private static final List<Dir> DIRS = List.of(Fixtures.A, Fixtures.INNER, Fixtures.B);
 
-  /// Exports, writes and crashes; tells what is wrong afterwards.
+  /// Runs random exports, writes and crashes. Returns "stuck", "lost" (an acknowledged write) or
+  /// "none".
   private static String harm(long seed, Option<Fault> fault) {
     var cluster = new MemoryCluster(seed, fault);
     var random = cluster.random;

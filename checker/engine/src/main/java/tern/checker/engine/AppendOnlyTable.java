@@ -4,20 +4,21 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 
-/// A table whose entries never change once they are there, as a checkpoint sees it: what was added
-/// since the last one is added to the file. Entries are counted from 0.
+/// An append-only table that a checkpoint saves incrementally: each commit writes the entries added
+/// since the previous one. Entries are numbered from 0.
 interface AppendOnlyTable {
 
-  /// How many entries there are that can be written, while others may be added.
+  /// Returns the number of entries that are ready to be written. Other threads may be adding more.
   int size();
 
-  /// Writes the entries from one to before another.
+  /// Writes the entries from index `from` up to, but excluding, `to`.
   void write(int from, int to, DataOutputStream out) throws IOException;
 
-  /// Adds what was written.
+  /// Reads the entries that [#write] wrote for the same range, and appends them to the table.
   void read(int from, int to, DataInputStream in) throws IOException;
 
-  /// An entry that was read is where it was when it was written, or the file lies.
+  /// Checks that a restored entry has received its original number. Otherwise the file is
+  /// inconsistent.
   static void expect(int number, int found) throws IOException {
     if (number != found) {
       throw new IOException("entry " + number + " was restored under the number " + found);

@@ -3,18 +3,19 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Every purse that was met, by number.
+/// Assigns an id to each distinct remaining budget (see [NodeSystem#purse]), and caches the result
+/// of spending from it.
 final class BudgetTable {
   private static final int MAX_KINDS = 63;
 
   private final Interner<List<Integer>> budgets = new Interner<>();
   private final PagedArray<Payments> payments = new PagedArray<>();
 
-  /// What can be paid from a purse.
+  /// The ways to spend from one budget.
   ///
-  /// @param affordable the kinds of which something is left, as bits, see [#need]
-  /// @param after the purse after each kind was paid
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  /// @param affordable the bit set of the counters that are above zero; see [#need]
+  /// @param after for each counter, the id of the budget after that counter is decremented
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Payments(long affordable, int[] after) {}
 
   int number(List<Integer> budget) {
@@ -29,17 +30,19 @@ final class BudgetTable {
     return budgets.find(budget);
   }
 
-  /// The bit of a kind of cost; [Move#FREE] has one, too.
+  /// Returns the bit that stands for counter `cost`. [Move#FREE] maps to bit 63.
   static long need(int cost) {
     return 1L << cost;
   }
 
-  /// The kinds of cost that can be paid, as bits.
+  /// Returns the bit set of the counters that are above zero in a budget, plus the bit of
+  /// [Move#FREE].
   long affordable(int number) {
     return payments(number).affordable;
   }
 
-  /// The purse after something of a kind was paid that can be.
+  /// Returns the id of the budget after counter `cost` is decremented. That counter must be above
+  /// zero.
   int pay(int number, int cost) {
     return payments(number).after[cost];
   }

@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
-/// Counts the distinct states and steps that walks have reached, by 64-bit fingerprints. No verdict
-/// rests on it. Thread-safe.
+/// Counts the distinct states and steps that the fuzzer's walks have reached. It compares 64-bit
+/// fingerprints, so the counts are statistics only: no verdict depends on them. Thread-safe.
 public final class Census {
   private static final int MAX = 20_000_000;
 
@@ -35,15 +35,17 @@ public final class Census {
     closed = true;
   }
 
-  /// Whether it has stopped counting to save memory, so that its counts are lower bounds.
+  /// Whether counting has stopped to save memory, in which case the counts are lower bounds.
   public boolean isClosed() {
     return closed;
   }
 
+  /// Returns the number of distinct states reached.
   public int states() {
     return states.size();
   }
 
+  /// Returns the number of distinct steps taken.
   public int steps() {
     return steps.size();
   }

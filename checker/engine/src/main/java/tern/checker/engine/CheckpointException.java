@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
-/// A checkpoint that cannot be used, or not be written. The message is one line that names the
-/// file.
+/// Thrown when a checkpoint file cannot be read, written or used. The message is one line that
+/// names the file.
 public final class CheckpointException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

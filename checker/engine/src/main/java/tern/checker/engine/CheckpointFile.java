@@ -28,19 +28,19 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// A file that grows by whole commits: what comes after the last one counts for nothing. It is
-/// locked while it is open.
+/// The file that stores the checkpoints of an exploration, as an append-only sequence of atomic
+/// commits. Bytes after the last commit are ignored. The file is locked while it is open.
 ///
 /// ```
 /// 0   magic, 8 bytes; format, 4 bytes
-/// 12  two slots, 20 bytes each: where a commit ends (8 bytes), which commit it is (4),
-///     the checksum of all from 52 to there (4), the checksum of these 16 bytes (4)
-/// 52  whose checkpoint it is; then what each commit adds
+/// 12  two slots, 20 bytes each: a commit's end offset (8 bytes), its sequence number (4),
+///     the checksum from offset 52 to that end (4), the checksum of these 16 bytes (4)
+/// 52  the identity; then the data of each commit
 /// ```
 ///
-/// A commit is written behind the last one, then to the older slot, each of which must have reached
-/// the disk before the next begins. So whenever the end comes, one slot is right, and all before
-/// the end that it names; if that has changed, the file is damaged. Checksums are CRC-32C.
+/// A commit appends its data and syncs, then overwrites the older slot and syncs. So after a crash
+/// at any moment one slot is valid, and so is all data up to the end that it records. If that data
+/// fails its checksum, the file is damaged. Checksums are CRC-32C.
 public final class CheckpointFile implements AutoCloseable {
   private static final long MAGIC = ByteBuffer.wrap("TernCkpt".getBytes(US_ASCII)).getLong();
   private static final int FORMAT = 1;
@@ -54,7 +54,7 @@ public final class CheckpointFile implements AutoCloseable {
   private int commits;
   private long end = DATA;
 
-  /// Of all that was committed; null when it must be worked out anew.
+  /// The running checksum of all committed data, or null if it must be recomputed from the file.
   private @Nullable CRC32C sum = new CRC32C();
 
   private CheckpointFile(Path path, FileChannel channel, SortedMap<String, String> identity) {
@@ -63,9 +63,11 @@ public final class CheckpointFile implements AutoCloseable {
     this.identity = Collections.unmodifiableSortedMap(identity);
   }
 
-  /// A new file, without a commit.
+  /// Creates a checkpoint file that has no commit yet.
   ///
-  /// @param identity what must be the same for the checkpoint to be used
+  /// @param identity key-value pairs that describe the run, stored with the first commit. Before
+  ///   resuming, the caller must compare them with those of the new run.
+  /// @throws CheckpointException if the file already exists or cannot be written
   public static CheckpointFile create(Path path, SortedMap<String, String> identity) {
     var channel = open(path, "write", CREATE_NEW, READ, WRITE);
     try {
@@ -78,7 +80,9 @@ public final class CheckpointFile implements AutoCloseable {
     }
   }
 
-  /// A file with commits, to be gone on with.
+  /// Opens an existing checkpoint file in order to resume from its last commit.
+  ///
+  /// @throws CheckpointException if the file is missing, locked, damaged or has no commit
   public static CheckpointFile open(Path path) {
     var channel = open(path, "resume from", READ, WRITE);
     try {
@@ -179,39 +183,39 @@ public final class CheckpointFile implements AutoCloseable {
     return path;
   }
 
-  /// Whose checkpoint it is.
+  /// Returns the key-value pairs that describe the run that created this file.
   public SortedMap<String, String> identity() {
     return identity;
   }
 
-  /// How many commits there are.
+  /// Returns the number of commits in the file.
   int commits() {
     return commits;
   }
 
-  /// Whether there is no commit yet.
+  /// Whether the file has no commit yet.
   public boolean isEmpty() {
     return commits == 0;
   }
 
-  /// How long it is up to the last commit.
+  /// Returns the file's length in bytes, up to the end of the last commit.
   long length() {
     return end;
   }
 
-  /// What was committed, one commit after the other.
+  /// Returns a stream of the data of all commits, oldest first.
   DataInputStream read() throws IOException {
     var in = input(channel.position(DATA));
     readIdentity(in);
     return in;
   }
 
-  /// Writes what a commit is to add.
+  /// A callback that writes the data of one commit.
   interface Content {
     void write(DataOutputStream out) throws IOException;
   }
 
-  /// Adds a commit. After an [IOException] the last one still counts.
+  /// Appends a commit. If this throws, the previous commit remains valid.
   void commit(Content content) throws IOException {
     var checksum = sum != null ? sum : CheckpointSlot.sum(channel, DATA, end);
     if (checksum == null) {
@@ -237,16 +241,16 @@ public final class CheckpointFile implements AutoCloseable {
     sum = checksum;
   }
 
-  /// Gives back what a commit that failed has taken of the disk.
+  /// Truncates the file to the last commit, to free the disk space that a failed commit used.
   void rollBack() {
     try {
       channel.truncate(end);
     } catch (IOException _) {
-      // the next commit begins at the same place
+      // Harmless: the next commit overwrites the leftover bytes.
     }
   }
 
-  /// Leaves nothing behind, when there is nothing worth it.
+  /// Closes and deletes the file. Call this when the file holds nothing worth resuming.
   public void delete() {
     delete(path, channel);
   }
@@ -256,7 +260,7 @@ public final class CheckpointFile implements AutoCloseable {
     try {
       Files.deleteIfExists(path);
     } catch (IOException _) {
-      // it stays, and is refused by who would read it
+      // The file stays, and a later attempt to resume from it is refused.
     }
   }
 
@@ -269,7 +273,7 @@ public final class CheckpointFile implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException _) {
-      // what counts was forced to the disk
+      // Nothing is lost: every commit was already synced.
     }
   }
 
@@ -277,7 +281,7 @@ public final class CheckpointFile implements AutoCloseable {
     return new CheckpointException("cannot " + what + " " + path + ": " + reason(e), e);
   }
 
-  /// Why something cannot be done with a file.
+  /// Returns the reason for an I/O failure as a short phrase, for an error message.
   static String reason(IOException e) {
     return switch (e) {
       case NoSuchFileException _ -> "no such file or directory";

@@ -6,21 +6,21 @@ import java.nio.channels.FileChannel;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// A commit as the head of a [CheckpointFile] tells of it.
+/// One of the two entries in the header of a [CheckpointFile]. It describes one commit.
 ///
-/// @param end where it ends
-/// @param number which one it is, from 1
-/// @param sum the checksum of all commits up to this one
+/// @param end the file offset at which the commit ends
+/// @param number the commit's sequence number, from 1
+/// @param sum the checksum of all commits up to and including this one
 record CheckpointSlot(long end, int number, int sum) {
-  /// As many bytes as it takes.
+  /// The size of a slot in bytes.
   static final int SIZE = Long.BYTES + 3 * Integer.BYTES;
 
-  /// No commit.
+  /// The value of a slot that describes no commit.
   static final CheckpointSlot NONE = new CheckpointSlot(0, 0, 0);
 
   private static final int BUFFER = 1 << 16;
 
-  /// A slot, or [#NONE] if it was never written or is damaged.
+  /// Reads a slot. Returns [#NONE] if it was never written or is damaged.
   static CheckpointSlot read(ByteBuffer from) {
     if (from.remaining() < SIZE) {
       return NONE;
@@ -43,7 +43,7 @@ record CheckpointSlot(long end, int number, int sum) {
     return (int) own.getValue();
   }
 
-  /// The checksum of a part of a file, or null if the file ends before.
+  /// Returns the checksum of a range of a file, or null if the file ends before `end`.
   static @Nullable CRC32C sum(FileChannel channel, long from, long end) throws IOException {
     var sum = new CRC32C();
     var buffer = ByteBuffer.allocate(BUFFER);

@@ -7,11 +7,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Saves an exploration to a [CheckpointFile] now and then, and when asked to. What is saved is
-/// what was there between two chunks; it is written while the exploration goes on, which only adds.
+/// Saves an exploration to a [CheckpointFile], periodically and on request. Pass an instance to
+/// [Explorer#explore]; it serves one exploration.
 ///
-/// A checkpoint that cannot be written is no reason to end: the one before still counts, and the
-/// next one is tried in its time.
+/// Each checkpoint is a snapshot taken between two batches of states. It is written in the
+/// background, which is safe because the explorer's tables are append-only.
+///
+/// If the first checkpoint cannot be written, the exploration throws a [CheckpointException]. A
+/// later failure only causes a warning: the previous checkpoint remains valid, and the next one is
+/// tried after the interval.
 public final class Checkpoints<N, M, E> {
   private final CheckpointFile file;
   private final Encoding<N, M, E> encoding;
@@ -22,16 +26,19 @@ public final class Checkpoints<N, M, E> {
   private @Nullable Totals totals;
   private Snapshot saved = Snapshot.none(List.of());
 
-  // Guarded by this.
+  // The following fields are guarded by `this`.
   private long begun;
   private long ended;
   private long wanted;
   private boolean open;
   private long next;
 
-  /// @param file where to; what it holds already is gone on from
-  /// @param interval between two checkpoints
-  /// @param trouble is told in one line why one could not be written
+  /// Creates the checkpoint writer for one exploration.
+  ///
+  /// @param file the file to write to; if it already has commits, the exploration resumes from them
+  /// @param encoding converts node values, messages and events to bytes and back
+  /// @param interval the time between two checkpoints
+  /// @param warnings receives a one-line message for each checkpoint that could not be written
   public Checkpoints(
       CheckpointFile file,
       Encoding<N, M, E> encoding,
@@ -43,19 +50,20 @@ public final class Checkpoints<N, M, E> {
     this.warnings = warnings;
   }
 
-  /// How many states are saved; 0 before they have been read.
+  /// Returns the number of states in the last saved checkpoint, or 0 before the file has been read.
   public synchronized int states() {
     return saved.sizes().length == 0 ? 0 : saved.sizes()[0];
   }
 
-  /// How long the file is.
+  /// Returns the size of the checkpoint file in bytes.
   public long bytes() {
     return file.length();
   }
 
-  // What the exploration calls.
+  // Methods that the exploration calls.
 
-  /// Before it begins: brings back what the file holds.
+  /// Restores the graph and the cache from the file, or writes the first commit if the file is new.
+  /// Called before the exploration starts.
   <S> void begin(StateGraph<S, E> graph, TransitionCache<S, N, M, E> cache) {
     var savedTables = new ArrayList<AppendOnlyTable>();
     savedTables.add(new SavedStates(graph));
@@ -99,7 +107,8 @@ public final class Checkpoints<N, M, E> {
     }
   }
 
-  /// Between two chunks, by whoever adds them.
+  /// Starts writing a checkpoint in the background if one is due. Called between two chunks, by the
+  /// thread that merges them.
   void afterChunk() {
     Snapshot snapshot;
     synchronized (this) {
@@ -113,7 +122,8 @@ public final class Checkpoints<N, M, E> {
     Thread.ofPlatform().daemon().name("checkpoint").start(() -> save(snapshot));
   }
 
-  /// When nothing is added any more; saves all there is, unless something failed.
+  /// Waits for a running write, saves a final checkpoint if `done`, and closes the file. `done` is
+  /// false if the exploration threw.
   void end(boolean done) {
     synchronized (this) {
       awaitEnd(begun);
@@ -126,12 +136,12 @@ public final class Checkpoints<N, M, E> {
 
   private synchronized void close() {
     open = false;
-    tables = List.of(); // they may fill the heap
+    tables = List.of(); // release the tables, which may fill the heap
     file.close();
     notifyAll();
   }
 
-  // Writing.
+  // Writing a checkpoint.
 
   private void save(Snapshot snapshot) {
     try {
@@ -165,9 +175,10 @@ public final class Checkpoints<N, M, E> {
             .formatted(file.path(), reason, states()));
   }
 
-  // What others call.
+  // Methods that other threads call.
 
-  /// Saves what is there now and waits until that is done, if an exploration is on.
+  /// Saves a checkpoint and waits until it is written. Does nothing unless an exploration is
+  /// running.
   public synchronized void saveNow() {
     if (open) {
       wanted = begun + 1;

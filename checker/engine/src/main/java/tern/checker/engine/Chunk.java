@@ -5,9 +5,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a worker finds out about some states, one after the other.
+/// A range of consecutive states that one worker expands, with the results: successors, step
+/// counts, property values and failures.
 final class Chunk {
-  /// No state of these is what was looked for.
+  /// The value of `found` when no state of the chunk satisfies the search goal.
   static final int NONE = -1;
 
   final int sequence;
@@ -28,19 +29,19 @@ final class Chunk {
     this.ends = new int[count];
   }
 
-  /// How many states it is to have.
+  /// Returns the number of states assigned to this chunk.
   int count() {
     return ends.length;
   }
 
-  /// How many states have been ended.
+  /// Returns the number of states that have been expanded so far.
   int states() {
     return states;
   }
 
-  /// Counts a step.
+  /// Counts one step with the given event.
   ///
-  /// @param follow whether what it leads to is among the successors
+  /// @param follow whether the step's successor is collected; false if a sleep set skips it
   void countStep(int event, boolean follow) {
     if (event >= events.length) {
       events = Arrays.copyOf(events, Math.max(2 * events.length, event + 1));
@@ -49,8 +50,8 @@ final class Chunk {
     followed += follow ? 1 : 0;
   }
 
-  /// Takes over the roots that the steps lead to, those left out that the same worker came by a
-  /// short while ago: they are in this chunk, or in one whose turn comes before.
+  /// Copies the collected successors into this chunk, except those that the same worker saw
+  /// recently. Those are already in this chunk or in one that is merged earlier.
   void addSuccessors(Successors successors, RecentRoots recent) {
     unknown = new long[followed];
     asleep = new long[followed];
@@ -68,7 +69,7 @@ final class Chunk {
     }
   }
 
-  /// Leaves only the vectors that are not in a table.
+  /// Removes the successors that are already in `roots`, the table of visited states.
   void dropKnown(PairTable roots, PairBatch batch) {
     int left = 0;
     int next = 0;
@@ -89,10 +90,10 @@ final class Chunk {
     }
   }
 
-  /// Ends a state.
+  /// Records the results for a state whose steps have all been counted.
   ///
-  /// @param answers to all questions about it
-  /// @param failure what went wrong in it
+  /// @param answers the value of each question in the state, as a bit set
+  /// @param failure the name of the state's fatal failure, or null
   void endState(int number, long answers, @Nullable String failure) {
     tally.add(answers, number);
     if (failure != null) {
@@ -101,7 +102,7 @@ final class Chunk {
     ends[states++] = followed;
   }
 
-  /// Where the unknown vectors begin that steps of a state lead to; `state` counts from 0 here.
+  /// Returns the index of a state's first new successor. `state` counts from 0 within the chunk.
   int begin(int state) {
     return state == 0 ? 0 : ends[state - 1];
   }
@@ -114,12 +115,12 @@ final class Chunk {
     return unknown[index];
   }
 
-  /// The sleep set of an unknown vector.
+  /// Returns the sleep set of the new successor at `index`.
   long asleep(int index) {
     return asleep[index];
   }
 
-  /// How many steps there were of each event.
+  /// Returns the number of steps for each event, indexed by event id.
   long[] events() {
     return events;
   }

@@ -2,16 +2,16 @@ package tern.checker.engine;
 
 import tern.checker.engine.PackedMoves.PackedMove;
 
-/// Which steps of one node can be taken in either order: each does the same after the other, and
-/// the node's value is the same after both. That is found out as soon as it is known what can be
-/// done after both, and noted at the turns.
+/// Decides whether two moves of the same node commute: each has the same effects after the other,
+/// and both orders lead to the same node value. The answer is computed once the moves of both
+/// intermediate values are cached, and is stored in the [PackedMoves].
 final class Commuting {
   private Commuting() {}
 
-  /// Those of some strands, all of them of events of a node on its own, whose steps are known to
-  /// commute with a local step of the same node.
+  /// Returns the subset of `classes` whose moves are known to commute with a given local move of
+  /// the same node. `classes` is a bit set of [TransitionClasses] that receive no message.
   ///
-  /// @param at where the turn of that step begins
+  /// @param at the offset of the given move in `packed`
   static long among(long classes, Trigger trigger, int[] packed, int at) {
     for (long rest = classes & ~PackedMoves.decided(packed, at); rest != 0; rest &= rest - 1) {
       decide(Long.numberOfTrailingZeros(rest), trigger, new PackedMove(packed, at));
@@ -34,8 +34,9 @@ final class Commuting {
     }
   }
 
-  /// Whether a message has as many local turns later as now, and one of this event: if that goes
-  /// for all of its turns, and each is there later, no others are.
+  /// Whether receiving the message offers as many local moves `later` as `now`, and exactly one
+  /// with this event `now`. If that holds for every move and each still exists later, then no new
+  /// move has appeared. True if no message is received.
   private static boolean isOfferedTheSame(
       Trigger trigger, PackedMoves now, PackedMoves later, int event) {
     return !trigger.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);

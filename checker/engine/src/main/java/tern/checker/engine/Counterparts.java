@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Finds the states and events of one [StateGraph] in another of the same kind of system, place by
-/// place; for one thread. What two states have in common is looked up once.
+/// Maps the states and events of one [StateGraph] to the equal ones in another graph with the same
+/// nodes and links. Lookups of the parts that states share are cached. Not thread-safe.
 public final class Counterparts {
-  /// The other graph has no such state, or event.
+  /// The result of a lookup when the other graph has no equal state or event.
   public static final int ABSENT = -1;
 
-  /// Tables hold what was found plus this, since 0 stands there for what was not looked up.
+  /// Added to each cached result, so that 0 can mean "not looked up yet" and [#ABSENT] can be
+  /// cached.
   private static final int OFFSET = 2;
 
   private final TransitionCache<?, ?, ?, ?> from;
@@ -35,7 +36,7 @@ public final class Counterparts {
     }
   }
 
-  /// The number of the other graph's equal state, or [#ABSENT].
+  /// Returns the number of the equal state in the other graph, or [#ABSENT].
   public int state(int number) {
     from.tree.read(from.tree.root().get(number + 1), cells);
     for (int place = 0; place < from.tree.places; place++) {
@@ -57,7 +58,7 @@ public final class Counterparts {
     return now;
   }
 
-  /// The number of the other graph's equal event, or [#ABSENT].
+  /// Returns the number of the equal event in the other graph, or [#ABSENT].
   public int event(int number) {
     int before = knownEvents.get(number);
     if (before != 0) {

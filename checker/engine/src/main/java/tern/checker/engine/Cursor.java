@@ -2,24 +2,25 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/// Looks at the states of a [StateGraph] again, one after the other; for one thread.
+/// Reads the states of a [StateGraph] and recomputes their steps. Call [#go] before any query about
+/// the current state. A cursor is not thread-safe, but each thread may have its own.
 ///
-/// @param <S> a state as a whole
-/// @param <E> what happens in a step
+/// @param <S> the global state
+/// @param <E> an event: an action with its parameters
 public final class Cursor<S, E> {
   private final Expander<S, ?, ?, E> expander;
   private final TransitionCache<S, ?, ?, E> cache;
   private final PropertyEvaluator<S, ?> evaluator;
   private final PairTable roots;
 
-  /// Takes steps in turn.
+  /// A callback for the steps of a state.
   @FunctionalInterface
   public interface StepVisitor {
-    /// Takes one.
+    /// Visits one step.
     ///
-    /// @param event its number, see [Cursor#event]
-    /// @param owed whether it must be taken in time
-    /// @param successor the number of the state it leads to
+    /// @param event the number of the step's event; see [Cursor#event]
+    /// @param owed whether the step is weakly fair; see [Move#owed]
+    /// @param successor the number of the state that the step leads to
     void step(int event, boolean owed, int successor);
   }
 
@@ -30,43 +31,47 @@ public final class Cursor<S, E> {
     this.roots = cache.tree.root();
   }
 
-  /// Goes to a state of the graph.
+  /// Moves the cursor to the state with the given number.
   public void go(int state) {
     expander.load(roots.get(state + 1));
   }
 
-  /// Calls `visitor` with each step from the state that this is at.
+  /// Calls `visitor` with each step from the current state.
   public void forEachStep(StepVisitor visitor) {
     expander.forEachStep((event, owed, next, changed) ->
         visitor.step(event, owed, roots.find(expander.root(next, changed)) - 1));
   }
 
-  /// Whether no node has anything under way and all links are empty.
+  /// Whether the current state is quiescent: no node has work in progress and no message is in
+  /// flight.
   public boolean isQuiet() {
     return evaluator.isQuiet(expander);
   }
 
-  /// Whether some node is gone for good, and all that is under way at others waits for it.
+  /// Whether the work in progress in the current state may legitimately wait forever: either some
+  /// node is permanently down and all work waits for it, or some node is [held
+  /// up][NodeSystem#isHeldUp].
   public boolean isSettled() {
     return evaluator.isSettled(expander);
   }
 
-  /// What went wrong so badly that there are no steps from here.
+  /// Returns the name of the fatal failure in the current state, or null. Call [#forEachStep]
+  /// first, which detects it.
   public @Nullable String failure() {
     return expander.failure();
   }
 
-  /// The state that this is at, as a whole.
+  /// Returns the current state.
   public S state() {
     return expander.state();
   }
 
-  /// The name of the action that an event is an instance of.
+  /// Returns the action name of the event with the given number.
   public String action(int event) {
     return cache.action(event);
   }
 
-  /// The event with a number that a [StepVisitor] was given.
+  /// Returns the event for a number that was passed to a [StepVisitor].
   public E event(int number) {
     return cache.event(number);
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the steps of one state after the other; for one thread.
+/// Enumerates the steps of one state at a time, on state vectors. Not thread-safe.
 final class Expander<S, N, M, E> implements StateView<S> {
   private final TransitionCache<S, N, M, E> cache;
   private final ThreadCache threadCache;
@@ -14,10 +14,10 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final int nodes;
   private final int budget;
 
-  /// The state at hand.
+  /// The vector of the current state.
   private final int[] cells;
 
-  /// The state after a step; the same as `cells` between steps.
+  /// The vector of the successor during a step. Equal to `cells` between steps.
   private final int[] next;
 
   private final PackedMoves[] own;
@@ -27,27 +27,28 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private @Nullable String failure;
   private long affordable;
 
-  /// The step at hand: what it is taken at, what is left of a link then, and its turn.
+  /// The trigger of the current step. The fields below hold the channel contents that the step
+  /// leaves, and the step's move.
   private final Trigger trigger;
 
   private int rest;
   private int[] packed = new int[0];
   private int offset;
 
-  /// Takes the steps in turn.
+  /// A callback for the steps of a state.
   @FunctionalInterface
   interface Visitor {
-    /// Takes one.
+    /// Visits one step.
     ///
-    /// @param event the number of what happens
-    /// @param owed whether it must happen in time
-    /// @param next the places of the vector after it, to be read at once
-    /// @param changed the inner cells above those that are others than before, as bits
+    /// @param event the id of the step's event
+    /// @param owed whether the step is weakly fair
+    /// @param next the successor's vector, which is only valid during this call
+    /// @param changed the inner cells of the [VectorTree] that must be recomputed, as a bit set
     void step(int event, boolean owed, int[] next, long changed);
 
-    /// Takes one that is asleep.
+    /// Visits a step that the state's sleep set skips.
     ///
-    /// @param next the places of the vector after it, of which only those of the nodes are right
+    /// @param next the successor's vector, in which only the node values are valid
     default void asleep(int event, int[] next) {
       throw new IllegalStateException("a step is asleep, but this visitor expects no sleep set");
     }
@@ -74,7 +75,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return IntStream.range(0, links.size()).filter(link -> links.get(link).to() == node).toArray();
   }
 
-  /// Puts an initial state at hand.
+  /// Makes an initial state the current state, and returns its root pair.
   long loadInitial(int start) {
     cache.initial(start, cells);
     long root = writer.write(cells);
@@ -83,21 +84,21 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return root;
   }
 
-  /// Puts a state at hand, given by its root.
+  /// Makes the state with the given root pair the current state.
   void load(long root) {
     tree.read(root, cells);
     System.arraycopy(cells, 0, next, 0, cells.length);
     asleep = 0;
   }
 
-  /// The root of the vector that a visitor is given.
+  /// Returns the root pair of a successor vector that was passed to a visitor.
   long root(int[] next, long changed) {
     return writer.write(next, changed);
   }
 
-  /// Puts a state at hand, which was read before.
+  /// Makes the state at `index` in a prefetched batch the current state.
   ///
-  /// @param asleep its sleep set
+  /// @param asleep the state's sleep set
   void load(StateBatch batch, int index, long asleep) {
     this.asleep = asleep;
     System.arraycopy(batch.cells(index), 0, cells, 0, cells.length);
@@ -109,7 +110,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return cache.state(cells);
   }
 
-  /// The cells of the state at hand.
+  /// Returns the vector of the current state.
   @Override
   public int[] cells() {
     return cells;
@@ -125,19 +126,18 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return cache.linksAreEmpty(cells);
   }
 
-  /// What went wrong so badly in the state at hand, whose steps were asked for, that there are
-  /// none.
+  /// Returns the name of the current state's fatal failure, or null. Valid after [#forEachStep].
   @Override
   public @Nullable String failure() {
     return failure;
   }
 
-  /// The sleep set of the state that the step at hand leads to.
+  /// Returns the sleep set of the current step's successor.
   long asleepNext() {
     return sleep.after(cells, trigger, packed, offset);
   }
 
-  /// Calls `visitor` with every step from the state at hand; returns whether one of them is owed.
+  /// Calls `visitor` with every step from the current state. Returns whether any is weakly fair.
   boolean forEachStep(Visitor visitor) {
     failure = null;
     for (int node = 0; node < nodes; node++) {
@@ -185,7 +185,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return owed;
   }
 
-  /// Takes all these turns but for those that can't be paid; returns whether there are any.
+  /// Visits each move in `all` that the budget allows. Returns whether there was at least one.
   private boolean takeAll(int[] all, boolean owed, Visitor visitor) {
     boolean some = false;
     packed = all;

@@ -6,9 +6,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// One run of an [Explorer]. Workers expand chunks of states; what they find is added in the order
-/// of the chunks, by whoever is at hand, so that numbers, parents and counts don't depend on who is
-/// fastest.
+/// One run of an [Explorer]. Worker threads expand chunks of states in parallel. The results are
+/// merged in chunk order, by whichever worker is free, so that state numbers, parents and counts do
+/// not depend on thread timing.
 final class Exploration<S, N, M, E> {
   private static final int CHUNK = 512;
   private static final int CHUNKS_AHEAD = 8;
@@ -34,7 +34,8 @@ final class Exploration<S, N, M, E> {
   private boolean over;
   private @Nullable Throwable thrown;
 
-  /// With `untilTrue`, it ends with the first state in which the first question is true.
+  /// Prepares a run. If `untilTrue` is set, the run stops at the first state that satisfies the
+  /// first question.
   Exploration(
       TransitionCache<S, N, M, E> cache,
       PropertyEvaluator<S, N> evaluator,
@@ -102,7 +103,8 @@ final class Exploration<S, N, M, E> {
     }
   }
 
-  /// The next states that nobody expands, or null when there is nothing left to do.
+  /// Claims the next chunk of unexpanded states, waiting if necessary. Returns null when the run is
+  /// over.
   private @Nullable Chunk claim() throws InterruptedException {
     lock.lock();
     try {
@@ -127,7 +129,8 @@ final class Exploration<S, N, M, E> {
     }
   }
 
-  /// Adds the chunks whose turn it is, unless somebody is at it.
+  /// Queues a finished chunk, then merges all chunks that are next in order, unless another thread
+  /// is already merging.
   private void deliver(Chunk chunk) {
     lock.lock();
     try {
@@ -157,7 +160,7 @@ final class Exploration<S, N, M, E> {
     return done[nextToAdd % done.length];
   }
 
-  /// Adds what is known of some states; returns whether that is enough.
+  /// Merges a chunk into the graph. Returns whether the run must stop, at a limit or at its goal.
   private boolean add(Chunk chunk) {
     for (int state = 0; state < chunk.states(); state++) {
       graph.addSteps(chunk, state);
@@ -176,7 +179,8 @@ final class Exploration<S, N, M, E> {
     return chunk.found != Chunk.NONE || graph.stopped().isPresent();
   }
 
-  /// The first states of a chunk alone.
+  /// Expands only the first `states` states of a chunk again, to get exact counts at the state
+  /// limit.
   private Chunk expandPrefix(Chunk chunk, int states) {
     var shorter = new Chunk(chunk.sequence, chunk.from, states);
     new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), untilTrue);

@@ -2,7 +2,8 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/// The machine itself failed: a mistake in it, not a result. The message tells how to get there.
+/// Thrown when the protocol's or a property's own code throws during an exploration. This indicates
+/// a bug in that code, not a violation. The message lists the steps that lead to the state.
 public final class ExplorationException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

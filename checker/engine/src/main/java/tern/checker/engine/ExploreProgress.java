@@ -1,15 +1,17 @@
 package tern.checker.engine;
 
-/// Is told now and then how far an exploration has come.
+/// A listener for the progress of an exploration. Worker threads call it frequently, one at a time,
+/// so it should return quickly.
 @FunctionalInterface
 public interface ExploreProgress {
+  /// A listener that ignores all reports.
   ExploreProgress NONE = (_, _, _, _) -> {};
 
-  /// Tells the numbers of now.
+  /// Reports the current counts.
   ///
-  /// @param states distinct states found
-  /// @param waiting how many of them are still to be expanded
-  /// @param transitions steps found
-  /// @param depth the level that is being expanded, the initial state's being 1
+  /// @param states the number of distinct states found
+  /// @param waiting the number of those states that have not been expanded yet
+  /// @param transitions the number of transitions found
+  /// @param depth the breadth-first level being expanded, where the initial state is level 1
   void at(int states, int waiting, long transitions, int depth);
 }

@@ -3,16 +3,23 @@ package tern.checker.engine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Explores a system breadth first. The result is the same whatever the number of threads.
+/// Explores the reachable states of a [NodeSystem] breadth first. It stores every state exactly,
+/// and its result does not depend on the number of threads.
 public final class Explorer {
   private final int threads;
 
+  /// Creates an explorer that uses `threads` worker threads, which must be at least 1.
   public Explorer(int threads) {
     this.threads = threads;
   }
 
-  /// Every state of `system` within `limits`, with the answers to `questions` on each. What is
-  /// answered never keeps a state from being expanded.
+  /// Explores `system` until it is exhausted or a limit is reached, and evaluates `questions` in
+  /// each state. A violated question never prunes the search. Check [StateGraph#complete] on the
+  /// result.
+  ///
+  /// @throws ExplorationException if the system or a question throws
+  /// @throws IllegalArgumentException if there are more than 64 questions, or more than 63 nodes
+  ///   and links in all
   public <S, N, M, E> StateGraph<S, E> explore(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
@@ -21,8 +28,9 @@ public final class Explorer {
     return explore(system, questions, limits, progress, false, null);
   }
 
-  /// The same, gone on with from where `checkpoints` come from, if they hold something, and saved
-  /// to there. They are closed at the end.
+  /// Explores `system` and saves checkpoints along the way. If the checkpoint file already has
+  /// commits, resumes from them; the caller must ensure that the system and the questions are
+  /// unchanged. Closes the file at the end.
   public <S, N, M, E> StateGraph<S, E> explore(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
@@ -32,8 +40,8 @@ public final class Explorer {
     return explore(system, questions, limits, progress, false, checkpoints);
   }
 
-  /// The same, but only up to the first state in which `goal` is true, which is one that is nearest
-  /// to the initial state. It is the last that was judged: [StateGraph#expanded] less one.
+  /// Explores `system` until `goal` is true in a state. That state is at the least distance from an
+  /// initial state, and its number is [StateGraph#expanded] minus one.
   public <S, N, M, E> StateGraph<S, E> search(
       NodeSystem<S, N, M, E> system, Question<S, N> goal, Limits limits, ExploreProgress progress) {
     return explore(system, List.of(goal), limits, progress, true, null);

@@ -1,9 +1,9 @@
 package tern.checker.engine;
 
-/// What one part of an exploration takes of the heap.
+/// The heap usage of one data structure of an exploration.
 ///
-/// @param part what it keeps
-/// @param entries how many of that
-/// @param bytes of its tables: exact for tables of numbers, by the layout of the objects for
-///   others; node values, messages and events themselves share much and are not counted
+/// @param part the name of the data structure
+/// @param entries the number of its entries
+/// @param bytes the size of its tables: exact for primitive arrays, otherwise computed from the
+///   object layout. Node values, messages and events share much structure and are not counted.
 public record Footprint(String part, long entries, long bytes) {}

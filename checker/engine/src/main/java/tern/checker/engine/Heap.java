@@ -5,12 +5,13 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.util.Optional;
 
-/// How full the heap is with what is still in use.
+/// Checks whether the live objects on the heap are approaching a limit.
 final class Heap {
-  /// What is left is for objects that are young, and for tables that grow meanwhile.
+  /// The usable fraction of the heap. The rest is reserved for young objects and growing tables.
   private static final double MAX = 0.92;
 
-  /// A collection that frees less than this was in vain.
+  /// The fraction of the limit that must be free after a garbage collection for the run to
+  /// continue.
   private static final double WORTHWHILE = 0.03;
 
   private static final Optional<MemoryPoolMXBean> OLD =
@@ -20,13 +21,13 @@ final class Heap {
 
   private final long enough;
 
-  /// @param limit how many bytes are enough, if there are as many
+  /// @param limit the limit in bytes, which is capped at the usable part of the heap
   Heap(long limit) {
     this.enough = Math.min(limit, (long) (MAX * capacity()));
   }
 
-  /// Whether this many bytes more are too many. What is in use is known after a collection only, so
-  /// there is one whenever it may be.
+  /// Whether allocating `more` bytes would exceed the limit. Forces a garbage collection before it
+  /// answers yes, because only then is the live size known.
   boolean isTooSmallFor(long more) {
     if (used() + more < enough) {
       return false;

@@ -3,12 +3,12 @@ package tern.checker.engine;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/// Numbers values: equal ones get the same number, counted from 0. Any thread may ask.
+/// Assigns consecutive ids, from 0, to distinct values. Equal values get the same id. Thread-safe.
 final class Interner<T> {
-  /// The number of no value.
+  /// The result of [#find] for a value that has no id.
   static final int ABSENT = -1;
 
-  /// A node of the map, its place in the table, which is half full, and a number.
+  /// The bytes per entry: a map node, two slots of a half-full hash table, and a boxed id.
   private static final long ENTRY =
       Layout.object(Integer.BYTES + 3 * Layout.REFERENCE) + 2 * Layout.REFERENCE + Layout.INTEGER;
 
@@ -21,12 +21,12 @@ final class Interner<T> {
     return known != null ? known : numbers.computeIfAbsent(value, this::add);
   }
 
-  /// The number of a value, or [#ABSENT].
+  /// Returns the id of a value, or [#ABSENT] if it has none.
   int find(Object value) {
     return numbers.getOrDefault(value, ABSENT);
   }
 
-  /// The value with a number that was returned here.
+  /// Returns the value for an id that this interner has assigned.
   T value(int number) {
     var value = values.get(number);
     if (value == null) {
@@ -39,7 +39,7 @@ final class Interner<T> {
     return size;
   }
 
-  /// What it takes of the heap, in bytes, without the values.
+  /// Returns the interner's heap usage in bytes, excluding the values themselves.
   synchronized long bytes() {
     return size * ENTRY + values.bytes();
   }

@@ -2,8 +2,9 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Numbers by index, 0 where none was set, in a table that is never copied. One thread at a time
-/// sets; others may read at any time, and read either what was set or 0.
+/// A growable array of ints that is allocated in pages, so that growing never copies elements.
+/// Unset elements are 0. Writes are synchronized; a concurrent read returns either the written
+/// value or 0.
 final class Ints {
   private static final int PAGE_BITS = 12;
   private static final int PAGE = 1 << PAGE_BITS;
@@ -29,7 +30,7 @@ final class Ints {
     pages[page][index & (PAGE - 1)] = number;
   }
 
-  /// What it takes of the heap, in bytes.
+  /// Returns the array's heap usage in bytes.
   synchronized long bytes() {
     return used * Layout.array(PAGE, Integer.BYTES) + Layout.array(pages.length, Layout.REFERENCE);
   }

@@ -1,22 +1,22 @@
 package tern.checker.engine;
 
-/// How many bytes an object takes: the layout of HotSpot, with compressed references.
+/// Computes object sizes in bytes, assuming HotSpot's layout with compressed references.
 final class Layout {
   static final int REFERENCE = 4;
 
-  /// An `Integer`, or an object with one number.
+  /// The size of an `Integer`, or of any object with one `int` field.
   static final long INTEGER = object(Integer.BYTES);
 
   private static final int HEADER = 12;
 
   private Layout() {}
 
-  /// An object with fields that take so many bytes.
+  /// Returns the size of an object whose fields take `fields` bytes in total.
   static long object(int fields) {
     return aligned(HEADER + fields);
   }
 
-  /// An array of `length` elements of so many bytes each.
+  /// Returns the size of an array of `length` elements of `each` bytes.
   static long array(long length, int each) {
     return aligned(HEADER + Integer.BYTES + length * each);
   }

@@ -2,11 +2,11 @@ package tern.checker.engine;
 
 import java.util.Optional;
 
-/// Tells when an exploration has met a limit of time or memory.
+/// Detects when an exploration reaches its time or memory limit.
 final class LimitMonitor {
   private static final long INTERVAL_NANOS = 50_000_000;
 
-  /// More pairs than are added between two looks.
+  /// An upper bound on the number of pairs that are added between two heap checks.
   private static final int SOON = 1 << 20;
 
   private final Limits limits;
@@ -21,7 +21,8 @@ final class LimitMonitor {
     this.heap = new Heap(limits.heap());
   }
 
-  /// The limit that is met, if it is time to look again.
+  /// Returns the limit that has been reached, if any. The heap is checked at most once per
+  /// interval.
   Optional<Stop> check() {
     long now = System.nanoTime();
     if (now - begin >= limits.time().toNanos()) {

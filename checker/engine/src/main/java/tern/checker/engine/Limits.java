@@ -2,16 +2,18 @@ package tern.checker.engine;
 
 import java.time.Duration;
 
-/// Where to stop, complete or not.
+/// The limits at which an exploration stops, even if it is incomplete.
 ///
-/// @param states how many distinct states are enough
-/// @param time how long is enough
-/// @param heap how many bytes of the heap are enough; it also ends before the heap itself is full.
-///   With [#WHOLE_HEAP] a full heap is no limit that is met but an [OutOfMemoryError]: nobody takes
-///   a part for the whole who did not ask for parts.
+/// @param states the exploration stops once it has found more distinct states than this
+/// @param time the maximum duration
+/// @param heap the maximum heap usage in bytes; the exploration also stops before the JVM's heap is
+///   full. With [#WHOLE_HEAP], a full heap throws an [OutOfMemoryError] instead, so that a caller
+///   who set no limit cannot mistake a partial result for a complete one.
 public record Limits(int states, Duration time, long heap) {
+  /// The `heap` value that sets no memory limit, so that a full heap throws an [OutOfMemoryError].
   public static final long WHOLE_HEAP = Long.MAX_VALUE;
 
+  /// Limits that are too high to be reached in practice.
   public static final Limits NONE = new Limits(Integer.MAX_VALUE, Duration.ofDays(365));
 
   public Limits {
@@ -20,6 +22,7 @@ public record Limits(int states, Duration time, long heap) {
     }
   }
 
+  /// Creates limits on states and time, with [#WHOLE_HEAP] as the memory limit.
   public Limits(int states, Duration time) {
     this(states, time, WHOLE_HEAP);
   }

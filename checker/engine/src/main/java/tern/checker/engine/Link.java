@@ -1,9 +1,12 @@
 package tern.checker.engine;
 
-/// A channel from one node to another, first in, first out.
+/// A FIFO channel from one node to another. Nodes are identified by their index in
+/// [NodeSystem#nodes].
 ///
-/// @param skips whether the receiver may take a later message and never see those before it
+/// @param skips whether the receiver may take a later message, which discards the messages before
+///   it
 public record Link(int from, int to, boolean skips) {
+  /// Creates a channel whose receiver takes every message in order.
   public Link(int from, int to) {
     this(from, to, false);
   }

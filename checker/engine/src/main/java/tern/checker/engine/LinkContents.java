@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Every content of a link that was met, by number; messages are numbers, too.
+/// Assigns an id to each distinct sequence of messages that has occurred in a channel. Messages are
+/// represented by their ids, too.
 final class LinkContents {
   private final Interner<List<Integer>> contents = new Interner<>();
   private final PairTable appended = new PairTable();
@@ -13,14 +14,15 @@ final class LinkContents {
   private final PagedArray<Inbox> heads = new PagedArray<>();
   private final PagedArray<Inbox> all = new PagedArray<>();
 
-  /// The number of an empty link.
+  /// The id of the empty sequence.
   final int empty = contents.number(List.of());
 
-  /// What can be taken from a link.
+  /// The messages that a receiver can take from a channel with given contents.
   ///
-  /// @param offers the number of each pair of a message and its place, see [#offer]
-  /// @param rests the content that is left by each
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  /// @param offers for each such message, the id of the pair of the message and its position; see
+  ///   [#offer]
+  /// @param rests for each such message, the id of the contents that remain after taking it
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   record Inbox(int[] offers, int[] rests) {}
 
   List<Integer> value(int number) {
@@ -31,7 +33,7 @@ final class LinkContents {
     return contents.find(messages);
   }
 
-  /// The content with a message at its end.
+  /// Returns the id of the sequence `number` with `message` appended.
   int append(int number, int message) {
     int pair = appended.number(number, message);
     int known = extended.get(pair);
@@ -46,9 +48,9 @@ final class LinkContents {
     return content;
   }
 
-  /// What can be taken from a link with this content.
+  /// Returns the messages that can be taken from a channel whose contents have the id `number`.
   ///
-  /// @param skips whether a later message than the first can be taken
+  /// @param skips whether any message can be taken, rather than only the first
   Inbox inbox(int number, boolean skips) {
     var inboxes = skips ? all : heads;
     var known = inboxes.get(number);
@@ -70,7 +72,7 @@ final class LinkContents {
     return new Inbox(taken, rests);
   }
 
-  /// The message and its place with a number, as a pair.
+  /// Returns the message id and the position in the channel for an offer id, packed as a pair.
   long offer(int number) {
     return offers.get(number);
   }
@@ -83,9 +85,9 @@ final class LinkContents {
     return new SavedLists(contents);
   }
 
-  /// What it takes of the heap, in bytes.
+  /// Returns this table's heap usage in bytes.
   long bytes() {
-    var bytes = new LongAdder(); // a list of numbers has a header, an array and a number for each
+    var bytes = new LongAdder(); // each list has a header, an array and boxed elements
     for (int number = 0; number < contents.size(); number++) {
       int length = value(number).size();
       bytes.add(Layout.object(Layout.REFERENCE) + Layout.array(length, Layout.REFERENCE));

@@ -2,10 +2,11 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// A growing list of numbers that is never copied, but for its beginning. One thread at a time
-/// adds; others may read what was added before they were told of it.
+/// A growable list of longs that is allocated in pages, so that only the first page is ever copied.
+/// One thread at a time may add. Other threads may read elements that were safely published to
+/// them.
 final class Longs {
-  /// Pages are so large that there are few of them, whose headers stay in the processor's cache.
+  /// Pages are large, so that there are few of them and their headers stay in the CPU cache.
   private static final int PAGE_BITS = 16;
 
   private static final int PAGE = 1 << PAGE_BITS;
@@ -37,7 +38,7 @@ final class Longs {
     return size;
   }
 
-  /// What it takes of the heap, in bytes.
+  /// Returns the list's heap usage in bytes.
   long bytes() {
     int full = size >>> PAGE_BITS;
     long last = size % PAGE == 0 ? 0 : Layout.array(pages[full].length, Long.BYTES);

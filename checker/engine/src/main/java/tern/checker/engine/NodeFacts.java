@@ -1,13 +1,13 @@
 package tern.checker.engine;
 
-/// What is known of one value of one node.
+/// The cached results of all tests on one value of one node.
 ///
-/// @param truths of the questions about single nodes, which it makes true, as bits
-/// @param quiet whether it has nothing under way
-/// @param down whether it says that some node is gone for good
-/// @param settled whether what it has under way waits for one that is gone
-/// @param heldUp whether what it has under way may wait for ever
-/// @param views for each [ViewAnswers] the number of the view of it
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+/// @param truths the per-node questions that the value satisfies, as a bit set
+/// @param quiet the result of [NodeSystem#isQuiet]
+/// @param down the result of [NodeSystem#isDown]
+/// @param settled the result of [NodeSystem#isSettled]
+/// @param heldUp the result of [NodeSystem#isHeldUp]
+/// @param views the id of the value's view, for each [ViewAnswers]
+@SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record NodeFacts(
     long truths, boolean quiet, boolean down, boolean settled, boolean heldUp, int[] views) {}

@@ -3,85 +3,96 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.Optional;
 
-/// Nodes that share nothing but the links between them, and a purse that what need not happen is
-/// paid from. At first all links are empty.
+/// A protocol as nodes that communicate only over FIFO channels. Optional moves, such as faults,
+/// draw on a shared budget. All channels are empty initially.
 ///
-/// Every function is pure and may be called by several threads at once. Values of nodes, messages,
-/// notes and events have a meaningful `equals`.
+/// Every method must be pure, and may be called by several threads concurrently. Node values,
+/// messages, notes and events must be immutable and implement `equals` and `hashCode` by value.
 ///
-/// @param <S> a state as a whole
-/// @param <N> the value of a node
+/// @param <S> the global state, on which properties are evaluated
+/// @param <N> the value (local state) of a node
 /// @param <M> a message
-/// @param <E> what happens in a step: an action with its parameters
+/// @param <E> an event: an action with its parameters
 public interface NodeSystem<S, N, M, E> {
 
-  /// What the nodes are at first.
+  /// Returns the initial value of each node. A node is identified by its index in this list.
   List<N> nodes();
 
-  /// The same for each way in which the system can begin, where there are several.
+  /// Returns all initial states, each as a list of node values. Override this if there are several.
   default List<List<N>> starts() {
     return List.of(nodes());
   }
 
-  /// The links; who has several takes from them in this order.
+  /// Returns the channels. A channel is identified by its index in this list, and a node's incoming
+  /// channels are explored in this order.
   List<Link> links();
 
-  /// How often each kind of cost can be paid.
+  /// Returns the initial budget for optional moves, such as faults: one counter for each kind.
+  /// [Move#cost] is an index into this list, which may have up to 63 counters.
   List<Integer> purse();
 
-  /// What a node can do on its own, always in the same order, as if nothing cost anything.
+  /// Returns the moves that a node can take without receiving a message, always in the same order.
+  /// Include moves regardless of the budget: the engine disables those whose counter is exhausted.
   List<Move<N, M, E>> moves(int node, N value);
 
-  /// What the node at the end of a link can do with a message, which is gone then.
+  /// Returns the moves by which a channel's receiver can handle a message. Each move removes the
+  /// message from the channel. An empty list leaves the message waiting.
   ///
-  /// @param place 1 for the message at the head; higher only where a link skips, and the messages
-  ///   before it are gone, too
+  /// @param place the message's position in the channel, where 1 is the head. It is higher only if
+  ///   the link [skips][Link#skips]; the earlier messages are then discarded.
   List<Move<N, M, E>> receive(int link, N value, M message, int place);
 
-  /// What becomes of a node that is told a note.
+  /// Returns a node's value after another node's move has notified it with an [Effect.Tell]. A
+  /// system that uses this effect must override this method.
   default N told(int node, N value, Object note) {
     throw new IllegalStateException(
         "a move has an Effect.Tell, but the system does not override told(): " + note);
   }
 
-  /// The name of what went wrong so badly at a node that nothing happens any more, anywhere.
+  /// Returns the name of the node's fatal failure, if any. A failure halts the whole system: the
+  /// state has no further steps.
   default Optional<String> failure(N value) {
     return Optional.empty();
   }
 
-  /// Whether a node has nothing under way.
+  /// Whether the node has no work in progress. A state is quiescent if all nodes are quiet and no
+  /// message is in flight.
   default boolean isQuiet(N value) {
     return true;
   }
 
-  /// Whether a node takes nothing from a link any more, so that what is in it counts as gone.
+  /// Whether the receiver, with this value, has stopped reading a channel. The messages in that
+  /// channel then do not count as in flight.
   default boolean ignores(int link, N value) {
     return false;
   }
 
-  /// Whether a node says that some node is gone for good.
+  /// Whether this node's value records that some node is permanently down.
   default boolean isDown(N value) {
     return false;
   }
 
-  /// Whether what a node has under way, if anything, does nothing but wait for one that is gone.
+  /// Whether all of the node's work in progress, if any, only waits for a node that is permanently
+  /// down.
   default boolean isSettled(N value) {
     return isQuiet(value);
   }
 
-  /// Whether what a node has under way may wait for ever, and all others with it.
+  /// Whether the node's work in progress may legitimately wait forever, and block the other nodes
+  /// too. Such a state does not count as stuck.
   default boolean isHeldUp(N value) {
     return false;
   }
 
-  /// What a node is called in diagrams.
+  /// Returns the node's name in diagrams.
   default String name(int node) {
     return "n" + node;
   }
 
-  /// The name of the action that an event is an instance of.
+  /// Returns the name of an event's action, without its parameters.
   String action(E event);
 
-  /// A state as a whole.
+  /// Builds the global state from the node values, the messages in each channel and the remaining
+  /// budget.
   S state(List<N> nodes, List<List<M>> links, List<Integer> purse);
 }

@@ -2,14 +2,15 @@ package tern.checker.engine;
 
 import java.util.function.Function;
 
-/// A system in words, for a fuzzer. A state is novel if the outlines of its nodes and messages have
-/// not been seen together, so they should keep phases and leave out counters. Each text is the same
-/// in every process.
+/// Abstracts a system's values to short texts, which give the fuzzer its coverage signal. A state
+/// counts as novel if the combination of its node and message texts is new, so the texts should
+/// keep protocol phases and omit counters. Each text must be the same in every JVM run.
 ///
-/// @param node the outline of a node's value
-/// @param detail a finer one, which is novel on its own, whatever the other nodes are
-/// @param message the outline of a message
-/// @param event the name of an event with all its parameters
+/// @param node abstracts a node's value
+/// @param detail abstracts a node's value more finely; a new result is novel regardless of other
+///   nodes
+/// @param message abstracts a message
+/// @param event returns an event's name with all its parameters
 public record Outline<N, M, E>(
     Function<N, String> node,
     Function<N, String> detail,

@@ -4,16 +4,16 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// What a node can do in one situation, all in numbers. One turn stands behind the other, so that
-/// memory is read in its order: the kind of cost or [Move#FREE], the event, the node's value after
-/// it, whether it is local, its strand, which strands it is known to commute with, how many numbers
-/// its effects are, and then these: a place of the vector and the number of what it is given, for
-/// each.
+/// The moves of one node value for one [Trigger], packed into int arrays so that they are read
+/// sequentially. Each move consists of: its budget counter or [Move#FREE]; the event id; the id of
+/// the next value; whether it is local; its transition class; two bit sets that cache which classes
+/// it commutes with; the length of its effects; and the effects. An effect is an index into the
+/// state vector and the id of a message or note.
 ///
-/// @param failure what went wrong so badly that nothing happens any more
-/// @param owed the turns that are owed
-/// @param others those that are not
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+/// @param failure the name of the node's fatal failure, or null
+/// @param owed the weakly fair moves
+/// @param others the optional moves
+@SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
   static final int COST = 0;
   static final int EVENT = 1;
@@ -25,7 +25,7 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
   private static final int LENGTH = 9;
   private static final int EFFECTS = 10;
 
-  /// A turn by the place where it begins.
+  /// One move, identified by its offset `at` in a packed array.
   record PackedMove(int[] packed, int at) {
     int next() {
       return packed[at + NEXT];
@@ -39,7 +39,7 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
       return isLocal(packed, at);
     }
 
-    /// Whether it does the same as another one, but for the node's value after it.
+    /// Whether both moves have the same cost, locality and effects. The next value is not compared.
     boolean doesTheSame(PackedMove other) {
       return packed[at + COST] == other.packed[other.at + COST]
           && local() == other.local()
@@ -52,15 +52,15 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
               end(other.packed, other.at));
     }
 
-    /// Notes whether it commutes with a strand.
+    /// Records whether this move commutes with a transition class.
     void decide(int transitionClass, boolean commutes) {
       int word = at + (transitionClass < Integer.SIZE ? 1 : 0);
-      int bit = 1 << transitionClass; // of its word
+      int bit = 1 << transitionClass; // the shift wraps at 32 bits
       packed[word + COMMUTING] |= commutes ? bit : 0;
       packed[word + DECIDED] |= bit;
     }
 
-    /// Whether both have an effect on one place.
+    /// Whether both moves have an effect on the same node or channel.
     boolean meets(PackedMove other) {
       for (int effect = effects(at); effect < end(packed, at); effect += 2) {
         if (other.hasEffectOn(packed[effect])) {
@@ -80,7 +80,7 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
     }
   }
 
-  /// The numbers of a turn.
+  /// Encodes one move as a sequence of ints.
   static IntStream pack(
       int cost, int event, int next, boolean local, int transitionClass, int[] effects) {
     return IntStream.concat(
@@ -92,30 +92,31 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
     return packed[offset + LOCAL] != 0;
   }
 
-  /// Where the effects of a turn begin.
+  /// Returns the offset at which a move's effects begin.
   static int effects(int offset) {
     return offset + EFFECTS;
   }
 
-  /// Where the effects of a turn end, and the next turn begins.
+  /// Returns the offset at which a move's effects end and the next move begins.
   static int end(int[] packed, int offset) {
     return effects(offset) + packed[offset + LENGTH];
   }
 
-  // What a turn commutes with: any thread may note it. A note that another thread does not see, or
-  // of which it sees the half, says that it is not known to.
+  // Any thread may write the commutation bits without locking. A write that another thread misses,
+  // or sees only in part, reads as "not known to commute", which is safe.
 
-  /// The strands of which it is known whether a turn commutes with them, as bits.
+  /// Returns the bit set of the classes for which commutation with the move has been decided.
   static long decided(int[] packed, int offset) {
     return PairTable.pair(packed[offset + DECIDED], packed[offset + DECIDED + 1]);
   }
 
-  /// Those that it commutes with.
+  /// Returns the bit set of the classes that the move is known to commute with.
   static long commuting(int[] packed, int offset) {
     return PairTable.pair(packed[offset + COMMUTING], packed[offset + COMMUTING + 1]);
   }
 
-  /// The turn with a number in one of its fields, or null if there is none or more than one.
+  /// Returns the only move whose `field` equals `number`, or null if there is none or more than
+  /// one.
   private @Nullable PackedMove only(int field, int number) {
     PackedMove only = null;
     for (int[] packed : new int[][] {owed, others}) {
@@ -131,22 +132,22 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
     return only;
   }
 
-  /// The turn with this event, or null if there is none or more than one.
+  /// Returns the only move with this event, or null if there is none or more than one.
   @Nullable PackedMove ofEvent(int event) {
     return only(EVENT, event);
   }
 
-  /// The turn of this strand, or null if there is none or more than one.
+  /// Returns the only move of this transition class, or null if there is none or more than one.
   @Nullable PackedMove ofClass(int transitionClass) {
     return only(CLASS, transitionClass);
   }
 
-  /// How many there are.
+  /// Returns the number of moves.
   int count() {
     return count(owed, 0) + count(others, 0);
   }
 
-  /// How many of them are local.
+  /// Returns the number of local moves: those that only change their node, send and use budget.
   int locals() {
     return count(owed, 1) + count(others, 1);
   }
@@ -159,7 +160,7 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
     return count;
   }
 
-  /// What they take of the heap.
+  /// Returns the heap usage of these moves in bytes.
   long bytes() {
     return Layout.object(3 * Layout.REFERENCE)
         + Layout.array(owed.length, Integer.BYTES)

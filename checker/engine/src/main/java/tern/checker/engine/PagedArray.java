@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Values by index, in a table that is never copied. Any thread may read and set.
+/// A growable array that is allocated in pages, so that growing never copies elements. Thread-safe.
 final class PagedArray<T> {
   private static final VarHandle VALUE = MethodHandles.arrayElementVarHandle(Object[].class);
   private static final int PAGE_BITS = 10;
@@ -35,7 +35,7 @@ final class PagedArray<T> {
     VALUE.setRelease(page(index >>> PAGE_BITS), index & (PAGE - 1), value);
   }
 
-  /// The value at an index, which is worked out, once, if there is none.
+  /// Returns the element at `index`. If there is none, computes it with `first`, exactly once.
   T get(int index, Supplier<T> first) {
     var known = get(index);
     return known != null ? known : compute(index, first);
@@ -52,7 +52,7 @@ final class PagedArray<T> {
     }
   }
 
-  /// Calls `visitor` with every value.
+  /// Calls `visitor` with every element that has been set.
   @SuppressWarnings("unchecked")
   void forEach(Consumer<T> visitor) {
     for (var page : pages) {
@@ -65,7 +65,7 @@ final class PagedArray<T> {
     }
   }
 
-  /// What it takes of the heap, in bytes, without the values.
+  /// Returns the array's heap usage in bytes, excluding the elements themselves.
   long bytes() {
     long used = Arrays.stream(pages).filter(Objects::nonNull).count();
     return used * Layout.array(PAGE, Layout.REFERENCE)

@@ -1,14 +1,14 @@
 package tern.checker.engine;
 
-/// The latest pairs of a [PairTable] with their numbers, small enough for the processor's cache;
-/// for one thread.
+/// A direct-mapped cache of recent [PairTable] lookups, small enough for the CPU cache. Not
+/// thread-safe.
 final class PairCache {
   private static final int BITS = 12;
 
-  /// A pair and then its number, side by side.
+  /// Each entry takes two elements: a pair, then its id.
   private final long[] entries = new long[2 << BITS];
 
-  /// The number of a pair, or [PairTable#ABSENT] if it is not at hand.
+  /// Returns the id of a pair, or [PairTable#ABSENT] on a cache miss.
   int get(long pair) {
     int place = place(pair);
     return entries[place] == pair ? (int) entries[place + 1] : PairTable.ABSENT;

@@ -3,12 +3,12 @@ package tern.checker.engine;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/// Pairs of numbers, numbered from 1 in the order in which they are added: 8 bytes for each, and 5
-/// to 11 for its place in the index.
+/// A hash set of pairs of ints that assigns ids, from 1, in insertion order. Each pair takes 8
+/// bytes, plus 5 to 11 in the index.
 ///
-/// Any thread may look up and add at any time.
+/// Thread-safe.
 final class PairTable {
-  /// The number of a pair that is not there.
+  /// The result of a lookup for a pair that is not in the table.
   static final int ABSENT = 0;
 
   private static final VarHandle ENTRY = MethodHandles.arrayElementVarHandle(int[].class);
@@ -17,8 +17,9 @@ final class PairTable {
 
   private final Longs pairs = new Longs();
 
-  /// Open addressing. The low bits of an entry are a number, as many as the length of the table
-  /// takes; the others are bits of the hash, so that few wrong pairs are looked at.
+  /// The hash index, with open addressing. An entry's low bits hold the id (as many bits as index
+  /// the array). Its high bits hold part of the hash, which avoids most comparisons with wrong
+  /// pairs.
   private int[] index = new int[1 << MIN_BITS];
 
   PairTable() {
@@ -37,18 +38,18 @@ final class PairTable {
     return (int) pair;
   }
 
-  /// How many pairs there are.
+  /// Returns the number of pairs.
   synchronized int size() {
     return pairs.size() - 1;
   }
 
-  /// The pair with a number that was returned here.
+  /// Returns the pair for an id that this table has assigned.
   long get(int number) {
     return pairs.get(number);
   }
 
-  /// The number of a pair, or [#ABSENT]. That of a pair which another thread is just adding may be
-  /// missed.
+  /// Returns the id of a pair, or [#ABSENT]. May miss a pair that another thread is adding
+  /// concurrently.
   int find(long pair) {
     int[] table = index;
     int mask = table.length - 1;
@@ -65,8 +66,8 @@ final class PairTable {
     }
   }
 
-  /// Finds many pairs as [#find] does. No look depends on what another one sees, so that they wait
-  /// for the memory together: first for the index, then for the pairs.
+  /// Looks up every pair of a batch. The lookups are independent, so their cache misses overlap:
+  /// first those on the index, then those on the pairs.
   void find(PairBatch batch) {
     int[] table = index;
     int mask = table.length - 1;
@@ -87,9 +88,9 @@ final class PairTable {
     }
   }
 
-  /// The number of the first pair that may have this hash, or [#ABSENT].
+  /// Returns the id in the first index entry that matches this hash, or [#ABSENT].
   ///
-  /// @param entry what is at its place
+  /// @param entry the index entry at which the probe starts
   private static int candidate(int[] table, long hash, int entry) {
     int mask = table.length - 1;
     int tag = tag(hash, mask);
@@ -101,7 +102,7 @@ final class PairTable {
     return entry & mask;
   }
 
-  /// Numbers many pairs as [#number] does.
+  /// Finds the id of every pair of a batch, adding the pairs that are missing.
   void number(PairBatch batch) {
     find(batch);
     for (int i = 0; i < batch.size; i++) {
@@ -115,13 +116,14 @@ final class PairTable {
     return number(pair(first, second));
   }
 
-  /// The number of a pair, which is added if it is not there.
+  /// Returns the id of a pair, adding the pair if it is missing.
   int number(long pair) {
     int known = find(pair);
     return known != ABSENT ? known : add(pair);
   }
 
-  /// The same where a pair is hardly ever there.
+  /// Returns the id of a pair, adding the pair if it is missing. Takes the lock immediately, which
+  /// suits pairs that are probably new.
   synchronized int add(long pair) {
     int known = find(pair);
     if (known != ABSENT) {
@@ -169,8 +171,8 @@ final class PairTable {
     return hash ^ (hash >>> 32);
   }
 
-  /// How many bytes its index takes more when this many pairs are added; the old one stays
-  /// meanwhile.
+  /// Returns the bytes that the index would allocate if `more` pairs were added. The old index
+  /// stays live during a resize.
   synchronized long growth(int more) {
     long filled = (long) pairs.size() + more;
     return filled > index.length - (index.length >> 2)
@@ -178,7 +180,7 @@ final class PairTable {
         : 0;
   }
 
-  /// What it takes of the heap, in bytes.
+  /// Returns the table's heap usage in bytes.
   long bytes() {
     return pairBytes() + indexBytes();
   }

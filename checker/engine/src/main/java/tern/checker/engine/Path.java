@@ -4,26 +4,27 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 
-/// A shortest way to a state.
+/// A finite trace: an initial state and the steps that follow it. Paths from a [StateGraph] are
+/// shortest paths.
 ///
-/// @param initial where it begins
-/// @param steps what happens; empty if the state is the initial one
+/// @param initial the first state
+/// @param steps the steps in order; empty if the path ends in `initial`
 public record Path<S, E>(S initial, List<Step<S, E>> steps) {
   public Path {
     steps = List.copyOf(steps);
   }
 
-  /// How many steps it takes.
+  /// Returns the number of steps.
   public int length() {
     return steps.size();
   }
 
-  /// Where it ends.
+  /// Returns the state in which the path ends.
   public S last() {
     return steps.isEmpty() ? initial : steps.getLast().next();
   }
 
-  /// The events, one behind the other.
+  /// Returns the events, separated by commas.
   @Override
   public String toString() {
     return steps.isEmpty()

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import tern.checker.engine.Question.Kind;
 
-/// Answers questions about states, as bits in their order; what states have in common is judged
-/// once. Any thread may ask.
+/// Evaluates [Question]s on states and steps. Each result is a bit set in which bit `i` is the
+/// value of question `i`. Results are cached per node value and per combination of views.
+/// Thread-safe.
 final class PropertyEvaluator<S, N> {
   private static final int MAX_QUESTIONS = 64;
 
@@ -16,14 +17,15 @@ final class PropertyEvaluator<S, N> {
   private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
   private final List<ViewAnswers<N>> viewed = new ArrayList<>();
 
-  /// For each node, the number of what questions about steps see of each value, plus 1.
+  /// For each node and value id, one plus the id of the views that step questions have of that
+  /// value. 0 means not computed yet.
   private final List<Ints> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
   private final Interner<Long> answers = new Interner<>();
   private final Ints answersOfNodes = new Ints();
 
-  // Places of questions by scope; for those with views, with the place among `viewed`.
+  // The questions grouped by scope: lists for the scopes that have views, bit sets for the others.
   private final List<Asked> ofNodes = new ArrayList<>();
   private final List<Asked> whenQuiet = new ArrayList<>();
   private final List<Asked> ofSteps = new ArrayList<>();
@@ -34,7 +36,7 @@ final class PropertyEvaluator<S, N> {
   private long ofState;
   private final long allAllowed;
 
-  /// A question with views, by its place and that of its views.
+  /// A question that has views: its bit in the result, and its index in `viewed`.
   private record Asked(long bit, int views) {}
 
   PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
@@ -78,15 +80,15 @@ final class PropertyEvaluator<S, N> {
     return new Asked(bit, viewed.size() - 1);
   }
 
-  /// The answers about steps if all of them are allowed.
+  /// Returns the bit set of all step questions, which is the result when no step violates any.
   long allStepsAllowed() {
     return allAllowed;
   }
 
-  /// The questions about steps that allow this one.
+  /// Returns the bit set of the step questions that allow a step.
   ///
-  /// @param cells the vector before it, nodes first
-  /// @param next the vector after it
+  /// @param cells the state vector before the step
+  /// @param next the state vector after the step
   long allowed(int[] cells, int[] next) {
     if (hasSameStepViews(cells, next)) {
       return allAllowed;
@@ -122,15 +124,16 @@ final class PropertyEvaluator<S, N> {
     return stepView;
   }
 
-  /// The questions about steps that allow a behaviour to start here.
+  /// Returns the bit set of the step questions that accept `cells` as an initial state.
   long allowedAtStart(int[] cells) {
     return answers(ofSteps, cells);
   }
 
-  /// The answers about a state, those about steps left out.
+  /// Returns the bit set of the state questions that are true in a state. Step questions are
+  /// excluded.
   ///
-  /// @param at the state, which is at hand there
-  /// @param owed whether some move is owed
+  /// @param at the state
+  /// @param owed whether a weakly fair move is enabled in the state
   long evaluate(StateView<S> at, boolean owed) {
     int[] cells = at.cells();
     long bits = ofNodes(cells, at.together());
@@ -146,7 +149,7 @@ final class PropertyEvaluator<S, N> {
     return ofState == 0 ? bits : bits | ofState(at.state());
   }
 
-  /// Whether no node has anything under way and all links are empty.
+  /// Whether the state is quiescent: no node has work in progress and no message is in flight.
   boolean isQuiet(StateView<S> at) {
     if (!at.linksAreEmpty()) {
       return false;
@@ -159,8 +162,8 @@ final class PropertyEvaluator<S, N> {
     return true;
   }
 
-  /// Whether all that is under way may wait for ever: some node is gone for good, and all others
-  /// wait for it; or some node is held up.
+  /// Whether the work in progress may legitimately wait forever: either some node is permanently
+  /// down and all work waits for it, or some node is [held up][NodeSystem#isHeldUp].
   boolean isSettled(StateView<S> at) {
     boolean down = false;
     boolean settled = true;
@@ -186,7 +189,8 @@ final class PropertyEvaluator<S, N> {
     return bits;
   }
 
-  /// The answers that depend on the values of the nodes alone, found once for all nodes together.
+  /// Returns the results that depend only on node values, cached by `together`, the id of their
+  /// combination.
   private long ofNodes(int[] cells, int together) {
     int known = answersOfNodes.get(together);
     if (known == 0) {
@@ -260,7 +264,7 @@ final class PropertyEvaluator<S, N> {
         views);
   }
 
-  /// What is remembered of answers.
+  /// Returns the heap usage of the cached results.
   Footprint footprint() {
     var bytes = new LongAdder();
     for (var column : facts) {

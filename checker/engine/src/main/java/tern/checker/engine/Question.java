@@ -4,66 +4,75 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// A claim with a name about states, or about steps.
+/// A named property that the engine evaluates on states or steps. Its predicates must be pure and
+/// thread-safe.
 ///
-/// @param scope what it looks at: it is asked once about the same, wherever that is met
+/// @param scope the part of the state that the property reads; the engine evaluates it once for
+///   each distinct value of that part
 public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
 
-  /// What is expected of the answers.
+  /// The condition under which a question holds.
   public enum Kind {
-    /// True in every state.
+    /// An invariant: true in every reachable state.
     INVARIANT,
-    /// True of every step, and the initial state may be one.
+    /// An action property: true of every step, with a separate condition on the initial state.
     STEP,
-    /// True in some state.
+    /// A reachability goal: true in at least one reachable state.
     REACH
   }
 
-  /// How much of a state a question looks at. A view is what it looks at of one node, with a
-  /// meaningful `equals`; the fewer different views, the fewer answers are to be worked out.
+  /// The part of a state that a question reads, with the test to apply to it. Several scopes use a
+  /// view: a projection of one node's value, which must implement `equals` and `hashCode` by value.
+  /// The fewer distinct views there are, the fewer evaluations are needed.
   public sealed interface Scope<S, N> {}
 
-  /// One node at a time: true of all for an invariant, of one for what is to be reached.
+  /// Tests each node separately. An invariant must be true of all nodes, a reachability goal of at
+  /// least one.
   public record OfNode<S, N>(Predicate<N> test) implements Scope<S, N> {}
 
-  /// A view of each node.
+  /// Tests the views of all nodes together.
   public record OfNodes<S, N>(View<N, Boolean> view) implements Scope<S, N> {}
 
-  /// The same, but true wherever a node has something under way or a link is not empty.
+  /// Tests the views of all nodes in quiescent states only. True whenever a node has work in
+  /// progress or a message is in flight.
   public record WhenQuiet<S, N>(View<N, Boolean> view) implements Scope<S, N> {}
 
-  /// Where no move is owed and no node has failed: that nothing is under way; or else, that some
-  /// node is gone for good and all that is under way waits for it.
+  /// Checks that the system is not stuck. When no weakly fair move is enabled and no node has
+  /// failed, the state must be quiescent, or its work in progress must be allowed to wait forever
+  /// (see [NodeSystem#isSettled] and [NodeSystem#isHeldUp]).
   public record AtRest<S, N>() implements Scope<S, N> {}
 
-  /// One node at a time where no move is owed, no node has failed and nothing is under way; true
-  /// everywhere else.
+  /// Tests each node separately, in quiescent states in which no weakly fair move is enabled and no
+  /// node has failed. True in all other states.
   public record OfNodeAtRest<S, N>(Predicate<N> test) implements Scope<S, N> {}
 
-  /// A view of each node before and after a step; a step that leaves every view as it was is
-  /// allowed.
+  /// Tests each step by the views of all nodes before and after it. A step that changes no view is
+  /// always allowed.
   ///
-  /// @param start whether the initial state may be one
+  /// @param start defines the view, and tests the views of an initial state
   public record OfSteps<S, N>(View<N, Boolean> start, Allows allows) implements Scope<S, N> {}
 
-  /// Whether a step is allowed that changes the views of all nodes from one list to another.
+  /// A predicate on the views of all nodes before and after a step. True if the step is allowed.
   @FunctionalInterface
   public interface Allows {
     boolean test(List<?> before, List<?> after);
   }
 
-  /// The whole state, each one anew.
+  /// Tests the global state. This is the slowest scope, because no result is reused between states.
   public record OfState<S, N>(Predicate<S> test) implements Scope<S, N> {}
 
-  /// What is looked at of each node, and what follows from that of all, in the order of the nodes.
+  /// A projection of each node's value, and a function of all the projections.
+  ///
+  /// @param of projects a node's value to the part that matters
+  /// @param then computes the result from the projections of all nodes, in node order
   public record View<N, T>(Function<N, Object> of, Function<List<?>, T> then) {}
 
-  /// A question about whole states.
+  /// Returns a question that tests the global state.
   public static <S, N> Question<S, N> ofState(String name, Kind kind, Predicate<S> test) {
     return new Question<>(name, kind, new OfState<>(test));
   }
 
-  /// The same question about nodes that have such a node as a part.
+  /// Adapts this question to a system whose nodes wrap this system's nodes. `part` unwraps a node.
   public <W> Question<S, W> through(Function<W, N> part) {
     Function<View<N, Boolean>, View<W, Boolean>> seen =
         view -> new View<>(view.of().compose(part), view.then());
@@ -81,7 +90,7 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
     return new Question<>(name, kind, wider);
   }
 
-  /// Whether this is about single states.
+  /// Whether this question tests single states rather than steps.
   public boolean isOfStates() {
     return kind != Kind.STEP;
   }

@@ -2,12 +2,12 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// The latest roots that a worker came by, small enough for the processor's cache: states that are
-/// near each other lead to the same ones, and about half of all steps lead to one of these.
+/// A direct-mapped cache of the successor states that one worker saw recently, small enough for the
+/// CPU cache. Neighbouring states share successors, so about half of all steps hit this cache.
 final class RecentRoots {
   private static final int BITS = 14;
 
-  /// No root: there are no negative numbers in one.
+  /// Marks an empty slot. No root pair has this value, because ids are not negative.
   private static final long NONE = -1;
 
   private final long[] roots = new long[1 << BITS];
@@ -16,7 +16,7 @@ final class RecentRoots {
     Arrays.fill(roots, NONE);
   }
 
-  /// Adds a root; returns false if it was among the latest already.
+  /// Adds a state by its root pair. Returns false if it was already in the cache.
   boolean add(long root) {
     int slot = Slots.of(root, BITS);
     boolean isNew = roots[slot] != root;

@@ -2,14 +2,15 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/// The latest results for pairs of numbers, small enough for the processor's cache; for one thread.
+/// A direct-mapped cache from pairs of ids to results, small enough for the CPU cache. Not
+/// thread-safe.
 final class ResultCache<T> {
   private static final int BITS = 12;
 
   private final long[] pairs = new long[1 << BITS];
   private final @Nullable Object[] results = new Object[1 << BITS];
 
-  /// What was put for a pair, or null if it is not at hand.
+  /// Returns the result for a pair, or null on a cache miss.
   @SuppressWarnings("unchecked")
   @Nullable T get(long pair) {
     int place = Slots.of(pair, BITS);

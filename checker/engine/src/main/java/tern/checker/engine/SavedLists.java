@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lists of numbers in a checkpoint.
+/// Saves and restores a table of integer lists in a checkpoint.
 record SavedLists(Interner<List<Integer>> lists) implements AppendOnlyTable {
   @Override
   public int size() {

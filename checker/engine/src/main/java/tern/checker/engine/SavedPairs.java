@@ -4,7 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 
-/// A [PairTable] in a checkpoint.
+/// Saves and restores a [PairTable] in a checkpoint.
 record SavedPairs(PairTable pairs) implements AppendOnlyTable {
   @Override
   public int size() {

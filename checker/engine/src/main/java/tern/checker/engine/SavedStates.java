@@ -4,9 +4,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 
-/// The states of a graph in a checkpoint: 9 bytes each, as a rule. A state comes after its parent
-/// and never before a state of an earlier parent, so that the distance to the parent of the state
-/// before is small.
+/// Saves and restores the states of a graph in a checkpoint, usually in 9 bytes each. Breadth-first
+/// order makes parent numbers non-decreasing, so each parent is stored as a small difference from
+/// the previous state's parent.
 record SavedStates(StateGraph<?, ?> graph) implements AppendOnlyTable {
   private static final int FAR = 0xFF;
 

@@ -5,7 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.function.Function;
 
-/// The values of an [Interner] in a checkpoint.
+/// Saves and restores the values of an [Interner] in a checkpoint.
 record SavedValues<T>(Interner<T> interner, Function<T, byte[]> encode, Function<byte[], T> decode)
     implements AppendOnlyTable {
   @Override

@@ -2,19 +2,17 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Which steps of a state need not be followed, because what they lead to is known to have been
-/// found: the sleep sets of Godefroid ("Partial-Order Methods for the Verification of Concurrent
-/// Systems", 1996). A set is kept, its [TransitionClasses] as bits, from when its state is found
-/// until the state has been expanded. One that is forgotten is taken for empty, which costs time
-/// and nothing else.
+/// Stores the sleep set of each unexpanded state: the steps whose successors need not be looked up,
+/// because they are known to have been found (Godefroid, "Partial-Order Methods for the
+/// Verification of Concurrent Systems", 1996). A sleep set is a bit set of [TransitionClasses]. A
+/// missing set counts as empty, which only costs time.
 ///
-/// Of two steps that don't depend on each other, the order doesn't matter: let a state be found by
-/// a step `e`, and `f` be another step from the same state that was taken or left out before `e`.
-/// Then `f` after `e` leads to where `e` after `f` does, and the state after `f` is expanded first:
-/// it was found before, if `f` was left out because another step leads to it. What can't be paid
-/// can't be paid later either. So the first step to each state is never left out: states, their
-/// numbers, their parents and all counts are the same as if nothing were. What is left out is
-/// judged and counted like any other step.
+/// Why this is exact: let a state be found by a step `e`, and let `f` be an independent step from
+/// the same parent that was taken or skipped before `e`. Then `e, f` and `f, e` lead to the same
+/// state. The state after `f` is expanded first, since it was found earlier, even if `f` was
+/// skipped. Budgets never grow, so a step that lacks budget cannot become affordable. Hence the
+/// first step to each state is never skipped, and states, numbers, parents and counts are the same
+/// as without sleep sets. Skipped steps are still counted and checked against the properties.
 final class SleepSets {
   private static final int PAGE_BITS = 12;
   private static final int PAGE = 1 << PAGE_BITS;
@@ -23,7 +21,7 @@ final class SleepSets {
   private volatile long[][] pages = new long[4][];
   private int used;
 
-  /// The set of a state; empty if it was forgotten or never kept.
+  /// Returns a state's sleep set, which is empty if it was discarded or never stored.
   long get(int state) {
     long[][] pages = this.pages;
     int page = state >>> PAGE_BITS;
@@ -43,7 +41,8 @@ final class SleepSets {
     pages[page][state & (PAGE - 1)] = set;
   }
 
-  /// Forgets the sets of states before one, which have all been expanded; to be told of each.
+  /// Discards the sleep sets of the states below `before`, a page at a time. Must be called after
+  /// each state is expanded.
   synchronized void forget(int before) {
     int page = (before >>> PAGE_BITS) - 1;
     if ((before & (PAGE - 1)) == 0 && page >= 0 && page < pages.length && pages[page] != null) {
@@ -52,7 +51,7 @@ final class SleepSets {
     }
   }
 
-  /// What it takes of the heap, in bytes.
+  /// Returns the heap usage of the stored sets in bytes.
   synchronized long bytes() {
     return used * Layout.array(PAGE, Long.BYTES) + Layout.array(pages.length, Layout.REFERENCE);
   }

@@ -1,27 +1,31 @@
 package tern.checker.engine;
 
-/// What is left out of one state after the other, see [SleepSets]; for one thread.
+/// Applies the current state's sleep set, and computes the sleep sets of its successors; see
+/// [SleepSets]. Not thread-safe.
 ///
-/// A step is local if it does nothing but change its node, send from there, and pay. Local steps of
-/// two nodes don't depend on each other, as long as each could be taken first; what a node does on
-/// its own does not depend on its other local steps that commute with it, but for those by links
-/// that skip. A step that is not local does not depend on local steps of other nodes that have no
-/// place in common with it.
+/// A step is local if it only changes its own node, sends from that node and uses budget. These
+/// steps are independent:
+///
+/// - local steps of two different nodes, provided that either could be taken first;
+/// - a spontaneous step and another local step of the same node, if they commute and neither
+///   receives from a channel that skips;
+/// - a step that is not local and a local step of another node, if they touch no common node or
+///   channel.
 final class SleepTracker {
   private final TransitionCache<?, ?, ?, ?> cache;
   private final TransitionClasses classes;
   private final ThreadCache threadCache;
 
-  /// The message at the head of another link.
+  /// A reusable trigger for the message at the head of another channel.
   private final Trigger other;
 
-  /// The strands whose local steps are left out.
+  /// The current sleep set: the transition classes whose local steps are skipped.
   private long asleep;
 
-  /// The strands whose local steps have been taken or left out so far.
+  /// The transition classes whose local steps have been taken or skipped so far in this state.
   private long done;
 
-  /// For each of those, the places of its steps, as bits.
+  /// For each class in `done`, the nodes and channels that its steps touch, as a bit set.
   private final long[] places = new long[Long.SIZE];
 
   SleepTracker(TransitionCache<?, ?, ?, ?> cache, ThreadCache threadCache) {
@@ -31,18 +35,18 @@ final class SleepTracker {
     this.other = new Trigger(cache);
   }
 
-  /// Begins with a state.
+  /// Starts on a new state with the given sleep set.
   void begin(long asleep) {
     this.asleep = asleep;
     done = 0;
   }
 
-  /// Whether a turn is left out.
+  /// Whether the current sleep set skips the move at `offset`.
   boolean has(int[] packed, int offset) {
     return (asleep >>> packed[offset + PackedMoves.CLASS] & 1) != 0;
   }
 
-  /// Notes that a turn was taken or left out.
+  /// Records that the move at `offset` was taken or skipped.
   void note(Trigger trigger, int[] packed, int offset) {
     int transitionClass = packed[offset + PackedMoves.CLASS];
     if (transitionClass != TransitionClasses.NONE) {
@@ -53,7 +57,7 @@ final class SleepTracker {
     }
   }
 
-  /// What a turn changes or depends on, as bits.
+  /// Returns the nodes and channels that a move reads or changes, as a bit set of vector indices.
   private static long places(Trigger trigger, int[] packed, int offset) {
     long places = 1L << trigger.node;
     if (trigger.hasMessage()) {
@@ -66,16 +70,16 @@ final class SleepTracker {
     return places;
   }
 
-  /// The sleep set of the state that a turn leads to.
+  /// Returns the sleep set of the state that a move leads to.
   ///
-  /// @param cells the state before it
+  /// @param cells the state vector before the move
   long after(int[] cells, Trigger trigger, int[] packed, int offset) {
     return PackedMoves.isLocal(packed, offset)
         ? afterLocal(cells, trigger, packed, offset)
         : apart(places(trigger, packed, offset));
   }
 
-  /// The strands that have no place in common with a step, not even its node.
+  /// Returns the classes in `done` whose steps touch none of the nodes and channels in `touched`.
   private long apart(long touched) {
     long next = 0;
     for (long rest = done; rest != 0; rest &= rest - 1) {
@@ -99,7 +103,8 @@ final class SleepTracker {
     return next | Commuting.among(mine & ~links, trigger, packed, offset);
   }
 
-  /// Those of some links all of whose local steps commute with what their receiver does on its own.
+  /// Returns the subset of `links` whose local receive steps all commute with the receiver's
+  /// spontaneous move of the given class.
   private long commuting(long links, int[] cells, Trigger trigger, int transitionClass) {
     long commuting = 0;
     for (long rest = links;

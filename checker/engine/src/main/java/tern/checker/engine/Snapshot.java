@@ -6,18 +6,18 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/// How far each table had grown at some moment, and what had been counted by then.
+/// The size of each append-only table and the serialised counters at one moment of an exploration.
 @SuppressWarnings("ArrayRecordComponent") // compared by isSame
 record Snapshot(int[] sizes, byte[] totals) {
 
-  /// That of now, between two chunks. Tables come before those that their entries name, so that
-  /// whatever is named is in it, too.
+  /// Takes a snapshot between two chunks. Each table's size is read before the sizes of the tables
+  /// that it refers to, so the snapshot includes every referenced entry.
   static Snapshot of(List<AppendOnlyTable> tables, Totals totals) {
     return new Snapshot(
         tables.stream().mapToInt(AppendOnlyTable::size).toArray(), totals.toBytes());
   }
 
-  /// Before anything is written.
+  /// Returns the empty snapshot that precedes the first commit.
   static Snapshot none(List<AppendOnlyTable> tables) {
     return new Snapshot(new int[tables.size()], new byte[0]);
   }
@@ -26,7 +26,7 @@ record Snapshot(int[] sizes, byte[] totals) {
     return Arrays.equals(sizes, other.sizes) && Arrays.equals(totals, other.totals);
   }
 
-  /// Writes what is here and was not there.
+  /// Writes the entries added since the snapshot `before`, then the counters.
   void write(Snapshot before, List<AppendOnlyTable> tables, DataOutputStream out)
       throws IOException {
     for (int i = 0; i < sizes.length; i++) {
@@ -36,7 +36,7 @@ record Snapshot(int[] sizes, byte[] totals) {
     out.write(totals);
   }
 
-  /// The inverse, into the tables.
+  /// Reads one commit that [#write] wrote into `tables` and `totals`, and returns its snapshot.
   static Snapshot read(
       Snapshot before, List<AppendOnlyTable> tables, Totals totals, DataInputStream in)
       throws IOException {

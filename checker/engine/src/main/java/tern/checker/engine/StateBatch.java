@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
-/// The next states that a worker expands: all are read at once, one cell of the tree after the
-/// other, so that it waits for the memory once for each cell; for one thread.
+/// Decompresses the next states that a worker will expand. It processes all of them together, one
+/// cell of the [VectorTree] at a time, so that their cache misses overlap. Not thread-safe.
 final class StateBatch {
   static final int MAX = 64;
 
@@ -13,7 +13,7 @@ final class StateBatch {
     this.vectors = new int[MAX][tree.cells()];
   }
 
-  /// Reads the vectors with these numbers.
+  /// Decompresses `count` states, starting at id `from` in the root table.
   void read(int from, int count) {
     for (int i = 0; i < count; i++) {
       tree.put(VectorTree.ROOT, tree.root().get(from + i), vectors[i]);
@@ -27,7 +27,7 @@ final class StateBatch {
     }
   }
 
-  /// The cells of one of them.
+  /// Returns the vector of the state at `index` in the batch.
   int[] cells(int index) {
     return vectors[index];
   }

@@ -8,14 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The states that were found, numbered from 0 in the order in which breadth first comes by them,
-/// each with the state it was found from. Steps are not stored: they are found again when asked
-/// for.
+/// The result of an exploration: the states found, numbered from 0 in breadth-first order, each
+/// with its parent. Steps are not stored; they are recomputed on demand.
 ///
-/// When a limit ended the exploration, [#complete] is false and only the first [#expanded] states
-/// have been judged and expanded.
+/// If a limit stopped the exploration, [#complete] is false, and only the first [#expanded] states
+/// have been checked and expanded.
 public final class StateGraph<S, E> {
-  /// The number of the initial state; of the first, where there are several.
+  /// The number of the initial state, or of the first one if there are several.
   public static final int INITIAL = 0;
 
   private final TransitionCache<S, ?, ?, E> cache;
@@ -30,7 +29,8 @@ public final class StateGraph<S, E> {
   private int resumed;
   private @Nullable Stop stop;
 
-  // The last result of `isTrue`: callers ask all questions about one state in a row.
+  // Caches the last state evaluated by `isTrue`, because callers ask all questions about one state
+  // in a row.
   private int answeredState = -1;
   private long answers;
 
@@ -48,9 +48,9 @@ public final class StateGraph<S, E> {
     }
   }
 
-  // What the exploration adds.
+  // Methods that the exploration calls.
 
-  /// Adds the states that the first state which has not been expanded leads to.
+  /// Adds the new successors of the first unexpanded state, which has index `state` in the chunk.
   void addSteps(Chunk chunk, int state) {
     if (totals.expanded == totals.levelEnd) {
       totals.levels++;
@@ -67,7 +67,7 @@ public final class StateGraph<S, E> {
     sleepSets.forget(totals.expanded);
   }
 
-  /// Adds a state, unless it is there; returns its number.
+  /// Adds a state unless it is already present, and returns its number.
   int add(long root, int parent) {
     int number = roots.add(root) - 1;
     if (number == size) {
@@ -77,12 +77,12 @@ public final class StateGraph<S, E> {
     return number;
   }
 
-  /// Notes why nothing more will be added.
+  /// Records the limit that stopped the exploration.
   void stop(Stop why) {
     stop = why;
   }
 
-  /// Counts what was found out about the states of a chunk.
+  /// Adds a chunk's step counts, property results and failures to the totals.
   void addCounts(Chunk chunk) {
     totals.add(chunk);
   }
@@ -91,9 +91,9 @@ public final class StateGraph<S, E> {
     return sleepSets;
   }
 
-  // What a checkpoint keeps.
+  // Methods that checkpoints use.
 
-  /// All that is there now was brought back.
+  /// Records that all states added so far were restored from a checkpoint.
   void markResumed() {
     resumed = size;
   }
@@ -110,54 +110,55 @@ public final class StateGraph<S, E> {
     return parents.get(number);
   }
 
-  // How much there is.
+  // Sizes and counts.
 
-  /// How many distinct states were found.
+  /// Returns the number of distinct states found.
   public int size() {
     return size;
   }
 
-  /// How many of them are initial ones: those with the lowest numbers.
+  /// Returns the number of initial states. They have the lowest state numbers.
   public int starts() {
     return cache.starts();
   }
 
-  /// How many of them come from a checkpoint.
+  /// Returns the number of states that were restored from a checkpoint.
   public int resumed() {
     return resumed;
   }
 
-  /// How many of them were judged and expanded.
+  /// Returns the number of states that were checked and whose successors were computed.
   public int expanded() {
     return totals.expanded;
   }
 
-  /// Whether nothing is missing.
+  /// Whether every reachable state was found and expanded.
   public boolean complete() {
     return totals.expanded == size;
   }
 
-  /// The limit that ended it, if something is missing for one.
+  /// Returns the limit that stopped the exploration, if the graph is incomplete because of one.
   public Optional<Stop> stopped() {
     return complete() ? Optional.empty() : Optional.ofNullable(stop);
   }
 
-  /// How many steps were found, each (state, event, successor) once.
+  /// Returns the number of transitions found, counting each (state, event, successor) once.
   public long transitions() {
     return totals.transitions;
   }
 
-  /// The number of states on the longest shortest path that was begun on, the initial one included.
+  /// Returns the number of breadth-first levels whose expansion has begun. For a complete graph,
+  /// this is the number of states on the longest shortest path, including the initial state.
   public int depth() {
     return totals.levels;
   }
 
-  /// Every state that has a path of this many states or fewer has been judged and expanded.
+  /// Returns the number of breadth-first levels whose states have all been checked and expanded.
   public int completeDepth() {
     return totals.expanded == totals.levelEnd ? totals.levels : totals.levels - 1;
   }
 
-  /// How many steps are instances of each action.
+  /// Returns the number of transitions of each action, by action name.
   public SortedMap<String, Long> actionCounts() {
     var counts = new TreeMap<String, Long>();
     for (int event = 0; event < totals.events.length; event++) {
@@ -168,7 +169,7 @@ public final class StateGraph<S, E> {
     return counts;
   }
 
-  /// What it takes of the heap, part by part; the first three are what each state takes.
+  /// Returns the heap usage of each data structure. The first three grow with every state.
   public List<Footprint> footprints() {
     var footprints = new ArrayList<Footprint>();
     footprints.add(new Footprint("visited set", size, roots.pairBytes()));
@@ -182,12 +183,12 @@ public final class StateGraph<S, E> {
 
   // Single states.
 
+  /// Returns the state with the given number, which must be less than [#size].
   public synchronized S state(int number) {
     return worker.state(root(number));
   }
 
-  /// Calls `visitor` with each step from a state that was expanded: with the event and the number
-  /// of the state it leads to.
+  /// Calls `visitor` with each step from state `number`, which must have been expanded.
   public synchronized void forEachStep(int number, StepVisitor<E> visitor) {
     var events = new Ints();
     var roots = new Longs();
@@ -206,7 +207,7 @@ public final class StateGraph<S, E> {
     return roots.find(root) - 1;
   }
 
-  /// The shortest path to a state; among those, the one that was found first.
+  /// Returns a shortest path to state `number`: the first one that the search found.
   public synchronized Path<S, E> path(int number) {
     var steps = new ArrayList<Step<S, E>>();
     int at = number;
@@ -217,25 +218,25 @@ public final class StateGraph<S, E> {
     return new Path<>(state(at), steps);
   }
 
-  /// Looks at states again, without getting in anybody's way.
+  /// Returns a new cursor, with which one thread can read states without locking this graph.
   public Cursor<S, E> cursor() {
     return new Cursor<>(cache, evaluator);
   }
 
-  /// The states and events of this graph in another one.
+  /// Returns a mapping from this graph's states and events to the equal ones in `other`.
   public Counterparts counterparts(StateGraph<S, E> other) {
     return new Counterparts(cache, other.cache);
   }
 
-  // What holds.
+  // Results of the questions.
 
-  /// What was asked.
+  /// Returns the questions that were evaluated.
   public List<? extends Question<S, ?>> questions() {
     return questions;
   }
 
-  /// The questions that are true in a state, by their places in [#questions]; of those about steps,
-  /// the ones that are true of all steps.
+  /// Whether the question at index `question` in [#questions] is true in state `number`. A step
+  /// question is true if it allows every step from that state.
   public synchronized boolean isTrue(int question, int number) {
     if (number != answeredState) {
       answers = worker.answers(root(number), number < starts());
@@ -244,14 +245,14 @@ public final class StateGraph<S, E> {
     return (answers >>> question & 1) != 0;
   }
 
-  /// What the questions say, in their order.
+  /// Returns the verdict of each question, in the order of [#questions].
   public List<Verdict> verdicts() {
     return totals.tally.verdicts(questions);
   }
 
-  /// A shortest path to where the question with this place in [#questions] is decided: to the first
-  /// state where an invariant is false, through the first step that is not allowed, to the first
-  /// state where a situation is found. Empty if there is no such place.
+  /// Returns a shortest counterexample or example for the question at this index in [#questions],
+  /// if there is one. The path ends in the first state that violates an invariant, with the first
+  /// step that violates a step question, or in the first state that satisfies a reachability goal.
   public Optional<Path<S, E>> witness(int question) {
     var witness = verdicts().get(question).witness();
     if (witness.isEmpty()) {
@@ -270,12 +271,13 @@ public final class StateGraph<S, E> {
     return new Path<>(path.initial(), steps);
   }
 
-  /// The failures that were reached, each with the first state that it was reached in.
+  /// Returns the names of the fatal failures that were reached, each with the number of the first
+  /// state that has it.
   public SortedMap<String, Integer> failures() {
     return Collections.unmodifiableSortedMap(totals.failures);
   }
 
-  /// Takes a step in turn.
+  /// A callback for the steps of a state. It receives each event and the number of the successor.
   @FunctionalInterface
   public interface StepVisitor<E> {
     void visit(E event, int successor);

@@ -2,18 +2,18 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/// A state as a [PropertyEvaluator] looks at it.
+/// The parts of a state that a [PropertyEvaluator] reads.
 interface StateView<S> {
-  /// Its vector, nodes first.
+  /// Returns the state vector, which begins with the ids of the node values.
   int[] cells();
 
-  /// One number for the values of all nodes.
+  /// Returns an id for the combination of all node values.
   int together();
 
-  /// Whether no link has a message that may be taken.
+  /// Whether no channel holds a message, apart from channels that their receiver ignores.
   boolean linksAreEmpty();
 
-  /// The failure of a node, after which there are no steps.
+  /// Returns the name of a node's fatal failure, or null. A state with a failure has no steps.
   @Nullable String failure();
 
   S state();

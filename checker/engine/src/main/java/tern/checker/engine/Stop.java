@@ -1,8 +1,13 @@
 package tern.checker.engine;
 
-/// Why an exploration ended before everything was looked at: which of its [Limits] it met.
+/// The limit that stopped an exploration before it was complete; see [Limits].
 public enum Stop {
+  /// The search found more states than [Limits#states] allows.
   STATES,
+
+  /// The search ran for [Limits#time].
   TIME,
+
+  /// The search reached [Limits#heap], or nearly filled the JVM's heap.
   MEMORY
 }

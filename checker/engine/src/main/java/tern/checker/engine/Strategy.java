@@ -2,14 +2,15 @@ package tern.checker.engine;
 
 import java.util.Locale;
 
-/// How a fuzzer chooses its walks.
+/// The strategy by which the fuzzer chooses its random walks.
 public enum Strategy {
-  /// Random priorities. Most walks go on from a novel state, and a step that aborts is taken back.
+  /// Schedules steps by random priorities. Most walks resume from a saved novel state, and the
+  /// fuzzer backtracks from a step that causes a fatal failure.
   GUIDED,
-  /// Random priorities, and no state is copied: the schedule of a novel state is taken again from
-  /// the start, half of the time with one step left out and one put in.
+  /// Schedules steps by random priorities, without copying states. The fuzzer reaches a novel state
+  /// again by replaying its schedule, half of the time with one step removed and one inserted.
   REPLAY,
-  /// Every enabled step is equally likely, and every walk begins at the start.
+  /// Chooses uniformly among the enabled steps, and starts every walk in the initial state.
   UNIFORM;
 
   @Override

@@ -4,56 +4,60 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// What a fuzzer drives: a current state, whose enabled steps are numbered from 0. The same steps
-/// from the start must lead to the same state. Not thread-safe.
+/// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
+/// from 0. It must be deterministic: the same steps from the start lead to the same state. Not
+/// thread-safe.
 ///
 /// Internal: this interface may change with any release.
 public interface Subject {
-  /// Goes to the start.
+  /// Returns to the initial state.
   void reset();
 
-  /// How many steps are enabled.
+  /// Returns the number of enabled steps.
   int steps();
 
-  /// What is known of an enabled step.
+  /// Returns the description of the enabled step with the given index.
   Choice choice(int step);
 
-  /// Whether an enabled step is known to change nothing.
+  /// Whether an enabled step is known to leave the state unchanged.
   default boolean stutters(int step) {
     return false;
   }
 
-  /// Takes an enabled step.
+  /// Takes the enabled step with the given index.
   void take(int step);
 
-  /// The names of what the current state, or the step to it, violates.
+  /// Returns the names of the properties that the current state or the last step violates, and of a
+  /// fatal failure.
   List<String> violated();
 
-  /// Whether a node has failed, so that no step is enabled.
+  /// Whether a node has failed fatally, so that no step is enabled.
   boolean hasFailed();
 
-  /// A hash of the outline of the state, the same in every process.
+  /// Returns a hash of the abstracted state, as the fuzzer's coverage signal; see [Outline]. It
+  /// must be the same in every JVM run.
   long outline();
 
-  /// A hash of a finer outline of one node and of the budgets that are left.
+  /// Returns a hash of a finer abstraction of one node and of the remaining budget.
   default long detail(int node) {
     return 0;
   }
 
-  /// The current state, equal to another if the states are; null if it cannot be copied.
+  /// Returns a snapshot of the current state, or null if states cannot be copied. Snapshots of
+  /// equal states are equal.
   @Nullable Object save();
 
-  /// Returns to a saved state; false if it is not known any more.
+  /// Restores a snapshot from [#save]. Returns false if [#tidy] has invalidated the snapshot.
   boolean restore(Object saved);
 
-  /// Another one of the same system, for another thread.
+  /// Returns an independent instance of the same system, for another thread.
   Subject fork();
 
-  /// Frees memory if that is needed. No fork is in use meanwhile, and each is reset or restored
-  /// afterwards.
+  /// Frees cached data if memory is short. The caller must not use any fork during the call, and
+  /// must reset or restore each fork afterwards.
   default void tidy() {}
 
-  /// The enabled step with a name, or -1.
+  /// Returns the index of the enabled step with the given name, or -1.
   default int find(String name) {
     for (int step = 0; step < steps(); step++) {
       if (choice(step).name().equals(name)) {
@@ -63,8 +67,9 @@ public interface Subject {
     return -1;
   }
 
-  /// The enabled step that a schedule names at an index; an [IllegalArgumentException] if there is
-  /// none.
+  /// Returns the index of the enabled step whose name is at `index` in `schedule`.
+  ///
+  /// @throws IllegalArgumentException if that step is not enabled
   default int require(List<String> schedule, int index) {
     int step = find(schedule.get(index));
     if (step < 0) {
@@ -78,24 +83,24 @@ public interface Subject {
     return step;
   }
 
-  /// A step as a scheduler sees it.
+  /// The description of an enabled step, for the scheduler.
   ///
-  /// @param name its event; no two enabled steps have the same
+  /// @param name the event with its parameters, unique among the enabled steps
   /// @param action the event without its parameters
-  /// @param key a small number for the name
-  /// @param strand a small number that the deliveries of one channel share
-  /// @param node where it happens: steps of one node race
-  /// @param cost the budget that it consumes, or [Move#FREE]
-  /// @param owed whether it must happen eventually
+  /// @param key a small integer that identifies the name
+  /// @param strand a small integer that all deliveries from one channel share
+  /// @param node the node that takes the step; steps of the same node race with each other
+  /// @param cost the budget counter that the step decrements, or [Move#FREE]
+  /// @param owed whether the step is weakly fair
   record Choice(
       String name, String action, int key, int strand, int node, int cost, boolean owed) {}
 
-  /// The name under which an exception of the system is a violation.
+  /// Returns the violation name under which an exception thrown by the system is reported.
   static String thrown(Throwable e) {
     return "throws " + e.getClass().getSimpleName();
   }
 
-  /// A hash of a hash and one more number.
+  /// Combines a hash with one more number.
   static long mix(long hash, long number) {
     long mixed = (hash + number + 1) * 0x9E3779B97F4A7C15L;
     return mixed ^ (mixed >>> 29);

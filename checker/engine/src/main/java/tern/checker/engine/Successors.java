@@ -2,22 +2,22 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Vectors that steps lead to, whose roots are found for many at once, one cell of the tree after
-/// the other; for one thread. The latest pairs of each cell are at hand, since states that are near
-/// each other have much in common.
+/// Compresses the successor vectors of a chunk to their root pairs. It works in batches, one cell
+/// of the [VectorTree] at a time. Each cell has a cache of recent pairs, because neighbouring
+/// states share most of their parts. Not thread-safe.
 final class Successors {
   private final VectorTree tree;
   private final PairCache[] pairCaches;
 
-  /// Vectors whose roots are still to be found.
+  /// The vectors that are waiting to be compressed.
   private final int[][] vectors;
 
-  /// For each of them, the inner cells whose numbers are to be found, as bits.
+  /// For each waiting vector, the bit set of the inner cells that must be recomputed.
   private final long[] changed = new long[PairBatch.MAX];
 
   private int waiting;
 
-  /// The pairs of one cell that are not at hand, and the vectors that they are in.
+  /// The pairs of one cell that missed the cache. `owners` holds the index of each pair's vector.
   private final PairBatch batch = new PairBatch();
 
   private final int[] owners = new int[PairBatch.MAX];
@@ -40,10 +40,10 @@ final class Successors {
     size = 0;
   }
 
-  /// Adds a vector some of whose places were changed.
+  /// Queues a successor vector for compression.
   ///
-  /// @param changed the inner cells above those places, as bits
-  /// @param asleep its sleep set
+  /// @param changed the inner cells above the changed elements, as a bit set
+  /// @param asleep the successor's sleep set
   void add(int[] cells, long changed, long asleep) {
     asleepWaiting[waiting] = asleep;
     System.arraycopy(cells, 0, vectors[waiting], 0, cells.length);
@@ -53,7 +53,7 @@ final class Successors {
     }
   }
 
-  /// After this all roots are there.
+  /// Compresses all waiting vectors. Call this before [#root].
   void lookUp() {
     for (int cell = tree.places - 2; cell > VectorTree.ROOT; cell--) {
       number(cell);
@@ -69,7 +69,8 @@ final class Successors {
     waiting = 0;
   }
 
-  /// Puts the numbers of one inner cell into the vectors; those below it are there.
+  /// Computes the id of one inner cell in every waiting vector. The cell's children must be up to
+  /// date.
   private void number(int cell) {
     var latest = pairCaches[cell];
     int place = tree.places + cell;
@@ -92,7 +93,7 @@ final class Successors {
     }
   }
 
-  /// The sleep set of a vector.
+  /// Returns the sleep set of the successor at `index`.
   long asleep(int index) {
     return asleep[index];
   }

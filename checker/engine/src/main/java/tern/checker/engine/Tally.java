@@ -8,7 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// How many states have which answers, and the first of them.
+/// Counts states by their combination of question results, and records the first state that has
+/// each combination.
 final class Tally {
   private long[] answers = new long[16];
   private long[] counts = new long[16];
@@ -16,7 +17,7 @@ final class Tally {
   private int used;
   private int latest;
 
-  /// Counts one state.
+  /// Counts one state, whose question results are `bits`.
   void add(long bits, int state) {
     add(bits, 1, state);
   }
@@ -66,7 +67,7 @@ final class Tally {
     }
   }
 
-  /// Takes the place of what was counted before.
+  /// Replaces the counts with those read from a checkpoint.
   void read(DataInputStream in) throws IOException {
     used = 0;
     for (int i = in.readInt(); i > 0; i--) {
@@ -74,7 +75,7 @@ final class Tally {
     }
   }
 
-  /// What each question says.
+  /// Returns the verdict of each question over the counted states.
   List<Verdict> verdicts(List<? extends Question<?, ?>> questions) {
     var verdicts = new ArrayList<Verdict>();
     for (int place = 0; place < questions.size(); place++) {

@@ -3,8 +3,8 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a [TransitionCache] was asked lately, so that its large tables are left alone; for one
-/// thread.
+/// One thread's cache of recent [TransitionCache] lookups, which avoids most accesses to the large
+/// shared tables. Not thread-safe.
 final class ThreadCache {
   private final TransitionCache<?, ?, ?, ?> cache;
   private final int nodes;
@@ -17,7 +17,7 @@ final class ThreadCache {
     cache.links().forEach(_ -> receipts.add(new ResultCache<>()));
   }
 
-  /// See [TransitionCache#receive].
+  /// Returns the moves that handle a message, as [TransitionCache#receive] does.
   PackedMoves receive(int link, int number, int offer) {
     var latest = receipts.get(link);
     long pair = PairTable.pair(number, offer);
@@ -29,7 +29,7 @@ final class ThreadCache {
     return known;
   }
 
-  /// See [TransitionCache#after].
+  /// Applies an effect to one place of a state vector, as [TransitionCache#after] does.
   int after(int place, int number, int given) {
     return place < nodes ? cache.after(place, number, given) : afterLink(place, number, given);
   }
@@ -37,7 +37,7 @@ final class ThreadCache {
   private int afterLink(int place, int number, int given) {
     long pair = PairTable.pair(number, given);
     int known = extended.get(pair);
-    if (known == PairTable.ABSENT) { // so is an empty link, which is found at once
+    if (known == PairTable.ABSENT) { // also the id of an empty channel, which is cheap to look up
       known = cache.after(place, number, given);
       extended.put(pair, known);
     }

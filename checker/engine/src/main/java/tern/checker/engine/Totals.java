@@ -9,7 +9,8 @@ import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What has been counted of the states that were expanded: little, however many they are.
+/// The running counts of an exploration: transitions, levels, failures and question results. Their
+/// size does not grow with the number of states.
 final class Totals {
   final Tally tally = new Tally();
   final SortedMap<String, Integer> failures = new TreeMap<>();
@@ -19,7 +20,7 @@ final class Totals {
   int levels;
   int levelEnd;
 
-  /// Counts what was found out about the states of a chunk.
+  /// Adds the counts of a chunk.
   void add(Chunk chunk) {
     tally.addAll(chunk.tally);
     chunk.failures.forEach((name, state) -> failures.merge(name, state, Math::min));
@@ -33,7 +34,7 @@ final class Totals {
     }
   }
 
-  /// All of it, for [#read].
+  /// Serialises all counts in the form that [#read] takes.
   byte[] toBytes() {
     try {
       var bytes = new ByteArrayOutputStream();
@@ -58,7 +59,7 @@ final class Totals {
     }
   }
 
-  /// Takes the place of what was counted before.
+  /// Replaces the counts with those read from a checkpoint.
   void read(DataInputStream in) throws IOException {
     tally.read(in);
     failures.clear();

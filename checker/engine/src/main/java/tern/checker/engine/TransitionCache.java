@@ -8,12 +8,13 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A system in numbers: each value, message and step is worked out once and remembered. Any thread
-/// may ask.
+/// A memoised form of a [NodeSystem]. Each node value, message and event gets an integer id, and
+/// the moves of each node value are computed once. Thread-safe.
 ///
-/// A state is a vector: a place for each node, for each link, and the last for the purse.
+/// A state is a vector of ids. Its elements are called places: one for each node, one for each
+/// channel, and a last one for the remaining budget.
 final class TransitionCache<S, N, M, E> {
-  /// Stands for a message where a link is emptied.
+  /// The message id that marks an effect which empties a channel.
   private static final int NO_MESSAGE = -1;
 
   final NodeSystem<S, N, M, E> system;
@@ -32,7 +33,7 @@ final class TransitionCache<S, N, M, E> {
   final VectorTree tree;
   final TransitionClasses classes;
 
-  /// What is remembered of pairs of numbers.
+  /// A memo table whose keys are pairs of ids.
   private static final class Table<T> {
     private final PairTable pairs = new PairTable();
     private final PagedArray<T> results = new PagedArray<>();
@@ -73,12 +74,12 @@ final class TransitionCache<S, N, M, E> {
     return nodeCount + links.size();
   }
 
-  /// How many initial states there are.
+  /// Returns the number of distinct initial states.
   int starts() {
     return starts.size();
   }
 
-  /// Writes the vector of an initial state into the first cells.
+  /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   void initial(int start, int[] cells) {
     for (int node = 0; node < nodeCount; node++) {
       cells[node] = values.get(node).number(starts.get(start).get(node));
@@ -89,7 +90,7 @@ final class TransitionCache<S, N, M, E> {
     cells[budgetPlace()] = budgets.number(system.purse());
   }
 
-  /// The state that a vector stands for.
+  /// Decodes a state vector to the system's global state.
   S state(int[] cells) {
     var contentOfLinks = new ArrayList<List<M>>();
     for (int link = 0; link < links.size(); link++) {
@@ -114,7 +115,7 @@ final class TransitionCache<S, N, M, E> {
     return values.get(node).value(number);
   }
 
-  /// Whether no link has a message in it that may be taken.
+  /// Whether no channel holds a message, apart from channels that their receiver ignores.
   boolean linksAreEmpty(int[] cells) {
     for (int link = 0; link < links.size(); link++) {
       if (!isEmpty(cells[nodeCount + link]) && !ignores(link, cells)) {
@@ -149,13 +150,13 @@ final class TransitionCache<S, N, M, E> {
     return links.get(link).skips();
   }
 
-  /// What a node can do on its own.
+  /// Returns the spontaneous moves of a node whose value has the id `number`.
   PackedMoves moves(int node, int number) {
     var known = moves.get(node).get(number);
     return known != null ? known : moves.get(node).get(number, () -> firstMoves(node, number));
   }
 
-  /// The same, if it is known.
+  /// Returns the node's spontaneous moves if they are already cached, or else null.
   @Nullable PackedMoves knownMoves(int node, int number) {
     return moves.get(node).get(number);
   }
@@ -166,7 +167,8 @@ final class TransitionCache<S, N, M, E> {
     return packAll(node, Trigger.NO_LINK, failure, system.moves(node, value));
   }
 
-  /// What the node at the end of a link can do with what it is offered, see [LinkContents].
+  /// Returns the moves by which a channel's receiver, whose value has the id `number`, handles a
+  /// message. `offer` identifies the message and its position; see [LinkContents].
   PackedMoves receive(int link, int number, int offer) {
     var table = receipts.get(link);
     int pair = table.pairs.number(number, offer);
@@ -174,7 +176,7 @@ final class TransitionCache<S, N, M, E> {
     return known != null ? known : table.results.get(pair, () -> firstReceipt(link, number, offer));
   }
 
-  /// The same, if it is known.
+  /// Returns the result of [#receive] if it is already cached, or else null.
   @Nullable PackedMoves knownReceipt(int link, int number, int offer) {
     var table = receipts.get(link);
     int pair = table.pairs.find(PairTable.pair(number, offer));
@@ -221,7 +223,8 @@ final class TransitionCache<S, N, M, E> {
         && move.effects().stream().allMatch(effect -> isSentFrom(node, effect));
   }
 
-  /// Links that skip are left out, since what is sent there can change what is offered.
+  /// Whether the effect is a send on one of the node's own outgoing channels. Channels that skip
+  /// are excluded, because a send there can add to the receiver's choices.
   private boolean isSentFrom(int node, Effect<M> effect) {
     return effect instanceof Effect.Send<M>(int link, _)
         && links.get(link).from() == node
@@ -237,7 +240,8 @@ final class TransitionCache<S, N, M, E> {
     };
   }
 
-  /// What is at a place after an effect on it.
+  /// Applies an effect to one place of a state vector, and returns the place's new id. `number` is
+  /// the old id, and `given` is the id of the note or message.
   int after(int place, int number, int given) {
     if (place < nodeCount) {
       return told(place, number, given);
@@ -254,19 +258,20 @@ final class TransitionCache<S, N, M, E> {
     return values.get(node).number(system.told(node, value(node, number), notes.value(note)));
   }
 
-  /// The kinds of cost that can be paid from a purse, as bits.
+  /// Returns the bit set of the budget counters that are not exhausted in the budget with id
+  /// `number`.
   long affordable(int number) {
     return budgets.affordable(number);
   }
 
-  /// The purse after something of this kind was paid.
+  /// Returns the id of the budget that remains after one unit is taken from counter `cost`.
   int pay(int number, int cost) {
     return budgets.pay(number, cost);
   }
 
-  // The same in another memory.
+  // Translating ids between the caches of two graphs.
 
-  /// What is at a place: the value of a node, the messages in a link, or what is left in the purse.
+  /// Decodes the id at one place of a vector: to a node value, a list of messages, or the budget.
   Object valueAt(int place, int number) {
     if (place < nodeCount) {
       return value(place, number);
@@ -274,7 +279,7 @@ final class TransitionCache<S, N, M, E> {
     return place == budgetPlace() ? budgets.value(number) : messages(number);
   }
 
-  /// The number of what is at that place, or [Interner#ABSENT].
+  /// Returns the id that `value` has at a place of the vector, or [Interner#ABSENT].
   int numberAt(int place, Object value) {
     if (place < nodeCount) {
       return values.get(place).find(value);
@@ -294,8 +299,8 @@ final class TransitionCache<S, N, M, E> {
     return events.find(event);
   }
 
-  /// What a checkpoint keeps: tables whose entries name those of later ones only. What nodes do is
-  /// found out again.
+  /// Returns the tables that a checkpoint saves, ordered so that entries refer only to later
+  /// tables. Cached moves are not saved; they are recomputed on demand.
   List<AppendOnlyTable> savedTables(Encoding<N, M, E> encoding) {
     var savedTables = new ArrayList<AppendOnlyTable>();
     for (int cell = 1; cell < tree.places - 1; cell++) {
@@ -310,7 +315,7 @@ final class TransitionCache<S, N, M, E> {
     return savedTables;
   }
 
-  // What it takes.
+  // Heap usage.
 
   List<Footprint> footprints() {
     return List.of(
@@ -330,7 +335,7 @@ final class TransitionCache<S, N, M, E> {
     return interners.stream().mapToLong(Interner::bytes).sum();
   }
 
-  /// What nodes can do, and what becomes of them when they are told something.
+  /// Returns the heap usage of the cached moves and of the cached results of [NodeSystem#told].
   private Footprint steps() {
     var bytes = new LongAdder();
     var total = new LongAdder();

@@ -3,11 +3,12 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// Where steps come from, as bits of a sleep set: a strand is what a node does with the messages of
-/// a link, or one event that it does on its own. Events have strands in the order in which they are
-/// met, as long as there are some left. Any thread may ask.
+/// Groups moves into the classes that sleep sets store as bits. A class is either all receives from
+/// one channel, or one spontaneous event of one node. Events get classes in order of discovery,
+/// until the 63 bits run out. Thread-safe.
 final class TransitionClasses {
-  /// Of a step that is never asleep; links have lower numbers (see [VectorTree]).
+  /// The class of moves that are never skipped. Channels always have lower numbers, because
+  /// [VectorTree] limits how many there are.
   static final int NONE = 63;
 
   private final List<Link> links;
@@ -26,7 +27,7 @@ final class TransitionClasses {
     ofNodes.getAndUpdate(node, classes -> classes | 1L << transitionClass);
   }
 
-  /// That of an event of a node on its own.
+  /// Returns the class of a node's spontaneous event, or [#NONE] if no bit is left.
   int ofOwn(int node, int event) {
     int transitionClass = links.size() + events.number(node, event) - 1;
     if (transitionClass >= NONE) {
@@ -36,12 +37,12 @@ final class TransitionClasses {
     return transitionClass;
   }
 
-  /// Those of a node that are known by now.
+  /// Returns the bit set of the classes assigned to a node so far.
   long of(int node) {
     return ofNodes.get(node);
   }
 
-  /// Those of links.
+  /// Returns the bit set of the classes that stand for channels.
   long links() {
     return (1L << links.size()) - 1;
   }

@@ -2,20 +2,21 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/// What the steps at hand are taken at: by a node on its own, or by a message that it is offered.
-/// It changes as an [Expander] goes on; for one thread.
+/// The trigger of the moves being enumerated: a node that acts spontaneously, or a message that the
+/// node receives. An [Expander] reuses one mutable instance. Not thread-safe.
 final class Trigger {
-  /// Stands for a link where a node does something on its own.
+  /// The value of `link` for a spontaneous move, which receives no message.
   static final int NO_LINK = -1;
 
   private final TransitionCache<?, ?, ?, ?> cache;
 
-  /// Whose steps they are, and the number of its value.
+  /// The node that moves, and the id of its value.
   int node;
 
   int value;
 
-  /// The link that the message is taken from, or [#NO_LINK], and what is taken.
+  /// The channel that the message comes from, or [#NO_LINK]; and the id of the message and its
+  /// position.
   int link;
 
   int offer;
@@ -28,17 +29,19 @@ final class Trigger {
     return link != NO_LINK;
   }
 
-  /// The place of the link.
+  /// Returns the channel's index in the state vector.
   int place() {
     return cache.nodeCount() + link;
   }
 
-  /// What the node can do at a value, if that is known.
+  /// Returns this trigger's moves for the node value with id `number`, or null if they are not
+  /// cached.
   @Nullable PackedMoves known(int number) {
     return hasMessage() ? cache.knownReceipt(link, number, offer) : knownOwn(number);
   }
 
-  /// What it can do on its own at a value, if that is known.
+  /// Returns the node's spontaneous moves for the value with id `number`, or null if they are not
+  /// cached.
   @Nullable PackedMoves knownOwn(int number) {
     return cache.knownMoves(node, number);
   }

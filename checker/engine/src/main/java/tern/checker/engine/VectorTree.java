@@ -2,15 +2,15 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// A binary tree over the places of a vector, with a [PairTable] at each inner cell: a vector is
-/// one pair at the root, and what vectors have in common is stored once (the tree compression of
-/// LTSmin). The left half of the root is that of the nodes, so that its number stands for the
-/// values of all nodes together.
+/// Stores state vectors with the tree compression of LTSmin. The elements of a vector, called
+/// places, are the leaves of a binary tree. Each inner cell has a [PairTable] that maps its
+/// children's ids to one id. A whole vector thus becomes one root pair, and shared parts are stored
+/// once. The root's left subtree covers the nodes, so its id identifies the combination of all node
+/// values.
 ///
-/// Cells are numbered: the places first, then the inner cells, the root before all others and each
-/// before those below it.
+/// A cell array holds the places first, then the inner cells in pre-order, starting with the root.
 final class VectorTree {
-  /// The first inner cell.
+  /// The index of the root among the inner cells.
   static final int ROOT = 0;
 
   private static final int MAX_PLACES = 64;
@@ -22,8 +22,8 @@ final class VectorTree {
   private final long[] above;
   private int inner;
 
-  /// @param nodes how many places are the nodes'
-  /// @param places how many there are in all, one more than `nodes` at the least
+  /// @param nodes the number of vector elements that hold node values
+  /// @param places the length of the vector, at least `nodes + 1`
   VectorTree(int nodes, int places) {
     this.places = places;
     this.tables = new PairTable[places - 1];
@@ -33,7 +33,7 @@ final class VectorTree {
     build(0, nodes, places);
   }
 
-  /// Requires that the inner cells fit the bits of a `long`, as writing vectors needs.
+  /// Checks that a set of inner cells fits in the bits of a `long`, which compression requires.
   void requireSmall() {
     if (places > MAX_PLACES) {
       throw new IllegalArgumentException(
@@ -57,28 +57,29 @@ final class VectorTree {
     return to - from == 1 ? from : build(from, (from + to + 1) / 2, to);
   }
 
-  /// How many cells there are.
+  /// Returns the number of cells: leaves plus inner cells.
   int cells() {
     return 2 * places - 1;
   }
 
-  /// The table of all vectors.
+  /// Returns the root's table, which has one pair for each stored vector.
   PairTable root() {
     return tables[ROOT];
   }
 
-  /// The cell that stands for the left half of a vector, which is that of all nodes.
+  /// Returns the index of the root's left child, whose id identifies the combination of all node
+  /// values.
   int left() {
     return left[ROOT];
   }
 
-  /// The inner cells above a place, as bits.
+  /// Returns the inner cells on the path from a leaf to the root, as a bit set.
   long above(int place) {
     return above[place];
   }
 
-  /// Reads a vector into its cells; subtrees that are there already are left alone. `cells` holds a
-  /// vector of this tree, or -1 everywhere.
+  /// Decompresses a root pair into `cells`, skipping subtrees that already match. `cells` must hold
+  /// a vector of this tree, or be filled with -1.
   void read(long root, int[] cells) {
     read(ROOT, root, cells);
   }
@@ -97,23 +98,24 @@ final class VectorTree {
     }
   }
 
-  /// Puts a pair of an inner cell into the cells below it.
+  /// Writes the two halves of an inner cell's pair to its children in `cells`.
   void put(int cell, long pair, int[] cells) {
     cells[left[cell]] = PairTable.first(pair);
     cells[right[cell]] = PairTable.second(pair);
   }
 
-  /// The table of an inner cell.
+  /// Returns the table of an inner cell.
   PairTable table(int cell) {
     return tables[cell];
   }
 
-  /// The cells below an inner cell, as a pair of what is in them.
+  /// Returns the ids of an inner cell's two children, packed as a pair.
   long below(int cell, int[] cells) {
     return PairTable.pair(cells[left[cell]], cells[right[cell]]);
   }
 
-  /// The number of a vector that was put into the first cells, or [PairTable#ABSENT].
+  /// Returns the root id of the vector at the beginning of `cells`, or [PairTable#ABSENT] if it is
+  /// not stored.
   int find(int[] cells) {
     for (int cell = inner - 1; cell > ROOT; cell--) {
       int number = tables[cell].find(below(cell, cells));
@@ -125,12 +127,12 @@ final class VectorTree {
     return root().find(below(ROOT, cells));
   }
 
-  /// What the tables below the root take of the heap, in bytes.
+  /// Returns the heap usage of the tables below the root, in bytes.
   long innerBytes() {
     return Arrays.stream(tables).skip(1).mapToLong(PairTable::bytes).sum();
   }
 
-  /// What growing takes at the most while this many vectors are added, in bytes.
+  /// Returns an upper bound on the bytes that resizing allocates while `more` vectors are added.
   long growth(int more) {
     return Arrays.stream(tables).mapToLong(table -> table.growth(more)).sum();
   }

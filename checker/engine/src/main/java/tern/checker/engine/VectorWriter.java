@@ -2,8 +2,8 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Turns vectors into roots of a [VectorTree]; for one thread. The latest pairs of each cell are at
-/// hand, since states that are near each other have much in common.
+/// Compresses one state vector at a time to its root pair in a [VectorTree]. Each cell has a cache
+/// of recent pairs, because neighbouring states share most of their parts. Not thread-safe.
 final class VectorWriter {
   private final VectorTree tree;
   private final PairCache[] pairCaches;
@@ -14,9 +14,9 @@ final class VectorWriter {
     Arrays.setAll(pairCaches, _ -> new PairCache());
   }
 
-  /// The root of a vector some of whose places were changed.
+  /// Returns the root pair of a vector in which some elements have changed.
   ///
-  /// @param changed the inner cells above those places, as bits
+  /// @param changed the inner cells above the changed elements, as a bit set
   long write(int[] cells, long changed) {
     for (long rest = changed & ~1L; rest != 0; ) {
       int cell = 63 - Long.numberOfLeadingZeros(rest);
@@ -26,7 +26,7 @@ final class VectorWriter {
     return tree.below(VectorTree.ROOT, cells);
   }
 
-  /// The root of a vector that was put into the first cells.
+  /// Returns the root pair of the vector at the beginning of `cells`, computing every inner cell.
   long write(int[] cells) {
     long all = 0;
     for (int place = 0; place < tree.places; place++) {

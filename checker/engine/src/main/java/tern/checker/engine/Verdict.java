@@ -2,11 +2,13 @@ package tern.checker.engine;
 
 import java.util.OptionalInt;
 
-/// What one question says about all states.
+/// The result of one [Question] over all expanded states.
 ///
-/// @param states in how many states it is true; of one about steps, in how many of all steps
-/// @param holds whether that is as expected: in all of them, or in some
-/// @param witness the first state that decides: where an invariant is false, or false of a step,
-///   where a situation is reached
+/// @param holds whether the question is true in all states or, for a reachability goal, in at least
+///   one
+/// @param states the number of states in which the question is true; for a step question, those in
+///   which it allows every step
+/// @param witness the number of the first state that violates an invariant, has a violating step,
+///   or satisfies a reachability goal
 public record Verdict(
     String name, Question.Kind kind, boolean holds, long states, OptionalInt witness) {}

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// A question about views of all nodes: each combination of views gets a number and one answer.
+/// Caches the results of one question over views (projections of node values), so that each
+/// combination of views is evaluated once.
 final class ViewAnswers<N> {
   private static final int TRUE = 1;
   private static final int FALSE = 2;
@@ -24,14 +25,14 @@ final class ViewAnswers<N> {
     this.allows = allows;
   }
 
-  /// The number of the view of a node's value.
+  /// Returns the id of the view of a node's value.
   int number(N value) {
     return views.number(view.of().apply(value));
   }
 
-  /// What follows from the views of all nodes.
+  /// Returns the question's result for a combination of views.
   ///
-  /// @param numbers a view of each node
+  /// @param numbers the id of each node's view
   boolean answer(int[] numbers) {
     int combination = combination(numbers);
     int known = answers.get(combination);
@@ -42,7 +43,7 @@ final class ViewAnswers<N> {
     return known == TRUE;
   }
 
-  /// Whether a step from some views to others is allowed.
+  /// Whether the question allows a step, given the ids of each node's view before and after it.
   boolean allows(int[] before, int[] after) {
     int from = combination(before);
     int to = combination(after);
@@ -58,12 +59,12 @@ final class ViewAnswers<N> {
     return known == TRUE;
   }
 
-  /// How many combinations of views, and of those before and after a step, were judged.
+  /// Returns the number of cached view combinations and steps.
   long size() {
     return (long) combined.size() + steps.size();
   }
 
-  /// What it takes of the heap, in bytes, without the views.
+  /// Returns the cache's heap usage in bytes, excluding the views themselves.
   long bytes() {
     var bytes = new LongAdder();
     combinations.forEach(each ->
@@ -79,8 +80,8 @@ final class ViewAnswers<N> {
         + allowed.bytes();
   }
 
-  /// One number for the views of all nodes. Pairs of the last level are told apart from those of
-  /// others by who asks: only for the last is there an answer.
+  /// Folds the view ids of all nodes into one id. Partial combinations share the table with
+  /// complete ones, which is harmless because results are stored only for complete ones.
   private int combination(int[] numbers) {
     int combination = numbers[0];
     for (int node = 1; node < numbers.length; node++) {

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Subject.Choice;
 
-/// What the [Walker]s of a system have computed, until the heap is full. Thread-safe.
+/// The caches that all [Walker]s of a system share. They are replaced when the heap fills up.
+/// Thread-safe.
 final class WalkCache<S, N, M, E> {
   final TransitionCache<S, N, M, E> cache;
   final PropertyEvaluator<S, N> evaluator;
 
-  /// Stands for this memory in saved states, which must not keep it alive.
+  /// Identifies this cache in saved states, which must not keep the cache itself reachable.
   final Object stamp = new Object();
 
   private final Outline<N, M, E> outline;
@@ -28,11 +29,11 @@ final class WalkCache<S, N, M, E> {
     this.outline = outline;
     for (int place = 0; place <= cache.nodeCount(); place++) {
       details.add(new PagedArray<>());
-      outlines.add(new PagedArray<>()); // the last is for all links
+      outlines.add(new PagedArray<>()); // the last array serves all channels
     }
   }
 
-  /// One number for the values of all nodes.
+  /// Returns an id for the combination of all node values in a state vector.
   int together(int[] cells) {
     int number = 0;
     for (int node = 0; node < cache.nodeCount(); node++) {
@@ -41,14 +42,14 @@ final class WalkCache<S, N, M, E> {
     return number;
   }
 
-  /// The hash of the outline of a node's value or a link's content.
+  /// Returns the hash of the [Outline] text of a node value or of a channel's contents.
   int outline(int place, int number) {
     var column = outlines.get(Math.min(place, cache.nodeCount()));
     var known = column.get(number);
     return known != null ? known : column.get(number, () -> firstOutline(place, number));
   }
 
-  /// The hash of the finer outline of a node's value, or of a purse.
+  /// Returns the hash of the detailed [Outline] text of a node value, or the hash of a budget.
   int detail(int place, int number) {
     boolean node = place < cache.nodeCount();
     var column = details.get(node ? place : cache.nodeCount());
@@ -70,7 +71,7 @@ final class WalkCache<S, N, M, E> {
         : cache.messages(number).stream().map(outline.message()).toList().hashCode();
   }
 
-  /// The number of an event's name, which other events may have, too.
+  /// Returns the id of an event's name. Different events may have the same name.
   int name(int event) {
     if (nameOfEvent.get(event) == 0) {
       nameOfEvent.set(event, 1 + names.number(outline.event().apply(cache.event(event))));
@@ -78,9 +79,9 @@ final class WalkCache<S, N, M, E> {
     return nameOfEvent.get(event) - 1;
   }
 
-  /// A step as a scheduler sees it.
+  /// Returns the scheduler's description of a step.
   ///
-  /// @param twins how many enabled steps before it have the same name
+  /// @param twins the number of earlier enabled steps that have the same name
   Choice choice(int node, int link, int event, int twins, int cost, boolean owed) {
     int source = link == Trigger.NO_LINK ? node : cache.nodeCount() + link;
     int named = twins == 0 ? event : -keys.number(event, -twins);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A [NodeSystem] as a [Subject]. Like the explorer it computes each step of a node once, and it
-/// judges every question after every step; unlike the explorer it takes any number of nodes. Where
-/// there are several initial states, the first step chooses one.
+/// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
+/// node's moves, and it evaluates every question after every step. Unlike the explorer, it supports
+/// any number of nodes. If there are several initial states, the first step chooses one.
 ///
 /// Internal: this class may change with any release.
 public final class Walker<S, N, M, E> implements Subject {
@@ -18,7 +18,7 @@ public final class Walker<S, N, M, E> implements Subject {
   private boolean owed;
   private @Nullable String failure;
 
-  /// What forks have in common.
+  /// The data that a walker shares with its forks.
   private static final class Shared<S, N, M, E> {
     private final List<Question<S, N>> questions;
     private final Supplier<WalkCache<S, N, M, E>> newTables;
@@ -37,15 +37,17 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// An enabled step: a turn, and what it leaves of the link that it takes from.
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  /// An enabled step: its packed move, the channel that it receives from, and the contents that
+  /// remain there.
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Candidate(Choice choice, int name, int[] packed, int offset, int link, int rest) {
     int event() {
       return packed[offset + PackedMoves.EVENT];
     }
   }
 
-  /// A vector, empty before an initial state is chosen, and what is wrong there.
+  /// A snapshot: the state vector and the names of its violations. The vector is empty until an
+  /// initial state is chosen.
   @SuppressWarnings("ArrayRecordComponent") // compared by content
   private record Saved(Object stamp, int[] cells, List<String> violated) {
     @Override
@@ -59,10 +61,10 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// One at the start.
+  /// Creates a walker in the initial state.
   ///
-  /// @param questions what must hold of every state or step
-  /// @param census counts what is reached, if there is one
+  /// @param questions the properties that must hold in every state or step
+  /// @param census counts the distinct states and steps reached, or null
   public Walker(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
@@ -89,7 +91,7 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// Drops all that was computed; no walk changes by that.
+  /// Discards all cached data. This does not change the course of any walk.
   void forget() {
     shared.tables = shared.newTables.get();
     if (shared.census != null) {
@@ -306,8 +308,9 @@ public final class Walker<S, N, M, E> implements Subject {
     return true;
   }
 
-  /// Takes steps from the start by their names, and returns their events and states; an
-  /// [IllegalArgumentException] names one that is not enabled.
+  /// Replays a schedule of step names from the start, and returns the resulting path.
+  ///
+  /// @throws IllegalArgumentException if a step is not enabled
   public Path<S, E> path(List<String> schedule) {
     reset();
     var cache = shared.tables.cache;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Expands and judges states; for one thread.
+/// Computes the successors of states and evaluates the questions on them. Not thread-safe.
 final class Worker<S, N, M, E> {
   private final TransitionCache<S, N, M, E> cache;
   private final PairTable roots;
@@ -16,10 +16,10 @@ final class Worker<S, N, M, E> {
   private final StateBatch stateBatch;
   private long allowed;
 
-  /// Takes steps in turn.
+  /// A callback for the steps of a state.
   @FunctionalInterface
   interface StepVisitor {
-    /// Takes one, by the number of its event and the root of what it leads to.
+    /// Visits one step, given its event id and its successor's root pair.
     void step(int event, long root);
   }
 
@@ -32,9 +32,9 @@ final class Worker<S, N, M, E> {
     this.stateBatch = new StateBatch(cache.tree);
   }
 
-  /// Expands and judges the states of a chunk.
+  /// Expands the states of a chunk and evaluates the questions on them.
   ///
-  /// @param untilTrue whether to end with the first state in which the first question is true
+  /// @param untilTrue whether to stop at the first state that satisfies the first question
   void expand(Chunk chunk, SleepSets sleepSets, boolean untilTrue) {
     var add = new Following(chunk);
     successors.clear();
@@ -57,13 +57,14 @@ final class Worker<S, N, M, E> {
     chunk.dropKnown(roots, batch);
   }
 
-  /// The answers to all questions about a state, as bits in their order.
+  /// Returns the results of all questions in a state, as a bit set in question order.
   long answers(long root, boolean initial) {
     expander.load(root);
     return answersAt(initial, (_, _, next, _) -> judgeStep(next));
   }
 
-  /// The answers about the state at hand, with a visitor that judges its steps.
+  /// Returns the results of all questions in the current state. `visitor` must call [#judgeStep]
+  /// for each step.
   private long answersAt(boolean initial, Expander.Visitor visitor) {
     allowed = evaluator.allStepsAllowed();
     boolean owed = expander.forEachStep(visitor);
@@ -77,7 +78,7 @@ final class Worker<S, N, M, E> {
     allowed &= evaluator.allowed(expander.cells(), next);
   }
 
-  /// Judges and counts all steps, and gathers what is to be followed.
+  /// A visitor that checks and counts every step, and collects the successors of those not skipped.
   private final class Following implements Expander.Visitor {
     private final Chunk chunk;
 
@@ -99,9 +100,9 @@ final class Worker<S, N, M, E> {
     }
   }
 
-  // Looking again.
+  // Queries on stored states, for StateGraph.
 
-  /// The root of an initial state.
+  /// Returns the root pair of the initial state with index `start`.
   long initial(int start) {
     return expander.loadInitial(start);
   }
@@ -117,7 +118,7 @@ final class Worker<S, N, M, E> {
         (event, _, next, changed) -> visitor.step(event, expander.root(next, changed)));
   }
 
-  /// The first event that leads from one state to another.
+  /// Returns the first event that leads from one state to another, both given as root pairs.
   E eventBetween(long from, long to) {
     var between = new ArrayList<Integer>();
     forEachStep(
@@ -130,7 +131,7 @@ final class Worker<S, N, M, E> {
     return cache.event(between.getFirst());
   }
 
-  /// The first step from a state that a question does not allow.
+  /// Returns the first step from a state that violates a step question, if there is one.
   Optional<Step<S, E>> firstWrong(int question, long root) {
     var wrong = new FirstWrong(1L << question);
     expander.load(root);

@@ -1,9 +1,12 @@
-/// Explores systems of pure nodes and channels: every state, breadth first, kept exactly.
+/// An explicit-state model checker for systems of pure nodes and FIFO channels. Implement
+/// [NodeSystem], and pass it to an [Explorer] to get a [StateGraph]. The search is breadth first
+/// and stores every state exactly. The package `tern.harness` offers a simpler entry point.
 ///
-/// A step depends on one node's value and one message alone, so it is taken once and remembered.
-/// Node values, messages and channel contents are numbered, a state is a short vector of numbers
-/// ([VectorTree]), and exploring is looking up ([Expander]). Of steps whose order doesn't matter,
-/// one order is looked up ([SleepSets]). Nothing here knows of any protocol.
+/// A step depends only on one node's value and one message, so it is computed once and cached. Node
+/// values, messages and channel contents get integer ids, a state is a short vector of ids
+/// ([VectorTree]), and computing successors is a series of table lookups ([Expander]). For steps
+/// that commute, only one order is looked up ([SleepSets]). The package is independent of any
+/// protocol.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

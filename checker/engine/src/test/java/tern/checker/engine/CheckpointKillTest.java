@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is left of a run that has no time to say goodbye, or no place to write to.
+/// Tests that a checkpoint stays usable when the process is killed or runs out of disk space.
 class CheckpointKillTest {
   private static final int KILLED = 128 + 9;
 
@@ -30,7 +30,8 @@ class CheckpointKillTest {
         file.toString());
   }
 
-  /// Kills a run as soon as its file has so many bytes; returns whether it came to its end before.
+  /// Starts a run and kills it once its checkpoint has `bytes` bytes. Returns whether it finished
+  /// first.
   private static boolean killAt(long bytes, Path file) throws Exception {
     var run = run("", file).inheritIO().start();
     while (run.isAlive() && (!Files.exists(file) || Files.size(file) < bytes)) {

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 
-/// A process that counts, and saves all the while: to be killed.
+/// A process for tests to kill. It explores a system of counters and writes checkpoints
+/// continuously.
 final class CheckpointRun {
   static final Counters SYSTEM = Counters.of(4, 24);
   static final int STATES = 25 * 25 * 25 * 25;
@@ -14,7 +15,7 @@ final class CheckpointRun {
 
   private CheckpointRun() {}
 
-  /// Prints how many states were saved before, how many there are, and transitions.
+  /// Explores, then prints the numbers of resumed states, of all states and of transitions.
   public static void main(String[] args) {
     var graph = explore(Path.of(args[0]), Duration.ZERO);
     System.out.println(graph.resumed() + " " + graph.size() + " " + graph.transitions());

@@ -65,7 +65,7 @@ class CheckpointTest {
     return explore(CheckpointFile.open(file()), 2, Integer.MAX_VALUE, NEVER);
   }
 
-  /// Everything that a graph tells, state by state.
+  /// Returns a graph's counts, verdicts, states, paths and steps as lines, for comparison.
   private static List<String> dump(StateGraph<TwoPhaseCommit.Whole, String> graph) {
     var lines = new ArrayList<String>();
     lines.add(graph.actionCounts() + " " + graph.depth() + " " + graph.verdicts());
@@ -130,7 +130,8 @@ class CheckpointTest {
       Files.write(file(), changed);
       refused += refusedOrRight() ? 1 : 0;
     }
-    // the older slot says nothing any more, and the newer one can be done without
+    // Only damage to a slot is tolerated: the older slot is unused, and it stands in for a damaged
+    // newer one.
     assertEquals(bytes.length - 2 * CheckpointSlot.SIZE, refused);
   }
 

@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Some counters that are counted up one at a time, each to a limit: nodes that know nothing of
-/// each other. A counter at `death` ends everything; at `trap`, its code fails.
+/// A test system of independent nodes, each of which counts up to `limit`. A counter that reaches
+/// `death` is a fatal failure. At `trap`, the system's code throws.
 record Counters(int count, int limit, int death, int trap)
     implements NodeSystem<List<Integer>, Integer, Void, Integer> {
 

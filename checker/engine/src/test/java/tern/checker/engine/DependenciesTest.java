@@ -6,7 +6,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/// The engine is for any system of nodes and channels.
+/// Tests that the engine depends only on the JDK, and not on Ceph's protocol.
 class DependenciesTest {
   @Test
   void theEngineKnowsNothingOfTheProtocolNorOfTheRestOfTheChecker() {

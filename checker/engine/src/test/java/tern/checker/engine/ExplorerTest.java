@@ -185,7 +185,7 @@ class ExplorerTest {
     }
     long each = parts.stream().limit(3).mapToLong(Footprint::bytes).sum() / graph.size();
     assertTrue(each >= 8 + 4 + 4 && each < 32, () -> each + " bytes a state");
-    assertEquals(0, parts.get(3).entries()); // of states that were not expanded
+    assertEquals(0, parts.get(3).entries()); // only unexpanded states have a sleep set
     assertEquals(4 * 21, parts.get(5).entries());
   }
 }

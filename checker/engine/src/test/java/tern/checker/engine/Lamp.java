@@ -3,17 +3,17 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A switch that flips a lamp by mail, and a lamp that may break once: then all that is under way
-/// to it is lost, the switch is told, and what comes later stays where it is.
+/// A test system in which a switch flips a lamp by messages. The lamp may break once. Then the
+/// messages in flight are lost, the switch is notified, and later messages are never received.
 ///
-/// @param flips how often the switch flips
+/// @param flips the number of times that the switch flips
 record Lamp(int flips) implements NodeSystem<String, Lamp.Node, String, String> {
   private static final int SWITCH = 0;
   private static final int LAMP = 1;
 
-  /// The switch, with what is left to flip, or the lamp, with how often it was.
+  /// The state of a node. `count` is the switch's remaining flips, or the lamp's received flips.
   ///
-  /// @param broken whether the lamp is, as far as the node knows
+  /// @param broken whether the node knows that the lamp is broken
   record Node(int count, boolean broken) {}
 
   @Override

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
 
 class PairTableTest {
-  /// More than two pages of them.
+  /// Enough pairs to fill more than two pages of the table.
   private static final int MANY = 150_000;
 
   private static long pair(int i) {
@@ -22,7 +22,7 @@ class PairTableTest {
     return table;
   }
 
-  /// A full batch, or what is left for the last.
+  /// Returns a batch of the pairs from `from` up to `end`, or as many of them as fit.
   private static PairBatch batch(int from, int end) {
     var batch = new PairBatch();
     for (int i = from; i < end && batch.size < PairBatch.MAX; i++) {

@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Breadth first with nothing else to it: what an [Explorer] finds, found in the simplest way.
+/// A naive breadth-first search, which serves as the reference for the [Explorer].
 final class PlainSearch<S, N, M, E> {
   private final NodeSystem<S, N, M, E> system;
   private final int most;
 
-  /// Every state in the order in which it was found, with its parent; the initial one has itself.
+  /// Maps each state, in order of discovery, to its parent. The initial state maps to itself.
   final Map<S, S> parents = new LinkedHashMap<>();
 
   final Map<String, Long> actions = new TreeMap<>();
@@ -27,7 +27,7 @@ final class PlainSearch<S, N, M, E> {
 
   private final ArrayDeque<Vector<N, M>> queue = new ArrayDeque<>();
 
-  /// @param most ends with more states than these
+  /// @param most the search stops once it has found more states than this
   PlainSearch(NodeSystem<S, N, M, E> system, int most) {
     this.system = system;
     this.most = most;

@@ -7,10 +7,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import tern.checker.engine.RandomSystem.Whole;
 
-/// A small system made up from a number: its nodes are sets of bits, which their moves set one at a
-/// time, so that many moves commute and some do not. Some send, pay, tell others, empty links, or
-/// fail; some events have two outcomes, or have them for a while. Bits but for the last are never
-/// taken back, so that it has an end.
+/// A small random system generated from a seed. Each node is a bit set, and moves set one bit at a
+/// time, so that many moves commute and some do not. Some moves send, use budget, notify other
+/// nodes, empty channels or fail. Some events have two outcomes, at least in some states. Only the
+/// last bit is ever cleared, so the system is finite.
 record RandomSystem(long seed, int count, List<Link> links)
     implements NodeSystem<Whole, Integer, Integer, Integer> {
   private static final int MOVES = 4;

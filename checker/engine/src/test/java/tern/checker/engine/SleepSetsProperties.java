@@ -16,7 +16,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.statistics.Statistics;
 import tern.harness.StateMachine;
 
-/// Leaving out steps changes nothing: not the states, nor their order, parents and counts.
+/// Tests that sleep sets change neither the states nor their order, parents and counts.
 class SleepSetsProperties {
   private static final int MAX = 5_000;
 
@@ -46,7 +46,8 @@ class SleepSetsProperties {
     assertEquals(expected.size(), found.size());
   }
 
-  /// How many states have a step that is left out, as long as none has been forgotten.
+  /// Returns the number of states with a non-empty sleep set. Exact only if no set has been
+  /// discarded.
   private static long sleepers(StateGraph<?, ?> graph) {
     long sleepers = 0;
     for (int state = 0; state < graph.size(); state++) {
@@ -71,8 +72,8 @@ class SleepSetsProperties {
     assertFindsTheSame(plain, explore(system, 2));
   }
 
-  /// Systems that few faults show in: a message gets another outcome by a step of its receiver, or
-  /// is one of several that its receiver may take.
+  /// These seeds expose bugs that few random systems do. In them, a step of the receiver changes a
+  /// message's outcome, or the receiver can choose among several messages.
   @Example
   void systemsInWhichAMessageHasSeveralOutcomesHaveTheSameGraphAsWithoutThem() {
     for (int seed : new int[] {165, 170, 228}) {
@@ -87,7 +88,7 @@ class SleepSetsProperties {
     assertFindsTheSame(new PlainSearch<>(system, MAX), explore(system, 1));
   }
 
-  /// Has two steps, and a mistake after the second.
+  /// A state machine with two steps from its initial state. Its code throws after the second one.
   private record Fork() implements StateMachine<Integer, String> {
     @Override
     public Integer initial() {
@@ -126,8 +127,8 @@ class SleepSetsProperties {
   void countersThatKnowNothingOfEachOtherAreFollowedOneWayOnly() {
     var graph = explore(Counters.of(3, 4), 1);
     assertEquals(125, graph.size());
-    // all but 13: where the next step up is of the only counter that is not at its limit, or is
-    // taken before all others
+    // All but 13 states have a sleep set. In those 13, the next increment is of the only counter
+    // below its limit, or is taken before all others.
     assertEquals(112, sleepers(graph));
   }
 }

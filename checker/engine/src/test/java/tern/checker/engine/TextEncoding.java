@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.function.Function;
 
-/// What a system of the tests is made of as bytes: as text.
+/// A checkpoint encoding for test systems, which stores values as UTF-8 text.
 record TextEncoding<N, M, E>(
     Function<N, String> ofNode,
     Function<String, N> toNode,

@@ -2,9 +2,10 @@ package tern.checker.engine;
 
 import java.util.List;
 
-/// Node 0 counts for a while and then sends to node 1, which can receive with two outcomes: both by
-/// one event as long as it has done nothing else, by two events after it has. Each count is another
-/// time that this is met, the later ones when it is known what node 1 can do.
+/// A test system in which node 0 counts for a while and then sends to node 1, whose receive has two
+/// outcomes. They share one event until node 1 has taken another step, and have different events
+/// afterwards. The situation recurs for each count, so later occurrences find node 1's moves
+/// already cached.
 record TwoOutcomes() implements NodeSystem<List<Integer>, Integer, Integer, String> {
   @Override
   public List<Integer> nodes() {

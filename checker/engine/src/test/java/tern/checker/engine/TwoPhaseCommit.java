@@ -7,17 +7,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Two-phase commit as in the paper of Gray and Lamport, "Consensus on Transaction Commit": node 0
-/// is the transaction manager, the others are resource managers. There a message that was sent can
-/// be received for ever, so here it goes back into its link.
+/// Two-phase commit as in Gray and Lamport, "Consensus on Transaction Commit". Node 0 is the
+/// transaction manager, and the others are resource managers. In the paper a sent message can be
+/// received any number of times, so here a receiver puts it back into its channel.
 ///
-/// TLC finds 288 distinct states for three resource managers, depth 11.
+/// TLC finds 288 distinct states for three resource managers, at depth 11.
 record TwoPhaseCommit(int managers)
     implements NodeSystem<
         TwoPhaseCommit.Whole, TwoPhaseCommit.Node, TwoPhaseCommit.Message, String> {
   static final int MANAGER = 0;
 
-  /// What a resource manager, or the transaction manager, has come to.
+  /// The phase of a resource manager or of the transaction manager.
   enum State {
     WORKING,
     PREPARED,
@@ -25,7 +25,7 @@ record TwoPhaseCommit(int managers)
     ABORTED
   }
 
-  /// A node.
+  /// The state of one manager.
   ///
   /// @param prepared the resource managers that the transaction manager knows to be prepared
   record Node(int number, State state, List<Integer> prepared) {
@@ -33,7 +33,7 @@ record TwoPhaseCommit(int managers)
       return new Node(number, next, prepared);
     }
 
-    /// `0 WORKING 1 2`.
+    /// Returns the node as text, such as `0 WORKING 1 2`.
     String toText() {
       return prepared.stream()
           .map(manager -> " " + manager)
@@ -49,17 +49,17 @@ record TwoPhaseCommit(int managers)
     }
   }
 
-  /// What is sent.
+  /// A protocol message.
   enum Message {
     PREPARED,
     COMMIT,
     ABORT
   }
 
-  /// A state.
+  /// The global state.
   record Whole(List<Node> nodes, List<List<Message>> links) {}
 
-  /// No resource manager commits what another aborts. TLA+: `TCConsistent`.
+  /// The invariant that no resource manager commits while another aborts. TLA+: `TCConsistent`.
   static final Question<Whole, Node> CONSISTENT =
       new Question<>(
           "ConsistentInv",
@@ -72,7 +72,7 @@ record TwoPhaseCommit(int managers)
                     return !managers.contains(State.COMMITTED) || !managers.contains(State.ABORTED);
                   })));
 
-  /// All have come to an end.
+  /// The reachability goal that every manager has committed.
   static final Question<Whole, Node> ALL_COMMITTED =
       new Question<>(
           "ReachCommitted",
@@ -90,7 +90,8 @@ record TwoPhaseCommit(int managers)
     return nodes;
   }
 
-  /// From each resource manager to the transaction manager, then back.
+  /// Returns the channels from each resource manager to the transaction manager, then those in the
+  /// opposite direction.
   @Override
   public List<Link> links() {
     var links = new ArrayList<Link>();

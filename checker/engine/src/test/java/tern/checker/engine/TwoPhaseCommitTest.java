@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A system that has nothing to do with the protocol, and published counts.
+/// Tests the explorer against the published state counts of two-phase commit.
 class TwoPhaseCommitTest {
   private static StateGraph<TwoPhaseCommit.Whole, String> explore(int managers) {
     return new Explorer(2)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Plan;
 
-/// The fuzzer against the explorer, on random systems.
+/// Compares the fuzzer with the explorer on random systems.
 class WalkerTest {
   private static final Outline<Integer, Integer, Integer> OUTLINE =
       new Outline<>(String::valueOf, _ -> "", String::valueOf, String::valueOf);

@@ -1,12 +1,11 @@
 package tern.checker.engine;
 
-import tern.harness.StateMachine;
-
 import java.util.ArrayList;
 import java.util.List;
+import tern.harness.StateMachine;
 
-/// The puzzle of Lamport's DieHard: a jug of 3 and one of 5 gallons, and 4 gallons wanted. TLC
-/// finds 97 states, 16 of them distinct, and a shortest solution of 6 steps.
+/// The puzzle of Lamport's DieHard spec: measure 4 gallons with jugs of 3 and 5 gallons. TLC
+/// generates 97 states, 16 of them distinct, and a shortest solution of 6 steps.
 public record Jugs() implements StateMachine<Jugs.Water, Jugs.Act> {
   public static final Question<Water, Water> SOLVED =
       Question.ofState("ReachFour", Question.Kind.REACH, water -> water.big() == 4);

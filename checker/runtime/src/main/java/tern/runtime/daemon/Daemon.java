@@ -16,8 +16,9 @@ import tern.runtime.StopException;
 import tern.runtime.local.Site;
 import tern.runtime.wire.Wire;
 
-/// `Daemon DIRECTORY NAME`: the monitor, a rank or a client. It ends with its standard input, so
-/// that it never outlives who started it; or with one line and exit code 2.
+/// The main class of each process of `tern run`. `Daemon DIRECTORY NAME` runs the monitor, a rank
+/// or a client. It exits when its standard input closes, so it never outlives its parent. On a
+/// fatal error it prints one line and exits with code 2.
 public final class Daemon {
   private Daemon() {}
 
@@ -35,7 +36,7 @@ public final class Daemon {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException _) {
-      // That is an end, too.
+      // A read error also means that the parent is gone.
     }
     System.exit(0);
   }

@@ -22,24 +22,24 @@ import tern.runtime.Request;
 import tern.runtime.Requests;
 import tern.runtime.Transport;
 
-/// An obligation of the host that is broken on purpose, to see which check notices.
+/// A deliberate violation of a host's contract, injected to test that the checks detect it.
 public enum Fault {
-  /// A write is acknowledged when it arrives.
+  /// A write is acknowledged on arrival, before it is durable.
   EARLY_ACK,
-  /// Requests go on in a frozen directory, without a pin.
+  /// Requests are served in a frozen directory, without an auth pin.
   THAWED,
-  /// A tree travels without its contents.
+  /// An export is sent without the contents of its directories.
   EMPTY_EXPORT,
-  /// The contents that came are not in the record of their `EImportStart`.
+  /// The imported contents are omitted from the `EImportStart` journal record.
   EMPTY_IMPORT,
-  /// The journal is trimmed without the contents.
+  /// Checkpoints omit the contents of directories.
   EMPTY_CHECKPOINT,
-  /// The journal reports records before it has written them.
+  /// The journal reports records as durable before it has written them.
   UNSYNCED,
   /// The transport loses the last message of a migration.
   LOSSY;
 
-  /// The host with this fault.
+  /// Returns `host` with this fault injected. `rank` supplies the rank's current state.
   public Host breaking(Host host, Supplier<Mds> rank) {
     return switch (this) {
       case EARLY_ACK, THAWED -> host.with(new FaultyRequests(this, host, rank));
@@ -137,7 +137,8 @@ public enum Fault {
     }
   }
 
-  /// Keeps the last updates in memory, like a disk with a cache.
+  /// A journal that reports the latest updates as durable while they are only in memory, like a
+  /// disk with a volatile cache.
   private static final class UnsyncedJournal implements Journal {
     private static final int CACHED = 16;
 

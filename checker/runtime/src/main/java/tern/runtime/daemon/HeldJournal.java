@@ -7,7 +7,8 @@ import tern.runtime.Journal;
 import tern.runtime.JournalRecord;
 import tern.runtime.JournalRecord.Checkpoint;
 
-/// A journal that holds the kernel's entries back, as a slow disk would, until a trace needs them.
+/// A journal that delays the kernel's entries, like a slow disk, until the trace being replayed
+/// releases them.
 final class HeldJournal implements Journal {
   private final Journal journal;
   private final Queue<JournalRecord> held = new ArrayDeque<>();

@@ -11,24 +11,25 @@ import tern.kernel.session.Call;
 import tern.runtime.Bulletin;
 import tern.runtime.wire.Wire;
 
-/// What a process writes down before anybody hears of it. A digest is [Wire#digest].
+/// An entry in a process's step log, written before any other process can observe the step. Digests
+/// are computed by [Wire#digest].
 public sealed interface Note {
-  /// A step of a rank, with the epoch of its map and the digest of its value afterwards.
+  /// A step of a rank, with the epoch of its map and the digest of its state afterwards.
   record OfRank(Event.AtRank event, int epoch, Option<Integer> digest) implements Note {}
 
-  /// A step of a client.
+  /// A step of a client, with the message that it consumed and the digest of its state afterwards.
   record OfClient(Event.AtClient event, Option<Call> heard, int digest) implements Note {}
 
-  /// What the monitor has published.
+  /// A bulletin that the monitor has published.
   record OfMonitor(Bulletin bulletin) implements Note {}
 
-  /// A successor has the rank's journal; the digest is that of [#kept].
+  /// Records that a new process has recovered a rank's journal. The digest is computed by [#kept].
   record Opened(Rank rank, int treeVersion, int digest) implements Note {}
 
-  /// A rank's value between two steps.
+  /// The digest of a rank's state between two steps, written on request.
   record Audited(Rank rank, int treeVersion, int digest) implements Note {}
 
-  /// The digest of what a rank's journal comes to.
+  /// Returns the digest of the durable state that a rank's journal represents.
   static int kept(Mds m) {
     record Kept(Vector<Entry> entries) {}
     return Wire.digest(new Kept(Segments.head(m)));

@@ -12,10 +12,10 @@ import java.util.List;
 import tern.runtime.StopException;
 import tern.runtime.wire.Frames;
 
-/// The notes of one process, each with the time of the machine's monotonic clock, which its
-/// processes share. They are not synced: they survive a kill, not a loss of power.
+/// The step log of one process. Each [Note] has a timestamp from the machine's monotonic clock,
+/// which all processes share. The log is not synced, so it survives a kill but not a power loss.
 public final class NoteLog implements AutoCloseable {
-  /// A note and its `System.nanoTime`.
+  /// A log entry with its `System.nanoTime` timestamp.
   public record Line(long nanos, Note note) {}
 
   private final Path path;
@@ -50,7 +50,7 @@ public final class NoteLog implements AutoCloseable {
     file.close();
   }
 
-  /// The notes of all processes of a run, in the order in which they were made.
+  /// Returns the log entries of all processes of a run, sorted by timestamp.
   public static List<Line> merged(Path home) throws IOException {
     var all = new ArrayList<Line>();
     try (var files = Files.newDirectoryStream(directory(home))) {

@@ -6,25 +6,26 @@ import tern.kernel.Event;
 import tern.runtime.Operation;
 import tern.runtime.wire.Wire;
 
-/// What `tern run` tells a process. It answers with its [Status], or refuses what it cannot do yet.
+/// A control command from `tern run` to a process. The process answers with its [Status], or
+/// refuses a command that it cannot execute yet.
 public sealed interface Order {
-  /// As a request: a read in no directory.
+  /// Encodes this command as a request: a read of the directory [Dir#NONE].
   default Operation operation() {
     return new Operation.Read(Dir.NONE, Wire.write(Order.class, this));
   }
 
-  /// Only the status, with the access to these directories.
+  /// Asks only for the status, including the rank's access to these directories.
   record Look(TreeSet<Dir> dirs) implements Order {}
 
-  /// Note a digest of the rank's value.
+  /// Asks a rank to log a digest of its state.
   record Audit() implements Order {}
 
-  /// Write some files back.
+  /// Asks a rank to write a batch of dirty files to the shared directory.
   record WriteBack() implements Order {}
 
-  /// Take a step; one that sees a map sees that of this epoch.
+  /// Asks the process to take a step. If the event processes an MDS map, `epoch` selects the map.
   record Take(Event event, int epoch) implements Order {}
 
-  /// Let so many of the journal entries that are held back become durable.
+  /// Asks a rank to let the next `entries` delayed journal entries become durable.
   record Save(int entries) implements Order {}
 }

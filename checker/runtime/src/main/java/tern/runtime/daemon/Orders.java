@@ -12,7 +12,8 @@ import tern.runtime.Request;
 import tern.runtime.Requests;
 import tern.runtime.wire.Wire;
 
-/// Requests without the [Order]s among them, which wait here.
+/// A filter that queues the control commands ([Order]s) among incoming requests, and passes the
+/// other requests on.
 final class Orders implements Requests {
   private final Requests requests;
   private final Queue<Request> orders = new ArrayDeque<>();
@@ -38,7 +39,8 @@ final class Orders implements Requests {
     requests.answer(request, answer);
   }
 
-  /// Carries them out: `act` tells why one cannot be.
+  /// Executes and answers all queued commands. `act` executes one, and returns the reason if it
+  /// cannot.
   void obey(Function<Order, Option<String>> act, Function<Order, Status> status) {
     while (!orders.isEmpty()) {
       var request = orders.remove();

@@ -16,9 +16,10 @@ import tern.runtime.local.FileStorage;
 import tern.runtime.local.Site;
 import tern.runtime.wire.Wire;
 
-/// A rank that serves files.
+/// The process of one rank in `tern run`: a file server that logs its steps and executes control
+/// commands.
 final class RankDaemon {
-  /// Files written back on one order: few enough for the next beacon to be in time.
+  /// The number of files written back per command, small enough not to delay the next beacon.
   private static final int BATCH = 32;
 
   private final Setup setup;

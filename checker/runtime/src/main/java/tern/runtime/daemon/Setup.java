@@ -25,13 +25,14 @@ import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
 import tern.runtime.wire.WireException;
 
-/// What all processes of a run are told, in a file of its directory.
+/// The configuration of a run, which every process reads from a file in the run's directory.
 ///
-/// @param led whether they take only the steps that they are ordered to
-/// @param slowDisk milliseconds that each sync takes longer
-/// @param port the monitor's, which those of ranks and clients follow; 0 for any
-/// @param fault what the hosts of ranks do wrong
-/// @param unmounts whether clients may unmount, for which they count messages
+/// @param led whether processes take only the steps that they are ordered to take
+/// @param slowDisk the delay added to each sync, in milliseconds
+/// @param port the monitor's port, with ranks and clients on the following ports; 0 for any free
+///   ports
+/// @param fault the contract violation to inject into each rank's host, if any
+/// @param unmounts whether clients may unmount, which makes them count messages
 public record Setup(
     Shape shape,
     TreeSet<KillPoint> kills,
@@ -41,7 +42,7 @@ public record Setup(
     int port,
     Option<Fault> fault,
     boolean unmounts) {
-  /// That of a run in which no client unmounts.
+  /// Creates the configuration of a run in which no client unmounts.
   public Setup(
       Shape shape,
       TreeSet<KillPoint> kills,
@@ -53,10 +54,11 @@ public record Setup(
     this(shape, kills, repairs, led, slowDisk, port, fault, false);
   }
 
-  /// Up to so many dirfrags, a rank's value is compared and checked after every step.
+  /// The largest number of dirfrags for which a rank's state is compared and checked after every
+  /// step.
   public static final int SMALL = 100;
 
-  /// The model, without bounds.
+  /// Returns the run's model, with unlimited budgets.
   public Model model() {
     return Model.of(
         shape,
@@ -67,24 +69,24 @@ public record Setup(
         repairs);
   }
 
-  /// Whether the tree begins with at most [#SMALL] dirfrags.
+  /// Whether the initial tree has at most [#SMALL] dirfrags.
   public boolean isSmall() {
     return shape.parent().size() <= SMALL;
   }
 
-  /// The monitor, the ranks and the clients.
+  /// Returns the names of the monitor, the ranks and the clients, in this order.
   public Vector<String> names() {
     return Vector.of(Names.MONITOR)
         .appendAll(shape.allRanks().toVector().map(Names::of))
         .appendAll(shape.clients().keysIterator().map(Client::name));
   }
 
-  /// Where the ranks keep the users' files.
+  /// Returns the shared directory in which the ranks store users' files.
   public static Path files(Path home) {
     return home.resolve("files");
   }
 
-  /// Prepares the directory of a run.
+  /// Creates the directories of a run under `home`, and writes this configuration there.
   public void write(Path home) throws IOException {
     FileStorage.create(files(home), Tree.of(shape.parent()));
     Files.createDirectories(NoteLog.directory(home));

@@ -8,14 +8,16 @@ import tern.runtime.Access;
 import tern.runtime.Answer;
 import tern.runtime.wire.Wire;
 
-/// How a process stands.
+/// The status that a process reports to `tern run`.
 ///
-/// @param seen the number of its last bulletin
-/// @param states the monitor's map, or a rank's own state if its instance has begun
-/// @param access what a rank does in the directories that were asked for
-/// @param idle whether it has nothing in progress; if it is led, no write
-/// @param dirtyFiles how many files a rank has not written back
-/// @param digest of its value, if it is led
+/// @param seen the number of the latest bulletin that the process has
+/// @param states for the monitor, the state of every rank; for a rank, its own state once its
+///   incarnation has started
+/// @param access a rank's access to each directory that the command asked about
+/// @param idle whether the process has no work in progress; with manual stepping, no journal write
+///   in progress
+/// @param dirtyFiles the number of files that a rank has not written back
+/// @param digest the digest of the process's state; a rank computes it only with manual stepping
 public record Status(
     int seen,
     TreeMap<Rank, State> states,

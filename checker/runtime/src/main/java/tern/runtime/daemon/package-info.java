@@ -1,5 +1,5 @@
-/// The processes of `tern run`: a file server, a monitor and a client that note every step and take
-/// orders.
+/// The processes of `tern run`: a file server, a monitor and a client. Each logs every step and
+/// accepts control commands.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

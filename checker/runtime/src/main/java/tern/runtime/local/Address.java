@@ -13,8 +13,8 @@ import tern.runtime.StopException;
 import tern.runtime.wire.Frames;
 import tern.runtime.wire.WireException;
 
-/// Where a process listens, in a file that only its user can read. The random key tells it from any
-/// other process that has had the port.
+/// A process's listening address, published in a file that only the owning user can read. The
+/// random key distinguishes the process from any other that has used the same port.
 record Address(String host, int port, long key) {
   static boolean isName(String name) {
     return name.matches("[\\w-]{1,64}");

@@ -16,9 +16,10 @@ import tern.runtime.Names;
 import tern.runtime.Operation;
 import tern.runtime.StopException;
 
-/// A user of a cluster, on one thread.
+/// A connection through which a user or administrator sends requests to a local cluster. Not
+/// thread-safe.
 public final class Caller implements AutoCloseable {
-  /// The answer when no process has the name: nothing was sent.
+  /// The answer when no process is listening under the given name. The request was not sent.
   public static final Answer NOBODY = new Answer.Refused("nobody listens");
 
   private record Open(String to, Consumer<Answer> then) {}
@@ -36,7 +37,8 @@ public final class Caller implements AutoCloseable {
     sockets.listen();
   }
 
-  /// Asks a process, by [Names]. A later [#poll] delivers the answer.
+  /// Sends a request to the process named `to` (see [Names]). A later [#poll] passes the answer to
+  /// `then`.
   public void ask(String to, Operation operation, Consumer<Answer> then) {
     if (sockets.send(to, 0, new Packet.Asked(++lastId, operation))) {
       open.put(lastId, new Open(to, then));
@@ -45,7 +47,8 @@ public final class Caller implements AutoCloseable {
     }
   }
 
-  /// Waits at most so long, and delivers the answers that have come.
+  /// Waits up to `millis` milliseconds for answers, and runs the callbacks of those that have
+  /// arrived.
   public void poll(long millis) {
     var lost =
         sockets.poll(
@@ -75,8 +78,9 @@ public final class Caller implements AutoCloseable {
     }
   }
 
-  /// Asks and waits: for a process to listen, and through hints to the owner. When the time is over
-  /// the answer is [Answer.Unknown].
+  /// Sends a request to the process named `first`, and waits for the answer. Retries while no
+  /// process is listening, and follows redirects to the authoritative rank. Returns
+  /// [Answer.Unknown] if `patience` runs out.
   public Answer call(String first, Operation operation, Duration patience) {
     long start = System.nanoTime();
     var answers = new ArrayDeque<Answer>();

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/// Makes a file durable.
+/// The operation that syncs a file to disk. Replace it to simulate a slow or failing disk.
 @FunctionalInterface
 public interface Disk {
-  /// The machine's own.
+  /// The machine's real sync.
   Disk PLAIN = file -> file.force(false);
 
-  /// Returns when all that was written would survive a loss of power.
+  /// Blocks until everything written to `file` would survive a power loss.
   void sync(FileChannel file) throws IOException;
 
-  /// One that takes so much longer.
+  /// Returns a disk that waits for `delay` before each real sync.
   static Disk slow(Duration delay) {
     return file -> {
       LockSupport.parkNanos(delay.toNanos());
@@ -23,7 +23,7 @@ public interface Disk {
     };
   }
 
-  /// Makes the names in a directory durable.
+  /// Syncs a directory, so that files created, renamed or deleted in it survive a power loss.
   static void syncNames(Path directory) throws IOException {
     try (var channel = FileChannel.open(directory)) {
       channel.force(true);

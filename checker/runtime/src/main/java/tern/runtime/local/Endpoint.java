@@ -16,7 +16,8 @@ import tern.runtime.Requests;
 import tern.runtime.Transport;
 import tern.runtime.wire.WireException;
 
-/// The transport, the link to the monitor, the requests and the clock of one process, over TCP.
+/// The TCP endpoint of one process. It provides the process's transport, monitor link, request
+/// source and clock. Input is read only during [#await]. Not thread-safe.
 public final class Endpoint implements Clock, AutoCloseable {
   final Sockets sockets;
   final Queue<Report> reports = new ArrayDeque<>();
@@ -62,7 +63,7 @@ public final class Endpoint implements Clock, AutoCloseable {
     }
   }
 
-  /// To ranks and clients.
+  /// Returns the transport to ranks and clients.
   public Transport transport() {
     return new Transport() {
       @Override
@@ -77,7 +78,7 @@ public final class Endpoint implements Clock, AutoCloseable {
     };
   }
 
-  /// To the monitor.
+  /// Returns the link to the monitor.
   public MonitorLink monitor() {
     return new MonitorLink() {
       @Override
@@ -92,7 +93,7 @@ public final class Endpoint implements Clock, AutoCloseable {
     };
   }
 
-  /// From [Caller]s.
+  /// Returns the source of the requests that [Caller]s send.
   public Requests requests() {
     return new Requests() {
       @Override

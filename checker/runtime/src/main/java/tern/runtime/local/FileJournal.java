@@ -14,7 +14,8 @@ import tern.runtime.JournalRecord;
 import tern.runtime.JournalRecord.Checkpoint;
 import tern.runtime.StopException;
 
-/// A journal in one locked file. A thread writes all that waits, with one sync.
+/// A [Journal] in one locked file. A background thread writes all queued records with a single
+/// sync.
 public final class FileJournal implements Journal, AutoCloseable {
   private final RecordFile<JournalRecord> file;
   private final Runnable wake;
@@ -24,9 +25,11 @@ public final class FileJournal implements Journal, AutoCloseable {
   private final Thread writer;
   private volatile @Nullable RuntimeException failure;
 
-  /// Opens it, or throws a [StopException].
+  /// Locks the journal and starts its writer thread.
   ///
-  /// @param wake is called, on another thread, when [#saved] has news
+  /// @param wake is called from the writer thread when records have become durable or a write has
+  ///   failed
+  /// @throws StopException if the file cannot be opened or another process holds it
   public FileJournal(Path path, Disk disk, Runnable wake) {
     this.wake = wake;
     file = new RecordFile<>(path, JournalRecord.class, disk);
@@ -70,7 +73,7 @@ public final class FileJournal implements Journal, AutoCloseable {
         wake.run();
       }
     } catch (InterruptedException _) {
-      // It is being closed.
+      // The journal is being closed.
     } catch (RuntimeException e) {
       failure = e;
     } finally {
@@ -79,7 +82,8 @@ public final class FileJournal implements Journal, AutoCloseable {
     }
   }
 
-  /// What is not durable yet may be lost, as in a crash.
+  /// Stops the writer and releases the file. Records that are not yet durable may be lost, as in a
+  /// crash.
   @Override
   public void close() {
     writer.interrupt();

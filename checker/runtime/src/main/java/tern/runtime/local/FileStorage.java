@@ -27,11 +27,11 @@ import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
 import tern.runtime.wire.WireException;
 
-/// Small files, in a directory that all ranks share. A write stays in memory and in the journal
-/// until it is written back and synced; only such files travel with an export. An update is made by
-/// [#write]; a query is the name of a file.
+/// A [Storage] of small files, in a directory that all ranks share. A written file stays in memory
+/// and in the journal until it is written back and synced. An export carries only such dirty files.
+/// Create updates with [#write]; a query is a file name.
 public final class FileStorage implements Storage {
-  /// So many files are written back at a tick, on the server's thread.
+  /// The number of files written back per tick, on the server's thread.
   private static final int PER_TICK = 4;
 
   private static final int LONGEST_NAME = 255;
@@ -43,12 +43,12 @@ public final class FileStorage implements Storage {
   private final Path root;
   private final Map<Dir, Map<String, Bytes>> dirty = new LinkedHashMap<>();
 
-  /// The files below a directory that [#create] has prepared.
+  /// Creates a storage over the shared directory `root`, which [#create] must have prepared.
   public FileStorage(Path root) {
     this.root = root;
   }
 
-  /// Makes the directories of a new cluster.
+  /// Creates the directories of a new cluster's tree under `root`.
   public static void create(Path root, Tree tree) throws IOException {
     for (var d : tree.parent().keysIterator()) {
       Files.createDirectories(path(root, d));
@@ -58,7 +58,7 @@ public final class FileStorage implements Storage {
     }
   }
 
-  /// Where a directory's files are.
+  /// Returns the file-system path under `root` that holds the files of directory `d`.
   public static Path path(Path root, Dir d) {
     var path = Path.of(root.toString(), d.path()).toAbsolutePath().normalize();
     if (!path.startsWith(root.toAbsolutePath().normalize())) {
@@ -67,7 +67,7 @@ public final class FileStorage implements Storage {
     return path;
   }
 
-  /// The update that gives a file this content.
+  /// Returns the update that sets the content of the named file, for an `Operation.Write`.
   public static Bytes write(String name, Bytes content) {
     return Wire.write(Put.class, new Put(name, content));
   }
@@ -191,8 +191,8 @@ public final class FileStorage implements Storage {
     writeBack(writable, PER_TICK);
   }
 
-  /// Writes back up to so many files of the directory whose turn it is. A file that a crash tears
-  /// is still in the journal.
+  /// Writes back up to `most` dirty files of one writable directory, taking the directories in
+  /// rotation. A file that a crash leaves half written is restored from the journal.
   public void writeBack(Predicate<Dir> writable, int most) {
     dirty.keySet().stream()
         .filter(writable)
@@ -226,7 +226,7 @@ public final class FileStorage implements Storage {
     }
   }
 
-  /// How many files are not written back.
+  /// Returns the number of files that have not been written back yet.
   public int dirtyFiles() {
     return dirty.values().stream().mapToInt(Map::size).sum();
   }

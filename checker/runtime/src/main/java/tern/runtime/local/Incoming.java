@@ -9,7 +9,8 @@ import tern.runtime.wire.Frames;
 import tern.runtime.wire.Wire;
 import tern.runtime.wire.WireException;
 
-/// A connection from another process: `TERN`, the version, a hello, and packets.
+/// An inbound connection from another process. The stream consists of the magic `TERN`, the format
+/// version, a [Packet.Hello], and then further packets.
 final class Incoming {
   private static final int LONGEST_HELLO = 256;
 
@@ -28,9 +29,11 @@ final class Incoming {
     return peer == null ? "port " + channel.socket().getPort() : peer;
   }
 
-  /// Delivers the packets that are whole; false at the end.
+  /// Reads the available bytes and delivers each complete packet. Returns false at the end of the
+  /// stream.
   ///
-  /// @throws WireException if the connection is to be refused
+  /// @throws WireException if the data is invalid, in which case the caller must close the
+  ///   connection
   boolean read(BiConsumer<String, Packet> receiver) {
     int count;
     try {

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tern.runtime.StopException;
 
-/// The exclusive right to a file, which ends with the process: the fence against a predecessor.
+/// An exclusive lock on a file, which the operating system releases when the process dies. It
+/// fences off the previous process of a rank.
 final class LockFile implements AutoCloseable {
-  /// To close a second channel to a locked file would release the lock of this process.
+  /// The locks held in this JVM. They are checked first, because closing a second channel to a
+  /// locked file would release this process's lock.
   private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
   private final Path path;
@@ -40,7 +42,7 @@ final class LockFile implements AutoCloseable {
     return new StopException(file + " is in use by another instance");
   }
 
-  /// Whether the file has ever been there.
+  /// Whether the protected file has ever been written, according to a mark in the lock file.
   boolean wasUsed() throws IOException {
     return lock.size() > 0;
   }

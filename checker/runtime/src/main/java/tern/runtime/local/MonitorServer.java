@@ -13,7 +13,7 @@ import tern.runtime.Request;
 import tern.runtime.Requests;
 import tern.runtime.StopException;
 
-/// The loop of a [MonitorNode], with its bulletins in a locked file.
+/// The event loop of a [MonitorNode], which stores the monitor's bulletins in a locked file.
 public final class MonitorServer implements AutoCloseable {
   private final RecordFile<Bulletin> file;
   private final Endpoint endpoint;
@@ -46,17 +46,18 @@ public final class MonitorServer implements AutoCloseable {
     file.replace(saved.asJava());
   }
 
-  /// The node, for use between two turns.
+  /// Returns the monitor. Use it only on the loop's thread, between calls of [#turn].
   public MonitorNode node() {
     return node;
   }
 
-  /// What administrators ask; after each turn it is for [MonitorNode#request].
+  /// Returns the source of administrators' requests. A caller that uses [#turn] instead of [#run]
+  /// must pass them to [MonitorNode#request].
   public Requests requests() {
     return endpoint.requests();
   }
 
-  /// Serves until the thread is interrupted.
+  /// Runs the monitor until the thread is interrupted.
   public void run() {
     var requests = requests();
     while (!Thread.currentThread().isInterrupted()) {
@@ -67,7 +68,7 @@ public final class MonitorServer implements AutoCloseable {
     }
   }
 
-  /// Waits for reports or the next tick, and handles them.
+  /// Runs one iteration of the loop: waits for reports or the next tick, and handles them.
   public void turn() {
     endpoint.await(nextTick - endpoint.millis());
     while (!endpoint.reports.isEmpty()) {

@@ -12,7 +12,8 @@ import java.util.Queue;
 import tern.runtime.wire.Frames;
 import tern.runtime.wire.Wire;
 
-/// A connection to one process. Once broken it stays so: a second one would leave a gap.
+/// An outbound connection to one process. It is never reopened after a failure, because lost
+/// messages would leave a gap in the stream.
 final class Outgoing {
   private static final int CONNECT_MILLIS = 2000;
 
@@ -67,7 +68,7 @@ final class Outgoing {
         }
         unsent.remove();
       }
-      // The other side never writes: something to read is the end.
+      // The peer never writes, so a readable socket means that the connection has closed.
       channel.register(
           selector, SelectionKey.OP_READ | (unsent.isEmpty() ? 0 : SelectionKey.OP_WRITE), this);
     } catch (IOException _) {

@@ -6,9 +6,10 @@ import tern.runtime.Operation;
 import tern.runtime.Parcel;
 import tern.runtime.Report;
 
-/// What travels on a connection.
+/// A unit of data on a TCP connection between two processes.
 sealed interface Packet {
-  /// The first on each: who calls, and the key of the process that it means.
+  /// The first packet on a connection: the sender's name, and the key of the process that it
+  /// intends to reach.
   record Hello(String name, long key) implements Packet {}
 
   record Posted(Parcel parcel) implements Packet {}

@@ -17,10 +17,10 @@ import tern.runtime.wire.Frames;
 import tern.runtime.wire.Wire;
 import tern.runtime.wire.WireException;
 
-/// A file of [Frames] behind a header: `TERN`, the version, and the synced length with its
-/// complement. Up to that length everything must be whole. After it, a record that is not whole was
-/// never acknowledged, and is dropped. The length is updated after each sync and becomes durable
-/// with the next.
+/// A journal file: a header, followed by records in [Frames]. The header holds the magic `TERN`,
+/// the format version, and the synced length with its complement. Every record within that length
+/// must be intact. A damaged record beyond it was never acknowledged, and is dropped. The length is
+/// updated after each sync, and becomes durable with the next one.
 final class RecordFile<T> implements AutoCloseable {
   static final int MAGIC = 0x5445524E;
   private static final int HEADER = 24;
@@ -96,7 +96,8 @@ final class RecordFile<T> implements AutoCloseable {
     return synced;
   }
 
-  /// Puts a new file in its place, in one step. A process does so before it appends.
+  /// Atomically replaces the file with a new one that holds `records`. A process must call this
+  /// before its first [#append].
   void replace(List<T> records) {
     var fresh = path.resolveSibling(path.getFileName() + ".new");
     try {

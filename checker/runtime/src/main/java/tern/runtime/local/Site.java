@@ -13,16 +13,17 @@ import tern.runtime.Names;
 import tern.runtime.StopException;
 import tern.runtime.Storage;
 
-/// A cluster on this machine. What it opens throws a [StopException] if it cannot be had.
+/// The configuration of a cluster on this machine, and a factory for the resources of its
+/// processes. The factory methods throw a [StopException] if a file or port is unavailable.
 ///
-/// @param model the ranks, clients, first tree and repairs; the same in every process
-/// @param home where journals and addresses are
-/// @param listen where a process listens; port 0 is any that is free
-/// @param disk how journals are synced
-/// @param warnings takes a line for each message that is refused
+/// @param model the ranks, clients, initial tree and repairs; must be the same in every process
+/// @param home the directory for journals and address files
+/// @param listen the address that this process listens on; port 0 selects a free port
+/// @param disk the operation that syncs journals
+/// @param warnings receives one line for each incoming message that is refused
 public record Site(
     Model model, Path home, InetSocketAddress listen, Disk disk, Consumer<String> warnings) {
-  /// On loopback, with warnings on the standard error.
+  /// Creates a site that listens on a free loopback port and prints warnings to standard error.
   public Site(Model model, Path home) {
     this(
         model,
@@ -32,9 +33,9 @@ public record Site(
         System.err::println);
   }
 
-  /// The journal and the sockets of a rank.
+  /// The open resources of one rank's process: its journal and its network endpoint.
   public record Seat(FileJournal journal, Endpoint endpoint) implements AutoCloseable {
-    /// With a storage, all that a `Server` needs.
+    /// Returns a host for a `Server`, made of these resources and `storage`.
     public Host host(Storage storage) {
       return new Host(
           endpoint.transport(),
@@ -52,7 +53,8 @@ public record Site(
     }
   }
 
-  /// Takes a rank's journal, and only then its address.
+  /// Opens a rank's resources. Locks the journal before it publishes the address, so that a second
+  /// process cannot take over the address of a live rank.
   public Seat rank(Rank rank) {
     var endpoint = new Endpoint(this, Names.of(rank));
     FileJournal journal = null;
@@ -69,21 +71,22 @@ public record Site(
     }
   }
 
-  /// The sockets of a `ClientNode`.
+  /// Opens the network endpoint for a `ClientNode`.
   public Endpoint client(Client client) {
     var endpoint = new Endpoint(this, client.name());
     endpoint.sockets.listen();
     return endpoint;
   }
 
-  /// The monitor.
+  /// Opens the monitor's journal and network endpoint.
   ///
-  /// @param observer sees each bulletin before anybody else, and the last again after a restart
+  /// @param observer is called with each bulletin before it is sent, and with the last saved one
+  ///   after a restart
   public MonitorServer monitor(Consumer<Bulletin> observer) {
     return new MonitorServer(this, observer);
   }
 
-  /// A new user.
+  /// Opens a new connection for sending requests to the cluster.
   public Caller caller() {
     return new Caller(this);
   }

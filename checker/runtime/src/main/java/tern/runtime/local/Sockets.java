@@ -18,7 +18,8 @@ import tern.runtime.StopException;
 import tern.runtime.wire.Frames;
 import tern.runtime.wire.WireException;
 
-/// The connections of one process, one for each peer and direction, served without a thread.
+/// The TCP connections of one process, one for each peer and direction. They are non-blocking and
+/// served by [#poll], without a thread of their own.
 final class Sockets implements AutoCloseable {
   private final Site site;
   private final String name;
@@ -38,7 +39,8 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  /// Listens, and takes the name over from any process before it.
+  /// Starts listening, and publishes the address under this process's name, replacing any earlier
+  /// one.
   void listen() {
     var at = site.listen();
     try {
@@ -54,9 +56,10 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  /// Sends to the process that has a name now; false if there is none.
+  /// Sends a packet to the process that currently has the name `to`. Returns false if there is
+  /// none.
   ///
-  /// @param instance when it changes, the address is looked up again
+  /// @param instance the receiver's incarnation; when it changes, the address is looked up again
   boolean send(String to, int instance, Packet packet) {
     var link = links.get(to);
     try {
@@ -88,10 +91,10 @@ final class Sockets implements AutoCloseable {
     return link;
   }
 
-  /// Waits at most so long, and delivers what has arrived. The receiver refuses a packet, and its
-  /// connection, with a [WireException].
+  /// Waits up to `millis` milliseconds, and delivers the packets that have arrived. `receiver` can
+  /// refuse a packet by throwing a [WireException], which closes that connection.
   ///
-  /// @return the peers to which a connection has broken
+  /// @return the names of the peers whose outbound connection has broken
   List<String> poll(long millis, BiConsumer<String, Packet> receiver) {
     try {
       if (millis > 0) {
@@ -140,7 +143,7 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  /// Ends the wait of [#poll], from any thread.
+  /// Makes a blocked [#poll] return. May be called from any thread.
   void wake() {
     selector.wakeup();
   }
@@ -149,7 +152,7 @@ final class Sockets implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException _) {
-      // Nothing more is expected of it.
+      // The channel is being discarded, so the error does not matter.
     }
   }
 

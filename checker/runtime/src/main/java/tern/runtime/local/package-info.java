@@ -1,5 +1,5 @@
-/// A host for one machine: journals and addresses in one directory, and TCP on loopback.
-/// [tern.runtime.local.Site] opens its parts.
+/// A ready-made host for a cluster on one machine, with journals and address files in one
+/// directory, and TCP on loopback. Start with [tern.runtime.local.Site].
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

@@ -3,7 +3,8 @@ package tern.runtime.wire;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 
-/// A record: its components, each behind its field number.
+/// The codec of a Java record. Each component is written as its field number, its length and its
+/// value.
 final class BinaryRecordCodec implements Codec {
   private final Constructor<?> constructor;
   private final Method[] accessors;

@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Bytes that do not change: what a host stores, which the runtime carries without reading it.
+/// An immutable byte string. It holds application data, which the runtime carries without
+/// interpreting it.
 public final class Bytes {
-  /// None.
+  /// The empty byte string.
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
   final byte[] array;
@@ -16,27 +17,27 @@ public final class Bytes {
     this.array = array;
   }
 
-  /// A copy of an array.
+  /// Returns a byte string with a copy of `array`.
   public static Bytes of(byte[] array) {
     return new Bytes(array.clone());
   }
 
-  /// A text in UTF-8.
+  /// Returns the UTF-8 encoding of `text`.
   public static Bytes of(String text) {
     return new Bytes(text.getBytes(UTF_8));
   }
 
-  /// How many there are.
+  /// Returns the number of bytes.
   public int size() {
     return array.length;
   }
 
-  /// A copy.
+  /// Returns the bytes in a new array.
   public byte[] toArray() {
     return array.clone();
   }
 
-  /// Read as UTF-8.
+  /// Returns the bytes decoded as UTF-8.
   @Override
   public String toString() {
     return new String(array, UTF_8);

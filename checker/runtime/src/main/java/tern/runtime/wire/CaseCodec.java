@@ -3,8 +3,8 @@ package tern.runtime.wire;
 import java.util.HashMap;
 import java.util.Map;
 
-/// A sealed type or an enum. The number of a case comes from its name, since new cases are not
-/// always declared last.
+/// The codec of a sealed type or an enum. Each case's tag is derived from its name rather than its
+/// position, because new cases are not always declared last.
 final class CaseCodec implements Codec {
   private static final int FOUR_BYTES = (1 << 28) - 1;
 

@@ -1,9 +1,9 @@
 package tern.runtime.wire;
 
-/// How the values of one type are written and read.
+/// Encodes and decodes the values of one type in the wire format.
 interface Codec {
   void write(Object value, Sink out);
 
-  /// Reads a value that takes all of the source.
+  /// Decodes one value, which occupies all the remaining bytes of `in`.
   Object read(Source in);
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// The codec of a type, derived when it is first needed.
+/// Derives the codec of a type by reflection on first use, and caches it.
 final class Codecs {
   private static final Map<Type, Codec> KNOWN =
       new ConcurrentHashMap<>(
@@ -136,7 +136,7 @@ final class Codecs {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // to compare would cost as much as to write
+  @SuppressWarnings("ReferenceEquality") // equals would cost as much as encoding
   private static boolean isSame(Object one, @Nullable Object other) {
     return one == other;
   }
@@ -168,7 +168,8 @@ final class Codecs {
       while (in.hasMore()) {
         var key = keys.read(in.part());
         var part = in.part();
-        // Most dirfrags of a tree have the same holders as the one before.
+        // Reuse the previous value if the bytes match: most dirfrags of a subtree have the same
+        // replica holders.
         value = value != null && part.hasSameBytes(before) ? value : values.read(part);
         before = part;
         all = all.put(key, value);

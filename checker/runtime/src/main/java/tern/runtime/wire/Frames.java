@@ -4,17 +4,20 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Values in a stream: each behind its length and its CRC-32C, four bytes each.
+/// Frames values for a byte stream. Each frame is a four-byte length, a four-byte CRC-32C, and the
+/// value in the [Wire] format.
 public final class Frames {
-  /// The bytes before each value.
+  /// The size of a frame's header in bytes.
   public static final int HEAD = 8;
 
-  /// The longest value: 256 MiB.
+  /// The maximum size of an encoded value: 256 MiB.
   public static final int LIMIT = 1 << 28;
 
   private Frames() {}
 
-  /// The frame of a value, ready to be written.
+  /// Encodes a value as a frame, in a buffer that is ready to be written to a channel.
+  ///
+  /// @throws WireException if the encoded value exceeds [#LIMIT]
   public static <T> ByteBuffer of(Class<T> type, T value) {
     var body = Wire.write(type, value);
     if (body.size() > LIMIT) {
@@ -27,9 +30,10 @@ public final class Frames {
         .flip();
   }
 
-  /// Takes the next value from a buffer; null, with nothing taken, if it is not whole yet.
+  /// Reads the next frame from a buffer and decodes it. Returns null, and consumes nothing, if the
+  /// frame is incomplete.
   ///
-  /// @throws WireException if it is damaged, or longer than the limit
+  /// @throws WireException if the frame is damaged, or its value is longer than `limit` bytes
   public static <T> @Nullable T next(Class<T> type, ByteBuffer in, int limit) {
     if (in.remaining() < HEAD) {
       return null;

@@ -2,12 +2,12 @@ package tern.runtime.wire;
 
 import java.util.Arrays;
 
-/// Bytes that are being written.
+/// A growable output buffer for the wire format.
 final class Sink {
   private byte[] bytes = new byte[128];
   private int size;
 
-  /// Seven bits a byte, the lowest first.
+  /// Writes an unsigned varint: seven bits per byte, least significant first.
   void number(long value) {
     reserve(10);
     long rest = value;
@@ -31,14 +31,14 @@ final class Sink {
     return size;
   }
 
-  /// What has been written between two sizes, once more.
+  /// Appends a copy of the bytes already written from offset `from` up to `to`.
   void repeat(int from, int to) {
     reserve(to - from);
     System.arraycopy(bytes, from, bytes, size, to - from);
     size += to - from;
   }
 
-  /// A value behind its length.
+  /// Writes a value, prefixed with its length.
   void part(Codec codec, Object value) {
     int start = size;
     number(0);

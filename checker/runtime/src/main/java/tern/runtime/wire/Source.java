@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 
-/// Bytes that are being read, as [Sink] has written them.
+/// An input buffer that reads the bytes written by a [Sink].
 final class Source {
   private final byte[] bytes;
   private final int start;

@@ -1,29 +1,33 @@
 package tern.runtime.wire;
 
-/// The format of sockets and journals, derived from the types of records.
+/// The binary format of network messages and journals, derived by reflection from record types.
 ///
-/// - A record is a sequence of field number, length and value. The number is the component's
-///   position, from 1. Unknown fields are skipped; missing ones are 0, false or empty. So a record
-///   may grow at its end within one [#VERSION].
+/// - A record is a sequence of field number, length and value. The field number is the component's
+///   position, from 1. Unknown fields are skipped, and missing ones read as 0, false or empty. So a
+///   record may gain components at its end without a new [#VERSION].
 /// - A case of a sealed type or an enum begins with the low 28 bits of its name's `hashCode`.
-/// - Vavr's `Vector`, `TreeSet`, `Option` and `TreeMap` are their elements, each behind its length.
-/// - Numbers are zigzag varints, texts UTF-8.
+/// - Vavr's `Vector`, `TreeSet`, `Option` and `TreeMap` are written as their elements, each
+///   prefixed with its length.
+/// - Numbers are zigzag varints, and strings are UTF-8.
 ///
-/// A type must not contain itself. A null component is left out, and cannot be read back.
+/// A type must not be recursive. A null component is omitted, and does not read back as null.
 public final class Wire {
-  /// Connections and files begin with it. Another version is refused.
+  /// The format version at the start of every connection and journal file. Any other version is
+  /// refused.
   public static final int VERSION = 1;
 
   private Wire() {}
 
-  /// A value as bytes, which are the same in every process.
+  /// Encodes a value. Equal values give the same bytes in every process.
   public static <T> Bytes write(Class<T> type, T value) {
     var out = new Sink();
     Codecs.of(type).write(value, out);
     return out.done();
   }
 
-  /// The value, or a [WireException].
+  /// Decodes a value of the given type.
+  ///
+  /// @throws WireException if the bytes are not a valid encoding
   public static <T> T read(Class<T> type, Bytes bytes) {
     var codec = Codecs.of(type);
     try {
@@ -33,7 +37,8 @@ public final class Wire {
     }
   }
 
-  /// A checksum by which processes compare a record; `hashCode` differs between them.
+  /// Returns a checksum of a record's encoding. Processes compare records by it, because `hashCode`
+  /// can differ between JVMs.
   public static int digest(Record value) {
     var out = new Sink();
     Codecs.of(value.getClass()).write(value, out);

@@ -1,10 +1,11 @@
 package tern.runtime.wire;
 
-/// Bytes that are not what they should be.
+/// Thrown when bytes are not valid in the wire format, or a value is too large to encode.
 public final class WireException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /// With what is wrong, as a clause.
+  /// Creates an exception. `message` is a lower-case clause that callers embed in their own
+  /// messages.
   public WireException(String message) {
     super(message);
   }

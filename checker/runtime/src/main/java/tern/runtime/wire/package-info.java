@@ -1,4 +1,4 @@
-/// Records as bytes, for sockets and journals.
+/// Encodes records as bytes, for network messages and journals.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

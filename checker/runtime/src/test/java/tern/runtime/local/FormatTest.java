@@ -43,7 +43,8 @@ class FormatTest {
         () -> Wire.read(Grown.class, Bytes.of(Arrays.copyOf(bytes.toArray(), 9))));
   }
 
-  /// Field numbers are positions, and cases go by name: to move or rename one takes a new version.
+  /// Field numbers are positions and case tags come from names, so moving a field or renaming a
+  /// case needs a new format version.
   @Test
   void theFieldsOfVersionOneKeepTheirNumbers() throws IOException {
     var now = new LinkedHashSet<String>();

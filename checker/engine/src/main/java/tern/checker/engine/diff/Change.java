@@ -4,22 +4,22 @@ import java.util.Optional;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// How steps of one action differ in states that both graphs have.
+/// One kind of difference in the steps of one action, among the states that both graphs have.
 ///
-/// @param states in how many of these states
-/// @param way a shortest path to such a step, through it; one of the right graph for [Kind#NEW], of
-///   the left one else
-/// @param instead the right graph's step in its place, for [Kind#OTHER]
+/// @param states the number of shared states with this difference
+/// @param way a shortest path that ends with a differing step; in the right graph for [Kind#NEW],
+///   otherwise in the left graph
+/// @param instead the step that the right graph takes instead, for [Kind#OTHER]
 public record Change<S, E>(
     String action, Kind kind, long states, Path<S, E> way, Optional<Step<S, E>> instead) {
 
-  /// What becomes of a step.
+  /// The way in which a step differs between the two graphs.
   public enum Kind {
-    /// It leads elsewhere.
+    /// The step exists in both graphs, but leads to different states.
     OTHER,
-    /// It is possible in the left graph only.
+    /// The step exists only in the left graph.
     GONE,
-    /// It is possible in the right graph only.
+    /// The step exists only in the right graph.
     NEW
   }
 }

@@ -15,7 +15,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.diff.Change.Kind;
 
-/// Compares two graphs, state by state of the left one.
+/// Computes a [GraphDiff] by matching each state of the left graph with the right graph.
 final class Comparison<S, E> {
   private final StateGraph<S, E> left;
   private final StateGraph<S, E> right;
@@ -23,10 +23,10 @@ final class Comparison<S, E> {
   private final Cursor<S, E> rightCursor;
   private final Counterparts counterparts;
 
-  /// For each state of the left graph its number in the right one, or [Counterparts#ABSENT].
+  /// For each state of the left graph, its number in the right graph, or [Counterparts#ABSENT].
   private final int[] inRight;
 
-  /// The states of the right graph that the left one has, too.
+  /// The states of the right graph that the left graph also has.
   private final BitSet shared = new BitSet();
 
   private final Steps leftSteps = new Steps();
@@ -35,7 +35,7 @@ final class Comparison<S, E> {
   private final Map<String, Long> rightAlone = new TreeMap<>();
   private final Map<Difference, Found> found = new TreeMap<>();
 
-  /// A kind of change of an action.
+  /// The key by which differences are grouped: the action and the kind of change.
   private record Difference(String action, Kind kind) implements Comparable<Difference> {
     @Override
     public int compareTo(Difference other) {
@@ -45,9 +45,10 @@ final class Comparison<S, E> {
     }
   }
 
-  /// Where it was found, and how often; numbers are those of the graph that the way is in.
+  /// The first occurrence of a difference, and its count. State and event numbers refer to the
+  /// right graph for a new step, otherwise to the left graph.
   ///
-  /// @param instead the right graph's state that the step leads to, if it is one of both
+  /// @param instead the successor in the right graph if both graphs have the step, or else -1
   private record Found(int state, int event, int successor, int instead, long times) {
     Found and(Found other) {
       var first = other.state < state ? other : this;
@@ -100,7 +101,7 @@ final class Comparison<S, E> {
     }
   }
 
-  /// Compares the steps of a state that both have.
+  /// Compares the steps from a state that both graphs have.
   private void compare(int state) {
     rightSteps.cancel(leftSteps, counterparts::event, successor -> inRight[successor]);
     count(leftSteps, leftCursor, leftAlone);

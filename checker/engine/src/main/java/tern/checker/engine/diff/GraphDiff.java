@@ -3,23 +3,24 @@ package tern.checker.engine.diff;
 import java.util.List;
 import tern.checker.engine.StateGraph;
 
-/// How two graphs of the same kind of system differ.
+/// The differences between the state graphs of two variants of a system.
 ///
-/// States are the same if they are equal as values. Both graphs begin in the same state, so every
-/// difference follows from one between the steps of a state that both have: those are told.
+/// States are compared with `equals`. Both graphs start in the same state, so every difference
+/// originates in the steps of a shared state. Only those original differences are listed as
+/// changes.
 ///
-/// @param changes how steps differ in states that both have, the one with the shortest way first
+/// @param changes the differences in the steps of shared states, shortest path first
 public record GraphDiff<S, E>(Side left, Side right, List<Change<S, E>> changes) {
   public GraphDiff {
     changes = List.copyOf(changes);
   }
 
-  /// Compares graphs that are complete.
+  /// Compares two graphs, which must both be complete.
   public static <S, E> GraphDiff<S, E> of(StateGraph<S, E> left, StateGraph<S, E> right) {
     return new Comparison<>(left, right).run();
   }
 
-  /// Whether both have the same states and steps.
+  /// Whether both graphs have the same states and steps.
   public boolean equal() {
     return left.statesAlone() == 0
         && right.statesAlone() == 0

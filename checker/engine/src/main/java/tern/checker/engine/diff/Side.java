@@ -4,18 +4,18 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// How much of a graph the other one does not have.
+/// The size of one of two compared graphs, and of the part that the other graph lacks.
 ///
-/// @param states how many states there are
-/// @param steps how many steps
-/// @param statesAlone the states that the other does not have
-/// @param stepsAlone the steps that the other does not have, by action
+/// @param states the number of states
+/// @param steps the number of steps
+/// @param statesAlone the number of states that the other graph lacks
+/// @param stepsAlone the number of steps that the other graph lacks, by action
 public record Side(long states, long steps, long statesAlone, SortedMap<String, Long> stepsAlone) {
   public Side {
     stepsAlone = Collections.unmodifiableSortedMap(new TreeMap<>(stepsAlone));
   }
 
-  /// The steps of all actions.
+  /// Returns the total number of steps that the other graph lacks.
   public long allStepsAlone() {
     return stepsAlone.values().stream().mapToLong(Long::longValue).sum();
   }

@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 import tern.checker.engine.Cursor;
 
-/// The steps from one state, each an event and the state that it leads to.
+/// A reusable list of the steps from one state, each as an event number and a successor number.
 final class Steps {
   private int[] events = new int[16];
   private int[] successors = new int[16];
   private int size;
 
-  /// Reads the steps from a state.
+  /// Replaces the list with the steps from `state`.
   void read(Cursor<?, ?> cursor, int state) {
     size = 0;
     cursor.go(state);
@@ -38,10 +38,10 @@ final class Steps {
     return successors[step];
   }
 
-  /// Takes the steps of `others` out of these, and these out of `others`, where they are the same.
+  /// Removes from both lists the steps that they have in common.
   ///
-  /// @param event the number here of an event of the others
-  /// @param state the number here of a state of the others
+  /// @param event maps an event number of `others` to this list's graph
+  /// @param state maps a state number of `others` to this list's graph
   void cancel(Steps others, IntUnaryOperator event, IntUnaryOperator state) {
     for (int other = others.size - 1; other >= 0; other--) {
       int same =
@@ -61,9 +61,9 @@ final class Steps {
     return step;
   }
 
-  /// Takes out the first step with this event.
+  /// Removes the first step with this event.
   ///
-  /// @return the state that it leads to, or -1 if there is none
+  /// @return the step's successor, or -1 if there is no such step
   int take(int event) {
     for (int step = 0; step < size; step++) {
       if (events[step] == event) {

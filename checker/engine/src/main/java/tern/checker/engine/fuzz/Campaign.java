@@ -15,8 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 
-/// Runs walks in rounds of a fixed number of events. Threads exchange what they have found only
-/// between rounds and in a fixed order, so the result does not depend on their speed.
+/// A fuzzing run. It executes random walks in rounds of a fixed number of events. Threads exchange
+/// novel states only between rounds and in a fixed order, so the result does not depend on thread
+/// timing.
 public final class Campaign {
   private static final int FIRST_ROUND = 250;
   private static final int ROUND = 8_000;
@@ -26,17 +27,18 @@ public final class Campaign {
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
 
-  /// The events up to the last round that found a novel state.
+  /// The event count at the end of the last round that found a novel state.
   private long eventsAtLastNovelty;
 
-  /// One that has not begun.
+  /// Creates a campaign, which [#run] starts.
   ///
-  /// @param directory where novel states come from and go to, if anywhere
+  /// @param directory the corpus to read novel states from and to add them to, or null
   public Campaign(Subject subject, Plan plan, @Nullable CorpusDirectory directory) {
     this.subject = subject;
     this.plan = plan;
     this.directory = directory;
-    // Split, not counted up: the threads of neighbouring seeds share no walks.
+    // Each thread's generator is split off, rather than seeded with seed + i, so that runs with
+    // neighbouring seeds share no walks.
     var random = new SplittableRandom(plan.seed());
     for (int thread = 0; thread < plan.threads(); thread++) {
       long share =
@@ -45,9 +47,9 @@ public final class Campaign {
     }
   }
 
-  /// Walks to the end of the plan.
+  /// Fuzzes until the plan's event or time limit is reached.
   ///
-  /// @param enough takes the hits of each round, and says whether to stop
+  /// @param enough receives the violations of each round, and returns true to stop early
   public void run(Predicate<List<Hit>> enough) {
     var known = new ArrayList<>(hitsAlong(List.of()));
     boolean stuck = subject.steps() == 0;
@@ -68,7 +70,8 @@ public final class Campaign {
     }
   }
 
-  /// Walks until a hit is the wanted one.
+  /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached
+  /// first.
   public Optional<Hit> first(Predicate<Hit> wanted) {
     var found = new ArrayList<Hit>();
     run(hits -> found.addAll(hits.stream().filter(wanted).limit(1).toList()));
@@ -117,14 +120,14 @@ public final class Campaign {
     fuzzers.forEach(fuzzer -> fuzzer.corpus.add(entry));
   }
 
-  /// Adds a violation to the directory, if there is one.
+  /// Saves a violation's schedule in the corpus directory, if there is one.
   public void keep(Found found) {
     if (directory != null) {
       directory.keep(found.schedule());
     }
   }
 
-  /// How many steps were taken.
+  /// Returns the number of steps taken by all threads.
   public long events() {
     return fuzzers.stream().mapToLong(fuzzer -> fuzzer.events).sum();
   }
@@ -133,22 +136,22 @@ public final class Campaign {
     return fuzzers.stream().mapToLong(fuzzer -> fuzzer.walks).sum();
   }
 
-  /// How many novel states there are.
+  /// Returns the number of novel states in the corpus.
   public int corpus() {
     return fuzzers.getFirst().corpus.size();
   }
 
-  /// Whether the last nine tenths of a long run have found no novel state.
+  /// Whether the run is long and its last nine tenths have found no novel state.
   public boolean isSaturated() {
     return events() > 10 * Math.max(eventsAtLastNovelty, ROUND);
   }
 
-  /// Whether some step was an instance of an action.
+  /// Whether any walk has taken a step of the named action.
   public boolean hasTaken(String action) {
     return fuzzers.stream().anyMatch(fuzzer -> fuzzer.actions.contains(action));
   }
 
-  /// The schedule of the longest walk.
+  /// Returns the schedule of the longest walk.
   public List<String> longest() {
     return Collections.max(fuzzers, Comparator.comparingInt(it -> it.longest.length))
         .longest

@@ -2,12 +2,13 @@ package tern.checker.engine.fuzz;
 
 import java.util.List;
 
-/// Tells violations of one property apart by the change that removes them.
+/// Distinguishes violations of the same property by their cause: the change to the protocol, such
+/// as a repair, that removes the violation.
 public interface Causes {
   /// The cause of a violation that no known change removes.
   String UNKNOWN = "";
 
-  /// Knows no change: each property is violated in one way.
+  /// An implementation that knows no changes, so all violations of a property count as the same.
   Causes NONE =
       new Causes() {
         @Override
@@ -21,9 +22,9 @@ public interface Causes {
         }
       };
 
-  /// The change that removes the violation at the end of a schedule, or [#UNKNOWN].
+  /// Returns the change that removes the violation `name` at the end of a schedule, or [#UNKNOWN].
   String of(String name, List<String> schedule);
 
-  /// Whether this change removes it.
+  /// Whether `change` removes the violation `name` at the end of a schedule.
   boolean removes(String change, String name, List<String> schedule);
 }

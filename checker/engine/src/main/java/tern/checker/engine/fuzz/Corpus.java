@@ -7,23 +7,25 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// The novel states that one thread knows, each by the schedule that led there first.
+/// One thread's collection of novel states, each with the schedule that first reached it.
 final class Corpus {
-  /// Past so many states of a kind, each new one replaces a random one.
+  /// The capacity for each kind of entry. Beyond it, a new entry replaces a random old one.
   private static final int MAX = 250_000;
 
   private static final int CONTESTANTS = 6;
 
   private final Set<Long> features = new HashSet<>();
 
-  /// Novel as a whole, and novel at one node. The latter are fewer, and are drawn as often.
+  /// The two kinds of entry: states that are novel as a whole, and states that are novel at one
+  /// node. The second kind is rarer, but is drawn equally often.
   private final List<List<Entry>> kinds = List.of(new ArrayList<>(), new ArrayList<>());
 
   private final SplittableRandom random;
 
-  /// A novel state.
+  /// A state with new coverage, from which later walks can resume.
   static final class Entry {
-    /// A hash of its outline and of the action that led there; the lowest bit is its kind.
+    /// A hash of the abstracted state and of the action that led to it. The lowest bit is the
+    /// entry's kind.
     final long feature;
 
     final Trail trail;
@@ -49,7 +51,7 @@ final class Corpus {
     return features.contains(feature);
   }
 
-  /// Adds a copy of an entry, unless its feature is known.
+  /// Adds a copy of an entry, unless an entry with the same feature hash is present.
   void add(Entry entry) {
     if (features.add(entry.feature)) {
       var copy = new Entry(entry.feature, entry.trail, entry.state);
@@ -62,7 +64,7 @@ final class Corpus {
     }
   }
 
-  /// The least used of a few random entries.
+  /// Draws a few random entries and returns the least used one.
   Entry draw() {
     int kind = random.nextInt(2);
     var entries = kinds.get(kinds.get(kind).isEmpty() ? 1 - kind : kind);

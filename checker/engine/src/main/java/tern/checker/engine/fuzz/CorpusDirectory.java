@@ -18,11 +18,13 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// A corpus on disk. A file appears whole, never changes, needs no other and is named by a hash of
-/// its content: so a killed run leaves a valid directory, and directories merge by copying.
+/// A fuzzing corpus on disk. Each file is written atomically, is immutable and self-contained, and
+/// is named by a hash of its content. So a killed run leaves a valid directory, and two directories
+/// can be merged by copying files.
 ///
-/// After the head, each line is a step: the line of the step before it (1 for none), a mark, and
-/// its name. The mark is the feature of a novel state, `!` for a violation, or `-`.
+/// After the header, each line is a step: the line number of the preceding step (1 for none), a
+/// mark, and the step's name. The mark is a novel state's feature hash, `!` for a violation, or
+/// `-`.
 public final class CorpusDirectory {
   private static final String HEAD = "tern corpus 1";
   private static final String SUFFIX = ".corpus";
@@ -34,8 +36,9 @@ public final class CorpusDirectory {
   private final Map<Trail, Integer> written = new HashMap<>();
   private long flushed = System.nanoTime();
 
-  /// Creates the directory if it is missing. Every method throws an [UncheckedIOException] whose
-  /// message names the file, and whose cause says what is wrong with it.
+  /// Opens a corpus, and creates the directory if it is missing. On an I/O error, every method
+  /// throws an [UncheckedIOException] whose message names the file and whose cause gives the
+  /// reason.
   public CorpusDirectory(Path directory) {
     this.directory = directory;
     try {
@@ -86,7 +89,8 @@ public final class CorpusDirectory {
     }
   }
 
-  /// Hidden files are drafts, or what a copying tool leaves beside each file.
+  /// Whether a file belongs to the corpus. Hidden files are unfinished writes, or metadata left by
+  /// a copying tool.
   private static boolean isPart(Path file) {
     var name = String.valueOf(file.getFileName());
     return name.endsWith(SUFFIX) && !name.startsWith(".");
@@ -99,7 +103,7 @@ public final class CorpusDirectory {
             "invalid line in a corpus file; delete this file, the others do not depend on it"));
   }
 
-  /// Adds novel states, which are written within a few seconds.
+  /// Buffers novel states, and writes the buffer if the last write was more than a few seconds ago.
   void add(List<Corpus.Entry> entries) {
     entries.forEach(entry -> append(entry.trail, HexFormat.of().toHexDigits(entry.feature)));
     if (System.nanoTime() - flushed > INTERVAL.toNanos()) {
@@ -107,7 +111,7 @@ public final class CorpusDirectory {
     }
   }
 
-  /// Writes the schedule of a violation, in a file of its own: the next run takes it first.
+  /// Writes a violation's schedule to a file of its own. The next run replays it first.
   void keep(List<String> schedule) {
     if (!schedule.isEmpty()) {
       var single = new CorpusDirectory(directory);

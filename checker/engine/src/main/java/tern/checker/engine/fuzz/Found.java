@@ -2,13 +2,13 @@ package tern.checker.engine.fuzz;
 
 import java.util.List;
 
-/// A violation, reduced.
+/// A violation whose schedule has been shrunk.
 ///
-/// @param hit the walk that found it
-/// @param cause the change that removes it, see [Causes]
-/// @param shortest whether a search has proven that no schedule is shorter
+/// @param hit the original walk that found the violation
+/// @param cause the change that removes the violation; see [Causes]
+/// @param shortest whether a search has proved that no shorter schedule exists
 public record Found(Hit hit, String cause, List<String> schedule, boolean shortest) {
-  /// The name of the property or the failure.
+  /// Returns the name of the violated property or of the failure.
   public String name() {
     return hit.name();
   }

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 
-/// The walks of one thread.
+/// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {
   private final Subject subject;
   private final Plan plan;
@@ -23,12 +23,12 @@ final class Fuzzer {
   private final Map<Long, Long> violations = new HashMap<>();
   private Trail trail = Trail.START;
 
-  /// Its share of the plan's events.
+  /// The number of events that this thread may execute in the whole campaign.
   private final long share;
 
   final Corpus corpus;
 
-  // What a round has brought, until the campaign takes it.
+  // The results of the current round, which the campaign collects and clears.
   final List<Corpus.Entry> novel = new ArrayList<>();
   final List<Hit> hits = new ArrayList<>();
 
@@ -50,7 +50,8 @@ final class Fuzzer {
     this.corpus = new Corpus(random);
   }
 
-  /// Walks until it has made at least so many more events, or its share.
+  /// Walks until at least `more` further events are executed, the thread's share is used, or time
+  /// is up.
   void round(int more, BooleanSupplier late) {
     long until = Math.min(share, events + more);
     while (events < until && !late.getAsBoolean()) {
@@ -82,8 +83,8 @@ final class Fuzzer {
     trail = Trail.START;
   }
 
-  /// Goes to a novel state. Steps that are taken again for that are not counted, so that a run does
-  /// not depend on what the heap could keep.
+  /// Moves to a corpus state, by restoring its snapshot or replaying its schedule. Replayed steps
+  /// are not counted, so that a run does not depend on which snapshots fit in the heap.
   private void resume(Corpus.Entry entry) {
     trail = entry.trail;
     if (entry.state != null && subject.restore(entry.state)) {
@@ -92,7 +93,7 @@ final class Fuzzer {
     subject.reset();
     for (var name : trail.schedule()) {
       int step = subject.find(name);
-      if (step < 0) { // from a corpus of other rules
+      if (step < 0) { // the corpus comes from another version of the protocol
         reset();
         return;
       }
@@ -117,8 +118,9 @@ final class Fuzzer {
     }
   }
 
-  /// Takes one step; false if each aborts. Shallow failures would hide deep ones, so a guided walk
-  /// takes back a step that aborts; also one that changes nothing, which would keep its priority.
+  /// Takes one step, and returns false if no usable step is left. A guided walk backtracks from a
+  /// step that fails fatally, because shallow failures would hide deep ones. It also backtracks
+  /// from a step that changes nothing, which would keep the top priority forever.
   private boolean step() {
     var before = strategy == Strategy.GUIDED ? subject.save() : null;
     barred.clear();
@@ -176,7 +178,8 @@ final class Fuzzer {
     }
   }
 
-  /// Of violations that look alike, the first, second, fourth and so on: their causes may differ.
+  /// Whether to report this violation. Among violations with the same name and feature hash, the
+  /// 1st, 2nd, 4th, 8th and so on are reported, because their causes may differ.
   private boolean isNotable(String name, long feature) {
     return Long.bitCount(violations.merge(Subject.mix(feature, name.hashCode()), 1L, Long::sum))
         == 1;

@@ -2,9 +2,9 @@ package tern.checker.engine.fuzz;
 
 import java.util.List;
 
-/// A walk that ends in a violation.
+/// A random walk that ends in a violation, before shrinking.
 ///
-/// @param name of the property or the failure
-/// @param events how many events the campaign had made by then, counting each thread as far as the
-///   one that found it
+/// @param name the name of the violated property or of the failure
+/// @param events the campaign's event count at the time, estimated as the finding thread's count
+///   times the number of threads
 public record Hit(String name, List<String> schedule, long events) {}

@@ -6,13 +6,14 @@ import java.util.function.BooleanSupplier;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 
-/// The settings of a campaign. All but `time` decide its walks; `time` only cuts them off.
+/// The settings of a fuzzing campaign. All except `time` determine its walks; `time` only cuts the
+/// run short.
 ///
-/// @param events how many steps to take, in all threads together
-/// @param steps the length of the longest walk
+/// @param events the total number of steps to take, over all threads
+/// @param steps the maximum length of a walk
 public record Plan(
     long seed, long events, Duration time, int threads, int steps, Strategy strategy) {
-  /// The default for `steps`.
+  /// The default maximum length of a walk.
   public static final int STEPS = 400;
 
   public static final int MOST_THREADS = 256;
@@ -31,17 +32,18 @@ public record Plan(
     }
   }
 
-  /// One thread, and no limit of time.
+  /// Returns a plan with one thread and no time limit.
   public static Plan of(long seed, long events, Strategy strategy) {
     return new Plan(seed, events, Limits.NONE.time(), 1, STEPS, strategy);
   }
 
-  /// A seed that no other machine is likely to draw, and that JSON keeps exactly.
+  /// Returns a random seed that no other machine is likely to draw. It has 48 bits, so that a JSON
+  /// number holds it exactly.
   public static long drawSeed() {
     return new SecureRandom().nextLong(1L << 48);
   }
 
-  /// Tells whether the time is over, counted from now.
+  /// Starts a timer, and returns a test for whether the time limit has passed.
   public BooleanSupplier clock() {
     long begin = System.nanoTime();
     return () -> Duration.ofNanos(System.nanoTime() - begin).compareTo(time) >= 0;

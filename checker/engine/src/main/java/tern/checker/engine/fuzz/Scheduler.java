@@ -6,16 +6,16 @@ import java.util.SplittableRandom;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
 
-/// Takes the enabled step of the highest random priority. No one way to draw priorities finds
-/// everything, so each walk draws one:
+/// Picks the enabled step with the highest random priority. No single way of assigning priorities
+/// finds every bug, so each walk chooses one of these at random:
 ///
 /// - PCT (Burckhardt et al., 2010): a priority for each channel and each local event; at a few
-///   random points the highest becomes the lowest.
-/// - POS (Yuan et al., 2018): a priority for each event, drawn anew after a step at its node.
+///   random points, the highest priority becomes the lowest.
+/// - POS (Yuan et al., 2018): a priority for each event, drawn again after each step at its node.
 ///
-/// Each walk also draws how rare optional steps are: uniform choice spends every fault early. And
-/// one walk in three puts off some actions altogether, as swarm testing does (Groce et al., 2012):
-/// else one of ten nodes that can give up always would.
+/// Each walk also chooses how rare optional steps are, because a uniform choice would spend the
+/// whole fault budget early. One walk in three postpones some actions entirely, as in swarm testing
+/// (Groce et al., 2012). Otherwise, among ten nodes that can each abort, one nearly always would.
 public final class Scheduler {
   private static final int POS = -1;
   private static final int[] CHANGES = {POS, POS, 0, 1, 2, 4, 7};
@@ -24,7 +24,7 @@ public final class Scheduler {
   private final SplittableRandom random;
   private double[] priorities = new double[0];
 
-  /// The walk in which each priority was drawn.
+  /// For each priority, the number of the walk in which it was drawn. Older priorities are stale.
   private long[] drawn = new long[0];
 
   private long walk;
@@ -32,7 +32,7 @@ public final class Scheduler {
   private int rarity;
   private int length;
 
-  /// Decides which actions are put off; 0 for none.
+  /// A random value that selects the actions postponed in this walk, or 0 to postpone none.
   private long swarm;
 
   private double meanLength = 30;
@@ -41,7 +41,7 @@ public final class Scheduler {
     this.random = random;
   }
 
-  /// Begins a walk.
+  /// Starts a new walk, and draws its scheduling parameters.
   public void begin() {
     meanLength += (length - meanLength) / 20;
     length = 0;
@@ -51,7 +51,7 @@ public final class Scheduler {
     swarm = random.nextInt(3) == 0 ? random.nextLong() : 0;
   }
 
-  /// The next step, or -1 if none is enabled but those that are barred.
+  /// Returns the index of the next step to take, or -1 if every enabled step is in `barred`.
   public int pick(Subject subject, BitSet barred) {
     length++;
     int best = highest(subject, barred);

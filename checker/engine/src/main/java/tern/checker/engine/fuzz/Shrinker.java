@@ -16,11 +16,11 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
 
-/// Shortens a schedule that ends in a violation: drops steps, moves steps so that more can be
-/// dropped, then searches breadth first. Its limits count steps, never time, so its result is
-/// repeatable.
+/// Shortens a schedule that ends in a violation. It drops steps, reorders steps so that more can be
+/// dropped, and then searches breadth first. Its limits count steps, never time, so its result is
+/// reproducible.
 public final class Shrinker {
-  /// The default for how many states a search may visit.
+  /// The default limit on the number of states that one search may visit.
   public static final int STATES = 12_000;
 
   private static final int MOVES = 3_000;
@@ -31,12 +31,13 @@ public final class Shrinker {
   private final Predicate<List<String>> same;
   private List<String> best;
 
-  /// A state in a search, and what is left there of each budget.
+  /// A state in the breadth-first search, with the path to it and the budget units that it may
+  /// still use.
   private record Node(Object state, Trail trail, List<Integer> costs) {}
 
-  /// One that has done nothing yet.
+  /// Creates a shrinker for a schedule that violates the property `name`.
   ///
-  /// @param same whether another schedule that violates the same property has the same cause
+  /// @param same tests whether another schedule that violates the property has the same cause
   public Shrinker(
       Subject subject, String name, List<String> schedule, Predicate<List<String>> same) {
     this.subject = subject;
@@ -45,13 +46,13 @@ public final class Shrinker {
     this.same = same;
   }
 
-  /// The shortest schedule so far.
+  /// Returns the shortest violating schedule found so far.
   public List<String> schedule() {
     return best;
   }
 
-  /// Takes steps from the start until `done`, passing over those that are not enabled; returns
-  /// those that it took.
+  /// Replays a schedule from the start until `done` is true, skipping steps that are not enabled.
+  /// Returns the steps that were taken.
   public static List<String> follow(Subject subject, List<String> schedule, BooleanSupplier done) {
     subject.reset();
     var taken = new ArrayList<String>();
@@ -65,20 +66,20 @@ public final class Shrinker {
     return taken;
   }
 
-  /// A list without the `size` elements before `end`, or as many as there are.
+  /// Returns a copy of `list` without the up to `size` elements that precede index `end`.
   public static <T> List<T> without(List<T> list, int end, int size) {
     var rest = new ArrayList<>(list);
     rest.subList(Math.max(0, end - size), end).clear();
     return rest;
   }
 
-  /// Drops ever shorter runs of steps, until no single step can go.
+  /// Removes runs of steps, halving the run length each time, until no single step can be removed.
   public void drop() {
     for (int size = best.size() / 2; size > 1; size /= 2) {
       dropRuns(size);
     }
     while (dropRuns(1)) {
-      // One drop may allow another.
+      // Removing one step may make another removable.
     }
   }
 
@@ -91,8 +92,9 @@ public final class Shrinker {
     return dropped;
   }
 
-  /// What can be taken of a schedule, if that shows the violation within so many steps. Fair steps
-  /// are added at its end, since some properties speak only of states at rest.
+  /// Replays a candidate schedule, and returns the steps taken if they reach the violation within
+  /// `most` steps. Appends weakly fair steps at the end, because some properties apply only when no
+  /// fair step is enabled.
   private Optional<List<String>> violating(List<String> schedule, int most) {
     var taken = follow(subject, schedule, this::isViolated);
     for (int step = 0; step < subject.steps() && taken.size() < most && !isViolated(); step++) {
@@ -115,10 +117,10 @@ public final class Shrinker {
     return subject.violated().contains(name);
   }
 
-  /// Does all that it can.
+  /// Applies all shrinking phases.
   ///
-  /// @param states how many states each search may visit
-  /// @return whether the schedule is proven to be a shortest one
+  /// @param states the maximum number of states that each search may visit
+  /// @return whether the resulting schedule is proved to be a shortest one
   public boolean shrink(int states) {
     drop();
     reorder();
@@ -130,7 +132,8 @@ public final class Shrinker {
     return search(_ -> true, null, states);
   }
 
-  /// Wanders among schedules of the same length, until many changes in a row have found no shorter.
+  /// Mutates the schedule at random, keeping variants that still violate the property, until many
+  /// mutations in a row have found no shorter one.
   private void reorder() {
     var random = new SplittableRandom(0);
     var current = best;
@@ -143,8 +146,8 @@ public final class Shrinker {
     }
   }
 
-  /// A schedule in which one step is moved, dropped, or dropped while a later one is replaced by
-  /// another of its node: one step may do the work of two.
+  /// Returns a random mutation of a schedule. One step is moved, dropped, or dropped while a later
+  /// step is replaced by another of the same node, since one step may do the work of two.
   private List<String> changed(List<String> schedule, SplittableRandom random) {
     var changed = new ArrayList<>(schedule);
     int place = random.nextInt(changed.size());
@@ -172,7 +175,8 @@ public final class Shrinker {
     return changed;
   }
 
-  /// What the schedule consumes of the budgets, an element for each step that costs something.
+  /// Returns the budget that the best schedule uses: the counter index of each step that has a
+  /// cost.
   private List<Integer> costs() {
     var costs = new ArrayList<Integer>();
     subject.reset();
@@ -184,8 +188,9 @@ public final class Shrinker {
     return costs.stream().filter(cost -> cost != Move.FREE).toList();
   }
 
-  /// Looks for a shorter schedule of some steps, within some costs if they are given; returns
-  /// whether it has come to an end.
+  /// Searches breadth first for a shorter violating schedule that uses only `allowed` steps and, if
+  /// `costs` is not null, only that budget. Returns whether the result is proved shortest under
+  /// these restrictions.
   private boolean search(Predicate<Choice> allowed, @Nullable List<Integer> costs, int states) {
     subject.reset();
     var seen = new HashSet<>(Set.of(state()));

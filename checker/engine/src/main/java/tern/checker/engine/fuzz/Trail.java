@@ -2,7 +2,8 @@ package tern.checker.engine.fuzz;
 
 import java.util.List;
 
-/// A schedule that shares its beginning with others. Compared by identity.
+/// A schedule stored as a linked list from its last step, so that schedules share their prefixes.
+/// Compared by identity.
 final class Trail {
   static final Trail START = new Trail();
 

@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.Subject;
 
-/// Turns hits into one reduced violation for each property and cause.
+/// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {
-  /// Hits are plenty, and finding a cause is slow. A property begins with this credit, and earns
-  /// one for each [#EVENTS]; a look at a hit takes one, and a reduction [#REDUCTION].
+  /// The initial work allowance of each property, needed because violations are frequent and
+  /// finding a cause is slow. A property earns one unit every [#EVENTS] events. Examining a
+  /// violation costs one unit, and shrinking it costs [#REDUCTION].
   private static final int CREDIT = 100;
 
   private static final int EVENTS = 1_000;
@@ -23,21 +24,21 @@ public final class Triage {
   private final List<Found> found = new ArrayList<>();
   private final Map<String, Long> spent = new HashMap<>();
 
-  /// One that knows no violation yet.
+  /// Creates a triage that has seen no violation.
   ///
-  /// @param states see [Shrinker#shrink]
+  /// @param states the maximum number of states for each search; see [Shrinker#shrink]
   public Triage(Subject subject, Causes causes, int states) {
     this.subject = subject;
     this.causes = causes;
     this.states = states;
   }
 
-  /// The violations, in the order in which they were found.
+  /// Returns the shrunk violations, in the order in which they were found.
   public List<Found> found() {
     return List.copyOf(found);
   }
 
-  /// Looks at a hit; returns it reduced if it is new.
+  /// Examines a violation. Returns it shrunk if its property or cause is new.
   public Optional<Found> add(Hit hit) {
     var name = hit.name();
     var known = found.stream().filter(it -> it.name().equals(name)).map(Found::cause).toList();
@@ -53,8 +54,8 @@ public final class Triage {
       return Optional.empty();
     }
     spent.merge(name, (long) REDUCTION, Long::sum);
-    // Steps are dropped whatever the cause: kept only to evade a known one, they would feign a new
-    // one.
+    // First drop steps regardless of the cause. Steps that were kept only to avoid a known cause
+    // would make the violation look new.
     var dropping = new Shrinker(subject, name, hit.schedule(), _ -> true);
     dropping.drop();
     var needed = dropping.schedule();
@@ -72,7 +73,8 @@ public final class Triage {
     return Optional.of(found.getLast());
   }
 
-  /// What a corpus brings is always looked at.
+  /// Whether the property has work allowance left. Violations from a stored corpus are always
+  /// examined.
   private boolean hasCredit(Hit hit) {
     return hit.events() == 0 || spent.getOrDefault(hit.name(), 0L) < CREDIT + hit.events() / EVENTS;
   }

@@ -1,5 +1,5 @@
-/// Random walks over the steps of a system: schedulers, a corpus of novel states, and the reduction
-/// of what they find. A schedule is a list of the names of steps.
+/// The fuzzer: random walks over a system's steps, schedulers, a corpus of novel states, and the
+/// shrinking of violations. A schedule is a list of step names.
 ///
 /// Internal: this package may change with any release; programs use `tern.harness.Fuzz`.
 @NullMarked

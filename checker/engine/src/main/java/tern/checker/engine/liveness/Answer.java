@@ -1,12 +1,13 @@
 package tern.checker.engine.liveness;
 
-/// Whether something comes about in time.
+/// The result of checking a liveness property.
 public enum Answer {
-  /// It does.
+  /// The property holds.
   HOLDS,
-  /// It does unless something fails first, which is a violation of its own.
+  /// The property holds, except in behaviours that end in a fatal failure, which is reported
+  /// separately.
   UNLESS_FAILED,
-  /// It need not, though nothing fails.
+  /// The property is violated in a behaviour that has no fatal failure.
   VIOLATED;
 
   static Answer of(boolean fails, boolean violated) {

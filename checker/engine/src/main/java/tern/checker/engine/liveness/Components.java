@@ -2,41 +2,41 @@ package tern.checker.engine.liveness;
 
 import java.util.function.IntConsumer;
 
-/// The strongly connected components of a graph, each told after those that it leads to. Tarjan's
-/// algorithm with one number a node, as Pearce has it, and without recursion: four bytes for each
-/// node, and what the longest path takes.
+/// Finds the strongly connected components of a graph, in reverse topological order. Uses Pearce's
+/// variant of Tarjan's algorithm without recursion, and needs four bytes per node plus the
+/// depth-first stack.
 final class Components {
   private static final int UNSEEN = 0;
   private static final int FINISHED = Integer.MAX_VALUE;
 
-  /// Nodes from 0 up and the edges between them.
+  /// A directed graph whose nodes are numbered from 0.
   interface Graph {
     int size();
 
-    /// Gives the ends of all edges from a node. It is asked once for each.
+    /// Calls `visitor` with the target of each edge from `node`. Called once for each node.
     void forEachSuccessor(int node, IntConsumer visitor);
   }
 
-  /// Who is told.
+  /// A callback for the components that are found.
   interface Listener {
-    /// An edge leads to a node of a component that was told before.
+    /// Reports an edge whose target is in a component that has already been reported.
     default void edgeToFinished(int from, int to) {}
 
-    /// A component is complete.
+    /// Reports the nodes of a completed component.
     void component(int[] members);
   }
 
   private final Graph graph;
   private final Listener listener;
 
-  /// For each node, the least number of those on the path that it is known to lead to.
+  /// Tarjan's low-link of each node: the lowest depth-first number that the node is known to reach.
   private final int[] low;
 
-  /// Nodes that were left and whose component is not complete.
+  /// The nodes that the search has left and whose component is not complete yet.
   private final IntStack open = new IntStack();
 
-  // The path: nodes, their own numbers, and where their successors begin among those to be
-  // followed.
+  // The depth-first stack: each node, its depth-first number, and the offset of its unvisited
+  // successors in `ahead`.
   private final IntStack path = new IntStack();
   private final IntStack numbers = new IntStack();
   private final IntStack begins = new IntStack();

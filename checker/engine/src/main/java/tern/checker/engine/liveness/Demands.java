@@ -4,23 +4,24 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What must come about in time, and who sees to it.
+/// The liveness properties to check, and the fairness assumption under which they must hold.
 ///
-/// @param properties the names of the properties, each of which says that tasks of its kind end
-/// @param tasks what is going on in a state
-/// @param fairness which steps are taken in time
+/// @param properties the property names; each property states that all of its tasks eventually end
+/// @param tasks returns the tasks that are in progress in a state
+/// @param fairness assigns steps to weak fairness conditions
 /// @param <S> a state
-/// @param <E> what happens in a step
+/// @param <E> an event: an action with its parameters
 public record Demands<S, E>(
     List<String> properties, Function<S, List<Task>> tasks, Fairness<E> fairness) {
   public Demands {
     properties = List.copyOf(properties);
   }
 
-  /// Weak fairness: a source that has owed steps to offer from some moment on for ever takes one.
+  /// Groups steps into sources, each of which is weakly fair: a source that continuously has a fair
+  /// step enabled eventually takes a step.
   @FunctionalInterface
   public interface Fairness<E> {
-    /// The source that a step comes from, with a meaningful `equals`; null for a step that need
+    /// Returns the source of a step, which is compared with `equals`, or null if the step need
     /// never be taken.
     @Nullable Object source(E event);
   }

@@ -7,8 +7,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/// A way from the first node of a fair part back to it, on which each source offers nothing at some
-/// node or takes a step: always on to what is nearest of that, then home.
+/// Builds a fair cycle through the first node of a fair component: each source takes a step on the
+/// cycle, or is disabled somewhere on it. It greedily visits the nearest edge that satisfies
+/// another source, then returns to the start.
 final class FairCycle {
   private static final int NONE = -1;
 
@@ -17,7 +18,7 @@ final class FairCycle {
   private final List<Integer> edges = new ArrayList<>();
   private int at;
 
-  /// The sources that have not had their turn.
+  /// The bit set of the sources that have neither taken a step nor been disabled yet.
   private long waiting;
 
   private FairCycle(Subgraph subgraph, Subgraph.Part part) {
@@ -27,7 +28,7 @@ final class FairCycle {
     this.waiting = subgraph.offered(at);
   }
 
-  /// Its edges; none if no source has anything to offer at the first node.
+  /// Returns the cycle's edges. The list is empty if no source is enabled at the first node.
   static List<Integer> of(Subgraph subgraph, Subgraph.Part part) {
     var cycle = new FairCycle(subgraph, part);
     while (cycle.waiting != 0) {
@@ -43,12 +44,13 @@ final class FairCycle {
     return (after(edge) & waiting) != waiting;
   }
 
-  /// Of the sources that wait, those which still do after an edge; others may be among them.
+  /// Returns the sources that an edge leaves unsatisfied: those that are enabled at its target and
+  /// did not take it.
   private long after(int edge) {
     return subgraph.offered(subgraph.target(edge)) & ~subgraph.source(edge);
   }
 
-  /// Goes the shortest way through an edge of this kind.
+  /// Extends the cycle by a shortest path that ends with an edge that satisfies `last`.
   private void walk(IntPredicate last) {
     var by = new int[subgraph.size()];
     var from = new int[subgraph.size()];

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The fair sources of steps as bits, by the numbers of events.
+/// Assigns a bit to each fair source (a group of steps with one weak fairness condition), and
+/// caches it by event number.
 final class FairSources {
   private static final int MAX = 63;
   private static final long UNKNOWN = -1;
@@ -20,7 +21,7 @@ final class FairSources {
     this.source = source;
   }
 
-  /// The bit of an event's source, 0 if it has none.
+  /// Returns the bit of an event's source, or 0 if the event has none.
   long bit(int event) {
     if (event >= known.length) {
       int before = known.length;

@@ -2,7 +2,7 @@ package tern.checker.engine.liveness;
 
 import java.util.Arrays;
 
-/// Numbers, the last one first.
+/// A growable stack of ints.
 final class IntStack {
   private int[] numbers = new int[64];
   private int size;
@@ -30,7 +30,7 @@ final class IntStack {
     return size;
   }
 
-  /// The numbers from a place on, which are gone then.
+  /// Removes and returns the elements from index `place` to the top.
   int[] popFrom(int place) {
     var popped = Arrays.copyOfRange(numbers, place, size);
     size = place;

@@ -4,11 +4,12 @@ import java.util.List;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// A behaviour in which a task never ends, though every fair source gets its turn.
+/// A counterexample to a liveness property: a weakly fair behaviour in which a task never ends.
 ///
-/// @param task what never ends
-/// @param stem a shortest path to where it goes on for ever
-/// @param cycle the steps that are repeated from there on; empty if nothing has to happen any more
+/// @param task the task that never ends
+/// @param stem a shortest path to the start of the cycle
+/// @param cycle the steps that repeat forever; empty if the behaviour stops because no fair step is
+///   enabled
 public record Lasso<S, E>(Task task, Path<S, E> stem, List<Step<S, E>> cycle) {
   public Lasso {
     cycle = List.copyOf(cycle);

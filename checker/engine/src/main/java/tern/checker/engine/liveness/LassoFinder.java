@@ -11,10 +11,11 @@ import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 
-/// Where tasks go on for ever though every fair source gets its turn: in a state in which no source
-/// has a step to offer, or in a component of the states in which the task goes on, if each source
-/// offers nothing in one of them or takes a step between two. Weak fairness asks for no more, so a
-/// component that is not like that has no part that is.
+/// Finds weakly fair behaviours in which a task never ends. Such a behaviour either stops in a
+/// state in which no source is enabled, or stays in a strongly connected component of the states in
+/// which the task is in progress. The component is fair if each source is disabled in one of its
+/// states or takes a step within it. Under weak fairness an unfair component has no fair subset, so
+/// subsets are not searched.
 final class LassoFinder<S, E> {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
@@ -23,10 +24,10 @@ final class LassoFinder<S, E> {
   private final Map<String, Trap<S, E>> lowest = new HashMap<>();
   private final Map<String, Integer> failed = new HashMap<>();
 
-  /// Where a task goes on for ever.
+  /// A state or fair component in which a task can stay in progress forever.
   ///
-  /// @param state the one with the shortest path to it
-  /// @param cycle the steps from there back to it
+  /// @param state the state in it that is nearest to the initial state
+  /// @param cycle computes the steps from that state back to itself
   private record Trap<S, E>(Task task, int state, Supplier<List<Step<S, E>>> cycle) {}
 
   LassoFinder(
@@ -40,7 +41,7 @@ final class LassoFinder<S, E> {
     this.tasks = tasks;
   }
 
-  /// No source has a step to offer in the state that the cursor is at.
+  /// Records the tasks in progress in the cursor's state, in which no fair source is enabled.
   void stopsAtCursor(int state, boolean hasFailed) {
     var goingOn = tasks.apply(cursor.state());
     if (!hasFailed) {
@@ -53,7 +54,7 @@ final class LassoFinder<S, E> {
         .forEach(property -> failed.merge(property, 1, Integer::sum));
   }
 
-  /// These states lead to each other.
+  /// Searches a strongly connected component for fair cycles on which a task stays in progress.
   void component(int[] members) {
     var subgraph = Subgraph.of(members, cursor, sources);
     subgraph
@@ -81,7 +82,7 @@ final class LassoFinder<S, E> {
         trap.task().property(), trap, (before, now) -> now.state() < before.state() ? now : before);
   }
 
-  /// Whether the tasks of a property end.
+  /// Returns the result for one liveness property.
   Ends<S, E> ends(String property) {
     @Nullable Trap<S, E> trap = lowest.get(property);
     return new Ends<>(

@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import tern.checker.engine.StateGraph;
 
-/// What must come about in time, checked on every state of a graph.
+/// The results of checking liveness on a complete state graph.
 ///
-/// @param states how many there are
-/// @param rest from where rest can be reached
-/// @param ends whether what has begun ends, property by property
+/// @param states the number of states in the graph
+/// @param rest whether a quiescent state is reachable from every state
+/// @param ends the result for each liveness property
 public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends) {
   public Liveness {
     ends = List.copyOf(ends);
   }
 
-  /// Checks `demands` on a graph that is complete; empty if it was not to go on.
+  /// Checks `demands` on a complete graph. Returns empty if `goOn` cancelled the check.
   ///
-  /// @param goOn asked now and then whether to go on, given how many states were looked at
+  /// @param goOn called periodically with the number of states visited; returns false to cancel
   public static <S, E> Optional<Liveness<S, E>> check(
       StateGraph<S, E> graph, Demands<S, E> demands, IntPredicate goOn) {
     if (!graph.complete()) {
@@ -35,7 +35,7 @@ public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends)
     return Optional.of(new Liveness<>(graph.size(), sweep.reach().rest(graph), ends));
   }
 
-  /// All answers, that about rest first.
+  /// Returns all results: first that of [#rest], then one for each property.
   public List<Answer> answers() {
     var answers = new ArrayList<Answer>();
     answers.add(rest.answer());

@@ -4,17 +4,18 @@ import java.util.BitSet;
 import java.util.Optional;
 import tern.checker.engine.StateGraph;
 
-/// Which states lead to rest, and which to a failure. Of a state whose component is not complete it
-/// is what is known so far.
+/// Computes which states can reach a state of [Rest], and which can reach a fatal failure. A
+/// state's result is final once its strongly connected component is complete.
 final class Reachability {
   private final BitSet rest = new BitSet();
   private final BitSet failure = new BitSet();
   private final BitSet failed = new BitSet();
   private int waiting;
 
-  /// Adds a state. Where a node is gone for good, it is rest if all others do nothing but wait.
+  /// Records whether a state is itself failed or at rest.
   ///
-  /// @param isSettled whether that is so
+  /// @param isSettled whether no fair step is enabled and the remaining work may wait forever, for
+  ///   example for a node that is permanently down; this also counts as rest
   void enter(int state, boolean hasFailed, boolean isQuiet, boolean isSettled) {
     if (hasFailed) {
       failed.set(state);
@@ -25,7 +26,7 @@ final class Reachability {
     }
   }
 
-  /// A state leads to one of which everything is known.
+  /// Propagates the final result of state `to` to its predecessor `from`.
   void edgeToFinished(int from, int to) {
     spread(rest, from, to);
     spread(failure, from, to);
@@ -37,7 +38,8 @@ final class Reachability {
     }
   }
 
-  /// Where one of them leads, all do.
+  /// Propagates results within a strongly connected component: all members reach whatever one
+  /// reaches.
   void component(int[] members) {
     spread(rest, members);
     spread(failure, members);

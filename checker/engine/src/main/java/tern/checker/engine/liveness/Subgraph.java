@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import tern.checker.engine.Cursor;
 
-/// Some states as nodes from 0 up, in the order of their numbers, with the steps between them as
-/// edges.
+/// The subgraph induced by a set of states. Its nodes are numbered from 0 in the order of their
+/// state numbers, and its edges are the steps between them.
 final class Subgraph {
   private final int[] states;
   private final long[] offered;
@@ -60,7 +60,7 @@ final class Subgraph {
     return new Subgraph(states, offered, begins, targets.toArray(), events.toArray(), sources);
   }
 
-  /// The nodes in which each task goes on.
+  /// Returns, for each task, the nodes in which it is in progress.
   <S> Map<Task, BitSet> tasks(Cursor<S, ?> cursor, Function<S, List<Task>> tasks) {
     var nodes = new LinkedHashMap<Task, BitSet>();
     for (int node = 0; node < states.length; node++) {
@@ -80,12 +80,13 @@ final class Subgraph {
     return states[node];
   }
 
-  /// The bits of the sources that have a step to offer, be it to one of these states or not.
+  /// Returns the bit set of the fair sources that are enabled at a node, including by steps that
+  /// leave the subgraph.
   long offered(int node) {
     return offered[node];
   }
 
-  /// The first edge from a node; those up to the first of the next node are its own.
+  /// Returns the index of a node's first edge. Its edges end where those of the next node begin.
   int begin(int node) {
     return begins[node];
   }
@@ -98,12 +99,12 @@ final class Subgraph {
     return events[edge];
   }
 
-  /// The bit of the source that takes an edge.
+  /// Returns the bit of the fair source that takes an edge, or 0 if the edge has none.
   long source(int edge) {
     return sources.bit(events[edge]);
   }
 
-  /// The components of more than one node among some nodes.
+  /// Calls `visitor` with each strongly connected component of more than one node within `among`.
   void partsOf(BitSet among, Consumer<Part> visitor) {
     Components.find(
         new Components.Graph() {
@@ -128,7 +129,7 @@ final class Subgraph {
         });
   }
 
-  /// Some of the nodes.
+  /// A strongly connected set of the subgraph's nodes.
   final class Part {
     private final BitSet nodes = new BitSet();
 
@@ -138,7 +139,7 @@ final class Subgraph {
       }
     }
 
-    /// The node that stands for the state with the lowest number.
+    /// Returns the node with the lowest state number.
     int first() {
       return nodes.nextSetBit(0);
     }
@@ -147,7 +148,8 @@ final class Subgraph {
       return nodes.get(node);
     }
 
-    /// Whether each source offers nothing at some node, or takes an edge between two.
+    /// Whether a weakly fair behaviour can stay in this set forever: each source is disabled at
+    /// some node, or takes an edge within the set.
     boolean isFair() {
       long always = -1;
       long taken = 0;

@@ -5,8 +5,8 @@ import java.util.function.IntPredicate;
 import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 
-/// One pass over a graph, in which the steps of each state are found again once; those inside a
-/// component of several states a second time.
+/// The single pass of the liveness check over a state graph. It recomputes each state's steps once,
+/// and a second time within components of several states.
 final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private static final int ASK_EVERY = 1 << 12;
 
@@ -18,7 +18,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private final LassoFinder<S, E> lassos;
   private int visited;
 
-  /// It was not to go on.
+  /// Unwinds the pass when the caller cancels it.
   private static final class Stopped extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -35,7 +35,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     this.lassos = new LassoFinder<>(graph, cursor, sources, demands.tasks());
   }
 
-  /// Goes over all states; returns whether it has come to the end.
+  /// Visits all states. Returns false if the pass was cancelled.
   boolean run() {
     try {
       Components.find(this, this);
@@ -73,8 +73,8 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     }
   }
 
-  /// Follows the steps that lead to another state; the others change nothing, and no source is
-  /// served by them.
+  /// A visitor that follows the steps to other states. It ignores self-loops, which change nothing
+  /// and do not count towards fairness.
   private final class Follow implements Cursor.StepVisitor {
     private final int state;
     private final IntConsumer visitor;

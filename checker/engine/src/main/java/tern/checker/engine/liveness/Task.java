@@ -1,7 +1,8 @@
 package tern.checker.engine.liveness;
 
-/// Something that has begun and must end, the same one in every state in which this is equal.
+/// An operation that has begun and must eventually end. Equal tasks in different states are the
+/// same operation.
 ///
-/// @param property the name of the property that says so
-/// @param what it is, in words
+/// @param property the name of the liveness property that requires the task to end
+/// @param what a description of the task, for reports
 public record Task(String property, String what) {}

@@ -1,8 +1,8 @@
-/// Liveness on the graph of all states: that a quiescent state can be reached from everywhere, and
-/// that what has begun ends if every source of steps is weakly fair.
+/// Checks liveness on a complete state graph: that a quiescent state is reachable from every state,
+/// and that every task eventually ends under weak fairness.
 ///
-/// [Liveness] goes once over the graph, by its strongly connected components ([Components]). What
-/// does not hold is shown by a [Lasso].
+/// [Liveness] makes one pass over the graph's strongly connected components ([Components]). A
+/// counterexample is a [Lasso].
 ///
 /// Internal: this package may change with any release.
 @NullMarked

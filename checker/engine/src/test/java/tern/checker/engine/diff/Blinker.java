@@ -5,8 +5,8 @@ import java.util.Map;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 
-/// A machine whose steps are given: for each state, events and the states that they lead to. An
-/// event's first letter is its action.
+/// A state machine defined by a table that maps each state to its events and their successors. An
+/// event's first letter is its action name.
 record Blinker(Map<Integer, Map<String, Integer>> table) implements StateMachine<Integer, String> {
   @Override
   public Integer initial() {

@@ -27,7 +27,7 @@ class GraphDiffTest {
     return GraphDiff.of(graph(left), graph(right));
   }
 
-  /// `A1 OTHER 2: a1, b1`: action, kind, how often, the events of the way.
+  /// Formats each change as action, kind, count and path, such as `b OTHER 1: a, b`.
   private static List<String> changes(GraphDiff<Integer, String> diff) {
     return diff.changes().stream()
         .map(change ->

@@ -4,7 +4,7 @@ import java.util.List;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 
-/// From 0 to a number, one at a time, and from there back to 0; at rest at the last.
+/// A state machine that counts from 0 to `last` and then returns to 0. Only `last` is quiescent.
 record Line(int last) implements StateMachine<Integer, Integer> {
   @Override
   public Integer initial() {

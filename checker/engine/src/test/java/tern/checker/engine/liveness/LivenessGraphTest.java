@@ -15,13 +15,14 @@ import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.liveness.SmallGraph.Edge;
 
-/// Where checkers go wrong: where paths join, on cycles, and at ends.
+/// Tests the liveness check on the shapes that checkers often get wrong: joining paths, cycles and
+/// terminal states.
 class LivenessGraphTest {
   private static String lasso(Ends<Integer, Edge> ends) {
     return ends.lasso().map(LivenessGraphTest::text).orElse("ends");
   }
 
-  /// `0 1 | 2 1`: from 0 to 1, then for ever to 2 and back.
+  /// Formats a lasso as stem and cycle. `0 1 | 2 1` goes from 0 to 1, then to 2 and back forever.
   private static String text(Lasso<Integer, Edge> lasso) {
     var text = new StringBuilder().append(lasso.stem().initial());
     lasso.stem().steps().forEach(step -> text.append(' ').append(step.next()));
@@ -30,11 +31,12 @@ class LivenessGraphTest {
     return text.toString();
   }
 
-  // Joins.
+  // Paths that join.
 
   @Test
   void aTaskThatEndedOnOnePathOnlyGoesOnWherePathsJoin() {
-    // Whoever keeps what was fulfilled on the first path to 3 misses that on the other it was not.
+    // A checker that remembers that the task ended on the first path to 3 misses that it did not
+    // end on the second.
     var graph = SmallGraph.of("0-1>1 0-1>2 1-1>3 2-1>3").with(Map.of("A", List.of(0, 2, 3)));
     assertEquals("0 1 3 |", lasso(graph.ends("A")));
   }
@@ -47,7 +49,7 @@ class LivenessGraphTest {
 
   @Test
   void aCycleBehindAJoinIsFoundThoughTheFirstPathToItWasLeft() {
-    // 3 is left first by way of 1; the cycle closes by way of 2.
+    // The search first finishes 3 by way of 1, but the cycle closes by way of 2.
     var graph = SmallGraph.of("0-0>1 0-0>2 1-0>3 2-0>3 3-0>2").with(Map.of("A", List.of(2, 3)));
     assertEquals("0 2 |", lasso(graph.ends("A")));
     var fair = SmallGraph.of("0-1>1 0-1>2 1-1>3 2-1>3 3-1>2").with(Map.of("A", List.of(2, 3)));
@@ -88,7 +90,7 @@ class LivenessGraphTest {
 
   @Test
   void theCycleServesEverySourceThoughAShorterOneWouldNot() {
-    // 0 and 1 alone would starve the source 2, which is served between 1 and 2.
+    // A cycle through only 0 and 1 would starve source 2, which takes the step from 1 to 2.
     var graph =
         SmallGraph.of("0-1>1 1-1>0 0-2>3 1-2>2 2-1>0 2-2>3").with(Map.of("A", List.of(0, 1, 2)));
     assertEquals("0 | 1 2 0", lasso(graph.ends("A")));
@@ -96,7 +98,7 @@ class LivenessGraphTest {
 
   @Test
   void aComponentThatIsFairOnlyWhereTheTaskHasEndedIsNotFair() {
-    // The source 2 is served on the way by 2, where the task does not go on.
+    // Source 2 only takes steps into state 2, in which the task has ended.
     var graph = SmallGraph.of("0-1>1 1-1>0 1-2>2 2-1>0 0-2>2").with(Map.of("A", List.of(0, 1)));
     assertEquals("ends", lasso(graph.ends("A")));
   }
@@ -107,7 +109,7 @@ class LivenessGraphTest {
     assertEquals("0 1 |", lasso(graph.ends("A")));
   }
 
-  // Ends.
+  // Terminal states.
 
   @Test
   void whatNobodyHasToDoNeedNotHappen() {
@@ -128,7 +130,7 @@ class LivenessGraphTest {
     assertEquals(Answer.VIOLATED, graph.ends("B").answer());
   }
 
-  // Rest.
+  // Reachability of a quiescent state.
 
   @Test
   void restIsReachedFromAllOfACycleIfFromOneOfIt() {
@@ -159,7 +161,7 @@ class LivenessGraphTest {
     assertEquals(Answer.UNLESS_FAILED, rest.answer());
   }
 
-  // The pass itself.
+  // The graph traversal itself.
 
   @Test
   void aLongPathDoesNotOverflowTheStack() {

@@ -7,8 +7,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.engine.liveness.SmallGraph.Edge;
 
-/// The same answers by trying everything: which states lead where, from all paths; where a task
-/// goes on for ever, from all sets of states. It knows of no components and of no order.
+/// A brute-force reference for the liveness check. It computes reachability from all shortest
+/// paths, and finds fair cycles by trying every set of states. It uses neither components nor a
+/// search order.
 final class Oracle {
   private static final int FAR = 1 << 20;
 
@@ -22,7 +23,7 @@ final class Oracle {
     this.distance = distances((1 << size) - 1);
   }
 
-  /// The lengths of all shortest paths within a set of states (Floyd and Warshall).
+  /// Returns the lengths of all shortest paths within a set of states (Floyd-Warshall).
   private int[][] distances(int set) {
     var distance = new int[size][size];
     for (int from = 0; from < size; from++) {
@@ -66,7 +67,8 @@ final class Oracle {
     return graph.dead().contains(state);
   }
 
-  /// How many states can rest, are dead, lead to death alone, lead to neither.
+  /// Returns the numbers of states that can reach rest, have failed, can reach only a failure, and
+  /// can reach neither.
   List<Integer> rest() {
     var states = reachable(0).boxed().toList();
     var counts = new ArrayList<Integer>();
@@ -77,7 +79,7 @@ final class Oracle {
     return counts;
   }
 
-  /// How far it is to the nearest state that leads neither to rest nor to death.
+  /// Returns the distance to the nearest state that can reach neither rest nor a failure.
   OptionalInt stuck() {
     return reachable(0)
         .filter(state -> !rests(state) && !dies(state))
@@ -85,7 +87,7 @@ final class Oracle {
         .min();
   }
 
-  /// In how many states a task of a property goes on and something has failed.
+  /// Returns the number of failed states in which a task of the property is in progress.
   int failed(String property) {
     return (int)
         reachable(0)
@@ -97,7 +99,8 @@ final class Oracle {
     return graph.tasksIn(state).stream().filter(task -> task.startsWith(property));
   }
 
-  /// How far it is to the nearest state from which a task of a property can go on for ever.
+  /// Returns the distance to the nearest state from which a task of the property can stay in
+  /// progress forever.
   OptionalInt trap(String property) {
     var nearest = OptionalInt.empty();
     for (int set = 1; set < 1 << size; set++) {
@@ -115,7 +118,8 @@ final class Oracle {
     return nearest;
   }
 
-  /// Whether a fair behaviour can visit just these states for ever while a task goes on.
+  /// Whether a fair behaviour can cycle through exactly these states forever while the task is in
+  /// progress.
   private boolean isTrap(int set, String task) {
     var states = IntStream.range(0, size).filter(state -> in(set, state)).boxed().toList();
     if (states.stream().anyMatch(s -> isDead(s) || !graph.tasksIn(s).contains(task))) {
@@ -140,8 +144,9 @@ final class Oracle {
         .anyMatch(edge -> edge.source() == source && edge.to() != state);
   }
 
-  /// Whether a lasso is one: its steps are edges, its cycle closes, its task goes on in all of it,
-  /// and every source takes a step in it or has none to take somewhere.
+  /// Whether a lasso is a valid counterexample: its steps are edges, its cycle closes, its task is
+  /// in progress throughout, and every source takes a step on the cycle or is disabled somewhere on
+  /// it.
   boolean accepts(Lasso<Integer, Edge> lasso) {
     var cycle = new ArrayList<Integer>(List.of(lasso.stem().last()));
     int at = lasso.stem().last();

@@ -12,7 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 
-/// On random graphs one pass finds what trying everything finds.
+/// Tests on random graphs that the liveness check agrees with the brute-force [Oracle].
 class OracleProperties {
   @Provide
   Arbitrary<SmallGraph> graphs() {

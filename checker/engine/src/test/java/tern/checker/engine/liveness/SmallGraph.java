@@ -15,11 +15,11 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 
-/// A graph that is given edge by edge, 0 being the initial state.
+/// A test graph defined by a list of edges. State 0 is the initial state.
 ///
-/// @param tasks what goes on in a state; the first letter is the property's name
-/// @param quiet the states of rest
-/// @param dead the states in which something has failed
+/// @param tasks the tasks in progress in each state; a task's first letter is its property's name
+/// @param quiet the quiescent states
+/// @param dead the states with a fatal failure
 record SmallGraph(
     List<Edge> edges, Map<Integer, List<String>> tasks, Set<Integer> quiet, Set<Integer> dead)
     implements StateMachine<Integer, SmallGraph.Edge> {
@@ -28,12 +28,12 @@ record SmallGraph(
 
   private static final Pattern EDGE = Pattern.compile("(\\d)-(\\d)>(\\d)");
 
-  /// @param source which fair source takes it, [#UNFAIR] if none does
-  /// @param number tells edges apart between the same states
+  /// @param source the fair source that takes the edge, or [#UNFAIR]
+  /// @param number distinguishes edges between the same two states
   record Edge(int from, int to, int source, int number) {}
 
-  /// A graph from edges like `0-1>2`: from 0 by the fair source 1 to 2; `0-0>2` if that need not
-  /// happen.
+  /// Parses a graph from edges such as `0-1>2`, which leads from 0 to 2 by fair source 1. Source 0,
+  /// as in `0-0>2`, marks an optional step.
   static SmallGraph of(String edges) {
     var list = new ArrayList<Edge>();
     var matcher = EDGE.matcher(edges);
@@ -46,7 +46,7 @@ record SmallGraph(
     return new SmallGraph(list, Map.of(), Set.of(), Set.of());
   }
 
-  /// The same where these go on, each in the states listed.
+  /// Returns a copy in which each given task is in progress in the listed states.
   SmallGraph with(Map<String, List<Integer>> statesOfTasks) {
     var byState = new TreeMap<Integer, List<String>>();
     statesOfTasks.forEach((task, states) ->

@@ -9,7 +9,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import tern.checker.engine.liveness.SmallGraph.Edge;
 
-/// Random graphs of a few states.
+/// Generates random graphs of a few states.
 final class SmallGraphs {
   static final int STATES = 5;
   static final int SOURCES = 3;
@@ -18,7 +18,8 @@ final class SmallGraphs {
 
   private SmallGraphs() {}
 
-  /// Graphs in which a few edges come from each source.
+  /// Returns a generator of graphs with 2 to 12 random edges, and random tasks, quiescent states
+  /// and failed states.
   static Arbitrary<SmallGraph> all() {
     var states = Arbitraries.integers().between(0, STATES - 1);
     var edge =
