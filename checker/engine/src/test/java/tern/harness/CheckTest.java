@@ -136,7 +136,7 @@ class CheckTest {
   }
 
   @Test
-  void whatIsNeverReachedIsTold() {
+  void anUnreachableGoalIsReported() {
     var counter = new Steps<>(0, n -> n < 3 ? List.of(n + 1) : List.of());
     assertTrue(Check.of(counter, sometimes("Three", n -> n == 3)).run().requireHolds().holds());
     assertEquals(
@@ -145,7 +145,7 @@ class CheckTest {
   }
 
   @Test
-  void whatNeverComesAboutIsALoopOrAnEnd() {
+  void aLivenessViolationIsALoopOrATerminalState() {
     var clock = new Steps<>(0, n -> List.of((n + 1) % 3));
     assertTrue(Check.of(clock, eventually("Two", n -> n == 2)).run().holds());
     assertEquals(
@@ -183,7 +183,7 @@ class CheckTest {
   }
 
   @Test
-  void aProtocolThatGrowsWithoutBoundIsTold() {
+  void anUnboundedProtocolThrows() {
     var check = Check.of(new Steps<>(0, n -> List.of(n + 1)));
     var limits = new Limits(100, Duration.ofSeconds(9));
     var error = assertThrows(UnboundedException.class, () -> check.within(limits).run());
@@ -194,7 +194,7 @@ class CheckTest {
   }
 
   @Test
-  void aViolationIsToldThoughTheProtocolGrowsWithoutBound() {
+  void aViolationIsReportedEvenIfTheProtocolIsUnbounded() {
     var small = Property.<Integer>always("Small", n -> n < 2);
     var check = Check.of(new Steps<>(0, n -> List.of(n + 1)), small);
     var result = check.within(new Limits(100, Duration.ofSeconds(9))).run();
@@ -203,7 +203,7 @@ class CheckTest {
   }
 
   @Test
-  void whatWasNotCheckedIsNoPass() {
+  void aCheckWithoutPropertiesDoesNotPass() {
     var result = Check.of(new Steps<>(0, _ -> List.of(1))).run();
     assertTrue(result.holds());
     var error = assertThrows(AssertionError.class, result::requireHolds);
@@ -211,7 +211,7 @@ class CheckTest {
   }
 
   @Test
-  void valuesThatAreComparedByIdentityAreTold() {
+  void valuesComparedByIdentityAreRefused() {
     var machine = new Steps<>(0, _ -> List.of(1));
     assertTrue(Check.of(machine).run().holds());
     var fresh = new Steps<Object>("begin", _ -> List.of(new Object()));
@@ -223,7 +223,7 @@ class CheckTest {
   }
 
   @Test
-  void aCheckTellsTheSameEachTime() {
+  void aCheckIsDeterministic() {
     var texts = new ArrayList<String>();
     for (int i = 0; i < 2; i++) {
       texts.add(Check.of(new Lamp(), always("Dark", nodes -> !nodes.get(1))).run().toString());

@@ -21,7 +21,7 @@ final class OneLineTest {
   }
 
   @Test
-  void whatIsTooLongKeepsItsPlaceAndItsCause() {
+  void aLongMessageKeepsItsLocationAndCause() {
     String word = OneLine.of("a.cfg:3: " + "x".repeat(5_000_000) + " is no number");
     assertTrue(word.matches("a\\.cfg:3: x+\\.\\.\\.x+ is no number"), word);
     assertTrue(word.length() < 500, word);

@@ -24,7 +24,7 @@ class UnreliableTest {
   }
 
   @Test
-  void eachFaultTakesAwayItsPromiseAndNoOther() {
+  void eachFaultBreaksExactlyOneChannelGuarantee() {
     assertEquals(Set.of("123"), ends(0, Fault.values()));
     assertEquals(Set.of("123", "23", "13", "12"), ends(1, Fault.LOSS));
     assertEquals(Set.of("123", "1123", "1223", "1233"), ends(1, Fault.DUPLICATION));

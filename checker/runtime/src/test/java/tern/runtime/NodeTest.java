@@ -98,7 +98,7 @@ class NodeTest {
   }
 
   @Test
-  void whatAnInstanceHasAskedForOutlivesIt() {
+  void aRequestedStateSurvivesTheIncarnation() {
     cluster.monitor.lead();
     cluster.crash(R1);
     cluster.pass(100);
@@ -192,7 +192,7 @@ class NodeTest {
   }
 
   @Test
-  void onlyTheEnvironmentsEventsCanBeWishedFor() {
+  void onlyEnvironmentEventsCanBeRequested() {
     for (var event :
         List.<Event>of(
             new Event.JournalSafe(R0),

@@ -66,7 +66,7 @@ class ObligationsTest {
   }
 
   @Test
-  void nothingAcknowledgedIsLostWithThePower() {
+  void aPowerLossLosesNoAcknowledgedWrite() {
     for (int seed = 0; seed < 20; seed++) {
       assertEquals("none", harm(seed, Option.none()), "seed " + seed);
     }
@@ -88,7 +88,7 @@ class ObligationsTest {
   }
 
   @Test
-  void aRankWhoseClockStandsIsGivenUp() {
+  void aRankWithAStoppedClockIsMarkedFailed() {
     var cluster = new MemoryCluster(1, Option.none());
     cluster.member("r1").clockStopsAt = 200;
     assertEquals(
@@ -97,7 +97,7 @@ class ObligationsTest {
   }
 
   @Test
-  void aMonitorThatHasForgottenStops() {
+  void aMonitorThatLostItsJournalStops() {
     var cluster = new MemoryCluster(1, Option.none());
     cluster.bulletins = Vector.empty();
     cluster.restartMonitor();

@@ -62,7 +62,7 @@ class CheckpointKillTest {
   }
 
   @Test
-  void aRunWithoutRoomForItsCheckpointGoesOnAndKeepsTheOneBefore() throws Exception {
+  void aRunWithAFullDiskContinuesAndKeepsTheLastCheckpoint() throws Exception {
     var file = directory.resolve("checkpoint");
     var errors = directory.resolve("errors");
     var run = run("ulimit -f 1000; ", file).redirectError(errors.toFile()).start();

@@ -79,7 +79,7 @@ class CheckpointTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 7})
-  void anExplorationThatIsCutIntoPiecesEndsAsOneThatIsNot(int threads) {
+  void aRepeatedlyResumedExplorationEqualsAnUninterruptedOne(int threads) {
     save(1);
     for (int states = 20; states < STATES; states += 37) {
       var graph = explore(CheckpointFile.open(file()), threads, states, NEVER);
@@ -101,7 +101,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aWholeExplorationIsOnlyReadAgain() throws IOException {
+  void resumingACompleteExplorationWritesNothing() throws IOException {
     save(Integer.MAX_VALUE);
     byte[] before = Files.readAllBytes(file());
     var graph = resume();
@@ -111,7 +111,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aLimitBelowWhatIsSavedEndsItAtOnce() {
+  void aLimitBelowTheSavedStatesStopsImmediately() {
     save(100);
     var graph = explore(CheckpointFile.open(file()), 2, 50, NEVER);
     assertEquals(101, graph.size());
@@ -136,7 +136,7 @@ class CheckpointTest {
   }
 
   @Test
-  void howeverShortItIsTheFileIsRefused() throws IOException {
+  void aTruncatedFileIsRefused() throws IOException {
     save(100);
     resume();
     byte[] bytes = Files.readAllBytes(file());
@@ -161,7 +161,7 @@ class CheckpointTest {
   }
 
   @Test
-  void whatComesBehindTheLastCommitIsNothing() throws IOException {
+  void bytesAfterTheLastCommitAreIgnored() throws IOException {
     save(100);
     byte[] bytes = Files.readAllBytes(file());
     Files.write(file(), Arrays.copyOf(bytes, 2 * bytes.length));
@@ -170,7 +170,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aFileThatIsNoneOfOursIsRefused() throws IOException {
+  void aForeignFileOrFormatIsRefused() throws IOException {
     Files.writeString(file(), "This is a text, and long enough to be something else.");
     var none = assertThrows(CheckpointException.class, this::resume);
     assertEquals(file() + " is not a Tern checkpoint", none.getMessage());

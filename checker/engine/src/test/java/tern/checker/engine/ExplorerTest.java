@@ -134,7 +134,7 @@ class ExplorerTest {
   }
 
   @Test
-  void aMistakeInTheMachineIsToldWithThePathToIt() {
+  void anExceptionInTheProtocolIsReportedWithItsPath() {
     var e =
         assertThrows(
             ExplorationException.class,

@@ -32,7 +32,7 @@ class LostMessagesTest {
   }
 
   @Test
-  void whatIsUnderWayIsLostAndWhatComesLaterStays() {
+  void messagesInFlightAreLostAndLaterOnesStay() {
     var graph = explore(List.of());
     assertEquals(
         List.of("0 left, 0 on the way, lit 0 times, broken, known"),
@@ -43,7 +43,7 @@ class LostMessagesTest {
   }
 
   @Test
-  void aMoveThatIsNotOwedIsToldFromOneThatIs() {
+  void aCursorDistinguishesFairAndOptionalMoves() {
     var cursor = explore(List.of()).cursor();
     cursor.go(StateGraph.INITIAL);
     var owed = new TreeSet<String>();
@@ -63,7 +63,7 @@ class LostMessagesTest {
   }
 
   @Test
-  void aNodeIsAskedAtRestOnlyWhereNothingIsOwedAndNothingIsUnderWay() {
+  void anAtRestQuestionAppliesOnlyToQuiescentStatesWithoutFairMoves() {
     var flipped = atRest("Flipped", node -> node.count() != 1);
     var lit = atRest("Lit", node -> node.count() != 2);
     var graph = explore(List.of(flipped, lit));

@@ -44,7 +44,7 @@ class PairTableTest {
   }
 
   @Test
-  void manyTogetherAreFoundAsEachIsAlone() {
+  void aBatchLookupEqualsSingleLookups() {
     var table = filled();
     for (int from = 0; from < 2 * MANY; from += PairBatch.MAX) {
       var batch = batch(from, 2 * MANY);
@@ -56,7 +56,7 @@ class PairTableTest {
   }
 
   @Test
-  void manyTogetherAreNumberedInTheirOrder() {
+  void aBatchIsNumberedInOrder() {
     var table = new PairTable();
     for (int from = 0; from < MANY; from += PairBatch.MAX / 2) {
       var batch = batch(from, MANY);

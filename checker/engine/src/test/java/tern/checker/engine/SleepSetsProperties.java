@@ -110,7 +110,7 @@ class SleepSetsProperties {
   }
 
   @Example
-  void whatANodeCanDoIsNotAskedForBeforeItsStateIsLookedAt() {
+  void movesAreNotComputedBeforeTheirStateIsExpanded() {
     var e = assertThrows(ExplorationException.class, () -> explore(new Fork(), 1));
     assertEquals(
         "the protocol threw java.lang.IllegalStateException: a mistake, after right",

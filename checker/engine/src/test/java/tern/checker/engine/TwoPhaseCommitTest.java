@@ -36,7 +36,7 @@ class TwoPhaseCommitTest {
   }
 
   @Test
-  void theShortestWayToCommitTellsEveryMessage() {
+  void theShortestPathToCommitDeliversEveryMessage() {
     var graph = explore(3);
     assertEquals(
         "RMPrepare, TMRcvPrepared, RMPrepare, TMRcvPrepared, RMPrepare, TMRcvPrepared, TMCommit,"

@@ -46,7 +46,7 @@ class GraphDiffTest {
   }
 
   @Test
-  void aStepThatLeadsElsewhereIsToldWithBothEnds() {
+  void aChangedStepIsReportedWithBothSuccessors() {
     var diff =
         diff(
             Map.of(0, Map.of("a", 1), 1, Map.of("b", 2), 2, Map.of("c", 3)),
@@ -63,7 +63,7 @@ class GraphDiffTest {
   }
 
   @Test
-  void aStepThatIsGoneIsToldOnTheLeftAndANewOneOnTheRight() {
+  void removedStepsUseTheLeftGraphAndNewStepsTheRight() {
     var diff =
         diff(
             Map.of(0, Map.of("a", 1), 1, Map.of("b", 0)),
@@ -82,7 +82,7 @@ class GraphDiffTest {
   }
 
   @Test
-  void whatFollowsFromADifferenceIsCountedButNotToldAsOne() {
+  void consequencesOfADifferenceAreCountedButNotListed() {
     var left = Map.of(0, Map.of("a", 1), 1, Map.of("b", 2), 2, Map.of("c", 3));
     var diff = diff(left, Map.of());
     assertEquals(List.of("a GONE 1: a"), changes(diff));

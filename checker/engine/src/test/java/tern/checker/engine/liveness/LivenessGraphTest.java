@@ -71,7 +71,7 @@ class LivenessGraphTest {
   }
 
   @Test
-  void aCycleThatPassesByTheEndOfTheTaskIsNone() {
+  void aCycleOnWhichTheTaskEndsIsNoCounterexample() {
     var graph = SmallGraph.of("0-1>1 1-1>2 2-1>0").with(Map.of("A", List.of(0, 1)));
     assertEquals("ends", lasso(graph.ends("A")));
   }
@@ -112,7 +112,7 @@ class LivenessGraphTest {
   // Terminal states.
 
   @Test
-  void whatNobodyHasToDoNeedNotHappen() {
+  void anOptionalStepNeedNotHappen() {
     var graph = SmallGraph.of("0-1>1 1-0>2").with(Map.of("A", List.of(1)));
     assertEquals("0 1 |", lasso(graph.ends("A")));
     assertEquals(
@@ -120,7 +120,7 @@ class LivenessGraphTest {
   }
 
   @Test
-  void aFailureIsToldApartFromWhatGoesOnForEver() {
+  void aFailureIsDistinguishedFromALivenessViolation() {
     var graph =
         SmallGraph.of("0-1>1 0-1>2 1-1>2 1-1>3")
             .with(Map.of("A", List.of(1, 2), "B", List.of(3)))
@@ -154,7 +154,7 @@ class LivenessGraphTest {
   }
 
   @Test
-  void whoMustDieIsDoomedAndNotStuck() {
+  void aStateThatCanOnlyFailIsDoomedAndNotStuck() {
     var rest =
         SmallGraph.of("0-1>1 0-1>4 1-1>2 2-1>1 2-1>3").withQuiet(4).withDead(3).check().rest();
     assertEquals(new Rest<>(2, 0, 1, 2, 0, Optional.empty()), rest);
@@ -174,7 +174,7 @@ class LivenessGraphTest {
   }
 
   @Test
-  void itStopsWhenItIsNotToGoOn() {
+  void theCheckCanBeCancelled() {
     var graph = SmallGraph.of("0-1>1");
     assertTrue(Liveness.check(graph.explore(), graph.demands(), _ -> false).isEmpty());
   }
