@@ -24,7 +24,7 @@ export function open(asked, notice = null) {
   const { place } = state;
   if (place.view === 'start') return arrive();
   if ((place.view === 'lesson' && !lessonOf(place)) || (place.view === 'finding' && !findingOf(place))) {
-    return open(START, { text: `There is no ${place.view} “${place.id}” here any more. These are all there are.` });
+    return open(START, { text: `There is no ${place.view} “${place.id}” on this page. Choose one from the lists below.` });
   }
   const exercise = exerciseOf(place);
   const own = place.model !== '';
@@ -115,7 +115,7 @@ export function restart() {
   begin(exercise ?? place);
   if (exercise) follow(exercise.begin);
   arrive();
-  state.said = 'Begun again';
+  state.said = 'Started again';
 }
 
 /** Takes steps that the page has found. @param {string[]} steps */
@@ -139,8 +139,8 @@ export function replay() {
   arrive();
   const label = seen?.scenes[stopped]?.label;
   const text = problem
-    ? `With all rules in force, your step ${stopped + 1} can no longer happen: ${label}.`
-    : state.seen?.ending ? 'Even with all rules in force, this goes wrong.' : 'With all rules in force, the same steps do no harm.';
+    ? `With all rules and repairs, your step ${stopped + 1} can no longer happen: ${label}.`
+    : state.seen?.ending ? 'Even with all rules and repairs, this goes wrong.' : 'With all rules and repairs, the same steps do no harm.';
   state.replayed = { text, links: [back] };
   state.said = text;
 }
@@ -156,6 +156,6 @@ export function change(other) {
   moment();
   state.notice = null;
   const problem = begin({ ...place, ...other }) || follow(steps);
-  if (problem) state.notice = { text: `Under these conditions, your step ${place.steps.length + 1} can no longer happen. The run ends before it.`, detail: problem };
+  if (problem) state.notice = { text: `With these settings, your step ${place.steps.length + 1} can no longer happen. The run ends before it.`, detail: problem };
   arrive();
 }

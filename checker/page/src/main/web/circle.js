@@ -26,5 +26,5 @@ export function circle(waits) {
     <defs><marker id="turn" viewBox="0 0 8 8" refX="4" refY="4" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0L8 4L0 8z" /></marker></defs>
     ${chain.map((_, i) => svg`<path class="turn" marker-end="url(#turn)" d=${arc(i)} />`)}
     ${chain.map((who, i) => svg`<circle class=${who} cx=${at(angle(i)).x} cy=${at(angle(i)).y} r="14" /><text class="on" x=${at(angle(i)).x} y=${at(angle(i)).y + 4}>${who}</text>`)}
-  </svg><figcaption>${chain.map((who, i) => html`${chip(who)} waits for ${chip(next(i))}. `)}Nobody can go on.</figcaption></figure>`;
+  </svg><figcaption>${chain.map((who, i) => html`${chip(who)} waits for ${chip(next(i))}. `)}None of them can continue.</figcaption></figure>`;
 }

@@ -38,6 +38,6 @@ export function after(place) {
   }
   const finding = findings[place.view === 'finding' ? findings.findIndex(f => f.id === place.id) + 1 : 0];
   return finding
-    ? { text: place.view === 'finding' ? 'Next error' : 'More errors to find', href: `#finding=${finding.id}` }
+    ? { text: place.view === 'finding' ? 'Next finding' : 'Findings to reproduce', href: `#finding=${finding.id}` }
     : { text: 'Free play', href: '#lesson=free' };
 }

@@ -12,7 +12,7 @@ import { capital, node, tight } from 'tern/words.js';
 /** What can come of a step: exactly one of these. */
 const OUTCOMES = [
   (/** @type {string} */ who) => `${who} sends a message`,
-  (/** @type {string} */ who) => `${who} notes something and says nothing`,
+  (/** @type {string} */ who) => `${who} changes its state but sends nothing`,
   () => 'Nothing changes',
   () => 'Something breaks',
 ];

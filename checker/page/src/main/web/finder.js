@@ -23,13 +23,13 @@ const query = {
 };
 
 export const finder = () => html`<form class="find" @submit=${submit}>
-  <label for="situation">Find the shortest way to</label>
+  <label for="situation">Find the shortest path to</label>
   <div class="combo"><input id="situation" data-key="situation" role="combobox" aria-autocomplete="list" aria-controls="words" aria-expanded=${query.words.length > 0}
       aria-activedescendant=${query.chosen >= 0 ? `word${query.chosen}` : nothing} autocomplete="off" autocapitalize="off" spellcheck="false"
       placeholder="anything that goes wrong" .value=${query.text} @input=${typed} @keydown=${keys} @blur=${shut}>
-    <ul id="words" role="listbox" aria-label="What may follow" ?hidden=${!query.words.length}>${query.words.map((word, i) => html`<li id="word${i}" role="option" aria-selected=${i === query.chosen}
+    <ul id="words" role="listbox" aria-label="Completions" ?hidden=${!query.words.length}>${query.words.map((word, i) => html`<li id="word${i}" role="option" aria-selected=${i === query.chosen}
       @mousedown=${(/** @type {Event} */ e) => { e.preventDefault(); complete(i); }}>${word}</li>`)}</ul></div>
-  <p class="quiet">Such as ${EXAMPLES.map((text, i) => html`${i ? ', ' : ''}<button type="button" class="example" data-key="example${i}" @click=${() => { query.text = text; changed(); }}><code>${text}</code></button>`)}</p>
+  <p class="quiet">For example: ${EXAMPLES.map((text, i) => html`${i ? ', ' : ''}<button type="button" class="example" data-key="example${i}" @click=${() => { query.text = text; changed(); }}><code>${text}</code></button>`)}</p>
   <div class="row">${query.job
     ? html`<button type="button" class="act" data-key="find" @click=${stop}>Stop</button>`
     : html`<button class="go" data-key="find">Find</button>${state.place.at ? html`<button type="button" class="act" data-key="here" @click=${() => find(true)}>Find from here</button>` : nothing}`}</div>
@@ -89,10 +89,10 @@ async function find(here) {
   query.job = null;
   if (!answer) query.note = 'Stopped.';
   else if (answer.problem) query.note = `${answer.problem} Your run is still here.`;
-  else if (!answer.found) query.note = answer.complete ? `This never happens: all ${plural(answer.states, 'possible situation')} checked. Try another cluster, or switch off a rule.` : `Not found among the first ${plural(answer.states, 'situation')}.`;
+  else if (!answer.found) query.note = answer.complete ? `This never happens in this model: the search checked all ${plural(answer.states, 'reachable state')}. Try another model, or switch off a rule.` : `Not found among the first ${plural(answer.states, 'state')}.`;
   else if (state.place !== place) query.note = '';
   else {
-    query.note = answer.way.length ? `${plural(answer.way.length, 'step')}, and there is no shorter way.` : 'This is the case already.';
+    query.note = answer.way.length ? `${plural(answer.way.length, 'step')}, and there is no shorter path.` : 'This is already true.';
     if (!here) restart();
     walk(answer.way);
   }

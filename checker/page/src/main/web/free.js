@@ -13,8 +13,8 @@ const RULES = {
   loss: 'No message is lost',
   duplication: 'No message arrives twice',
   freeze: 'No request enters a frozen directory',
-  warning: 'Bystanders note warnings',
-  journal: 'Imports are written down first',
+  warning: 'Bystanders record warnings',
+  journal: 'Imports are journalled before they are acknowledged',
 };
 
 /** The models for a newcomer. */
@@ -33,15 +33,15 @@ export function free() {
   const known = ['', 'all', ...repairs.map(r => `all -${r.name}`)].includes(place.repairs);
   const chosen = (/** @type {Event} */ e) => /** @type {HTMLSelectElement} */ (e.target).value;
   return html`<h2 tabindex="-1">Free play</h2>
-    <label>Cluster<select data-key="model" @change=${(/** @type {Event} */ e) => change({ model: chosen(e), set: '' })}>
+    <label>Model<select data-key="model" @change=${(/** @type {Event} */ e) => change({ model: chosen(e), set: '' })}>
       ${model(place.model) ? nothing : option(place.model, place.model, place.model)}
-      <optgroup label="To begin with">${[...FIRST].map(([name, text]) => option(name, text, place.model))}</optgroup>
-      <optgroup label="All that Tern checks">${data.models.filter(m => !FIRST.has(m.name)).map(m => option(m.name, m.name, place.model))}</optgroup></select></label>
+      <optgroup label="Good first models">${[...FIRST].map(([name, text]) => option(name, text, place.model))}</optgroup>
+      <optgroup label="All other models">${data.models.filter(m => !FIRST.has(m.name)).map(m => option(m.name, m.name, place.model))}</optgroup></select></label>
     <p class="quiet">${line(model(place.model)?.purpose ?? '')} <code>${place.set}</code></p>
     <label>Protocol<select data-key="protocol" @change=${(/** @type {Event} */ e) => change({ repairs: chosen(e) })}>
-      ${option('', 'as in Ceph 14.2.9', place.repairs)}${option('all', 'with every repair', place.repairs)}
+      ${option('', 'modelled on Ceph 14.2.9', place.repairs)}${option('all', 'with every repair', place.repairs)}
       ${known ? nothing : option(place.repairs, `with ${place.repairs}`, place.repairs)}
-      <optgroup label="With every repair but">${repairs.map(r => option(`all -${r.name}`, `${r.name}: ${r.sentence}`, place.repairs))}</optgroup></select></label>
+      <optgroup label="With every repair except">${repairs.map(r => option(`all -${r.name}`, `${r.name}: ${r.sentence}`, place.repairs))}</optgroup></select></label>
     <fieldset><legend>Rules in force</legend>${Object.entries(RULES).map(([rule, text]) => html`<label class="check"><input type="checkbox" data-key=${rule}
       .checked=${!place.rules.split(' ').includes(rule)} @change=${() => toggle(rule)}> ${text}</label>`)}</fieldset>
     ${finder()}`;

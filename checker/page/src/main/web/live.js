@@ -18,12 +18,12 @@ const box = rank => html`<li class="${rank.name} ${rank.state === 'active' ? '' 
 
 function view() {
   const most = Math.max(1, ...rates);
-  return html`<h1>Real servers</h1><p>Each box is a process on this machine, with the directories that it owns.</p>
+  return html`<h1>Tern’s servers, live</h1><p>Each box is one of Tern’s server processes on this machine, with the directories that it owns.</p>
     <ul class="boxes">${now.ranks.map(box)}</ul>
-    <h2>${now.rate.toLocaleString('en')} writes a second <small>at most ${most.toLocaleString('en')}</small></h2>
-    <svg viewBox="0 0 ${KEPT} 104" preserveAspectRatio="none" role="img" aria-label="Writes a second over time"><polyline points=${rates.map((rate, i) => `${i},${102 - 100 * rate / most}`).join(' ')}></polyline></svg>
+    <h2>${now.rate.toLocaleString('en')} writes per second <small>peak: ${most.toLocaleString('en')}</small></h2>
+    <svg viewBox="0 0 ${KEPT} 104" preserveAspectRatio="none" role="img" aria-label="Writes per second over time"><polyline points=${rates.map((rate, i) => `${i},${102 - 100 * rate / most}`).join(' ')}></polyline></svg>
     <div role="status">${now.verdict.length ? html`<h2>Verdict</h2><pre class="output">${now.verdict.join('\n')}</pre>` : nothing}</div>
-    <h2>What has happened, the latest first</h2><pre class="output">${[...now.lines].reverse().join('\n')}</pre>`;
+    <h2>Events, newest first</h2><pre class="output">${[...now.lines].reverse().join('\n')}</pre>`;
 }
 
 async function follow() {
@@ -31,7 +31,7 @@ async function follow() {
     now = await (await fetch('live.json')).json();
     rates = [...rates, now.rate].slice(-KEPT);
   } catch {
-    now.verdict = ['No run answers: see its terminal, or start one with “checker/tern run --page”.'];
+    now.verdict = ['The run does not respond. Check its terminal, or start a new run with “checker/tern run --page”.'];
   }
   render(view(), root);
   if (!now.verdict.length) setTimeout(follow, 100);

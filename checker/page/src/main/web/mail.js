@@ -57,5 +57,5 @@ const mishap = offer => html`<button type="button" class="mishap ${hinted(offer)
 function held(l) {
   const refusals = ask('whyNot', l.to, state.place.at);
   const one = Array.isArray(refusals) ? refusals.find(r => r.title.startsWith('Handle') && r.title.endsWith(`(${l.to}, ${l.from})`) && /epoch/.test(r.guard)) : undefined;
-  return one ? `waits until ${l.to} has read the monitor’s news` : 'has to wait';
+  return one ? `waits until ${l.to} has read the monitor’s update` : 'has to wait';
 }

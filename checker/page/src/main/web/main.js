@@ -94,4 +94,4 @@ function begin() {
 }
 
 if (isThere()) begin();
-else root.textContent = 'Tern’s kernel could not be loaded, so this page cannot show anything. Load it again, or build it anew with “checker/tern page”.';
+else root.textContent = 'Tern’s kernel could not be loaded, so this page cannot show anything. Reload the page, or rebuild it with “checker/tern page”.';

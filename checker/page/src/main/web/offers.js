@@ -13,7 +13,7 @@ function about(offer) {
   const letter = letters[offer.letter ?? -1];
   if (!letter) return offer.reason;
   const skips = letters.some(l => l.id < letter.id && l.from === letter.from && l.to === letter.to);
-  return `“${letter.says}”${skips ? ' (skips the older news)' : ''}`;
+  return `“${letter.says}”${skips ? ' (skips older updates)' : ''}`;
 }
 
 /** A step of the protocol: what a server does next. @param {Offer} offer */

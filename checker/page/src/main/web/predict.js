@@ -47,11 +47,11 @@ async function guess(exercise, yes) {
 function verdict(exercise) {
   const { answer, guess: yes, place } = state;
   if (!answer) return nothing;
-  if (answer.problem || (!answer.found && !answer.complete)) return html`<p class="verdict" role="status">${answer.problem ?? 'There are too many situations for the browser to check.'}</p>`;
+  if (answer.problem || (!answer.found && !answer.complete)) return html`<p class="verdict" role="status">${answer.problem ?? 'There are too many states for the browser to check.'}</p>`;
   const next = after(place);
   const length = answer.way.length;
-  return html`<div class="verdict ${answer.found === yes ? 'good' : 'other'}" role="status"><p><b>${answer.found === yes ? 'Right.' : 'Not so.'}</b>
-      ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens: the search has checked all ${plural(answer.states, 'possible situation')}.`}</p>${prose(exercise.done)}
+  return html`<div class="verdict ${answer.found === yes ? 'good' : 'other'}" role="status"><p><b>${answer.found === yes ? 'Right.' : 'Wrong.'}</b>
+      ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens in this model: the search checked all ${plural(answer.states, 'reachable state')}.`}</p>${prose(exercise.done)}
     <div class="row">${answer.found && place.steps.length < exercise.begin.length + length ? html`<button type="button" class="act" data-key="way" @click=${() => { restart(); walk(answer.way); }}>Show me</button>` : nothing}
     <a class="go" data-key="next" href=${next.href}>${next.text}</a></div></div>`;
 }

@@ -24,7 +24,7 @@ const fold = name => (/** @type {Event} */ event) => {
 /** @param {Look} seen */
 export function rules(seen) {
   const broken = Boolean(seen.ending);
-  return html`<details class="rules" .open=${open.rules} @toggle=${fold('rules')}><summary>${broken ? 'A promise is broken' : 'All promises hold'}; who waits for whom</summary>
+  return html`<details class="rules" .open=${open.rules} @toggle=${fold('rules')}><summary>${broken ? 'A property is violated' : 'All properties hold'}; who waits for whom</summary>
     ${open.rules ? inside(seen) : nothing}</details>`;
 }
 
@@ -33,22 +33,22 @@ function inside(seen) {
   const { at } = state.place;
   const all = list(ask('invariants', at));
   const waits = list(ask('waits', at));
-  return html`<p>After each step the checker tests ${all.length} promises: above all, that no server crashes, that every directory has an owner, and that only one server may change it.</p>
+  return html`<p>After each step the checker tests ${all.length} invariants. The main ones are that no server crashes, that every directory has an owner, and that only one server may change it.</p>
     <ul class="laws">${all.filter(rule => !rule.holds).map(law)}</ul>
     <h4>Who waits for whom</h4>
-    ${waits.length ? html`${circle(waits)}<ul>${waits.map(w => html`<li>${line(`${w.who}, ${w.task}: waits for ${w.what}`, false)}${w.ends ? html`. <span class="quiet">${line(capital(w.ending), false)}</span>` : html`. <b class="broken">It never ends</b>`}.</li>`)}</ul>` : html`<p>Nobody waits for anything.</p>`}
+    ${waits.length ? html`${circle(waits)}<ul>${waits.map(w => html`<li>${line(`${w.who}, ${w.task}: waits for ${w.what}`, false)}${w.ends ? html`. <span class="quiet">${line(capital(w.ending), false)}</span>` : html`. <b class="broken">This wait never ends</b>`}.</li>`)}</ul>` : html`<p>Nobody waits for anything.</p>`}
     <details class="code" .open=${open.code} @toggle=${fold('code')}><summary>For engineers: names, guards, the state</summary>${open.code ? code(seen, all) : nothing}</details>`;
 }
 
 /** @param {Rule} rule */
-const law = ({ name, sentence, holds }) => html`<li class=${holds ? '' : 'broken'}><span aria-hidden="true">${holds ? '✓' : '✗'}</span> <code>${name}</code> ${sentence}${holds ? nothing : html`<span class="unseen"> This is broken.</span>`}</li>`;
+const law = ({ name, sentence, holds }) => html`<li class=${holds ? '' : 'broken'}><span aria-hidden="true">${holds ? '✓' : '✗'}</span> <code>${name}</code> ${sentence}${holds ? nothing : html`<span class="unseen"> This invariant is violated.</span>`}</li>`;
 
 /** @param {Look} seen @param {Rule[]} all */
 function code(seen, all) {
   const { at } = state.place;
   const refused = seen.ranks.flatMap(r => list(ask('whyNot', r.name, at)));
   return html`<h4>Invariants</h4><ul>${all.map(law)}</ul>
-    <h4>What cannot happen now, and what it needs</h4><ul>${refused.map(r => html`<li><code>${r.title}</code> ${r.guard}</li>`)}</ul>
+    <h4>Disabled actions, and the guard that each one needs</h4><ul>${refused.map(r => html`<li><code>${r.title}</code> ${r.guard}</li>`)}</ul>
     <h4>The state, as the spec writes it</h4><pre tabindex="0" role="region" aria-label="The state as JSON">${JSON.stringify(ask('state', at), null, 1)}</pre>`;
 }
 

@@ -59,7 +59,7 @@ function next() {
     worker ??= start();
     worker.postMessage({ id: job.since, question: { ...job.question, config: configOf(job.question) } });
   } catch {
-    finish(unable('This browser lets no page search in the background. All else works.'));
+    finish(unable('This browser does not allow a search in the background. Everything else works.'));
   }
 }
 
@@ -83,7 +83,7 @@ function start() {
   started.onerror = event => {
     event.preventDefault();
     worker = null;
-    finish(unable('The search could not start in this browser. All else works.'));
+    finish(unable('The search could not start in this browser. Everything else works.'));
   };
   return started;
 }

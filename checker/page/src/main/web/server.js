@@ -13,8 +13,8 @@ export function server(seen, rank, old) {
   const dead = Boolean(rank.died) || gone;
   const here = seen.offers.filter(o => o.at === rank.name && !travels(seen, o));
   return html`<article class="rank ${rank.name} ${dead ? 'dead' : ''}" aria-label="Server ${rank.name}">
-    <header>${chip(rank.name)}<span>${rank.died ? 'has crashed' : standing(rank.state)}${rank.instance > 1 ? html`, <span title="Another machine has taken the place of the one that failed">started anew</span>` : nothing}</span></header>
-    ${gone ? html`<p class="gone">All that it knew is gone, but not its journal.</p>` : beliefs(rank, old)}
+    <header>${chip(rank.name)}<span>${rank.died ? 'has crashed' : standing(rank.state)}${rank.instance > 1 ? html`, <span title="Another machine has taken the place of the one that failed">restarted</span>` : nothing}</span></header>
+    ${gone ? html`<p class="gone">This server’s memory is lost, but its journal survives.</p>` : beliefs(rank, old)}
     ${gone ? nothing : html`<ul class="work">
       ${rank.exports.map(e => html`<li title=${e.phase}>gives ${e.dir} to ${chip(e.peer)}: ${doing('export', e.phase)}</li>`)}
       ${rank.imports.map(i => html`<li title=${i.phase}>takes ${i.dir} from ${chip(i.peer)}: ${doing('import', i.phase)}</li>`)}
@@ -33,8 +33,8 @@ const beliefs = (rank, old) => html`<table><caption class="unseen">What ${rank.n
 
 /** @param {Dir} d */
 const owner = d => html`<span class="owner">${owners(d.owner ?? '').map((name, i) => html`${i ? html`<i>or</i>` : nothing}${name === '?' ? html`<b class="who">?</b>` : chip(name)}`)}</span>
-  <small>${d.auth ? (owners(d.owner ?? '').length > 1 ? 'I own it; the other may, too' : 'owns it') : 'owns it; this is a copy'}${d.freeze ? html`, <b class="ice">${d.freeze}</b>` : nothing}${d.pins ? pins(d.pins) : nothing}${d.copies?.length ? `; lists a copy at ${d.copies.join(', ')}` : ''}
-    ${d.request ? html`<b class="request">a request is at work in it</b>` : nothing}</small>`;
+  <small>${d.auth ? (owners(d.owner ?? '').length > 1 ? 'owns it; the other server may also own it' : 'owns it') : 'owns it; this is a copy'}${d.freeze ? html`, <b class="ice">${d.freeze}</b>` : nothing}${d.pins ? pins(d.pins) : nothing}${d.copies?.length ? `; lists a copy at ${d.copies.join(', ')}` : ''}
+    ${d.request ? html`<b class="request">a request is working in it</b>` : nothing}</small>`;
 
 /** A directory with pins cannot freeze. @param {number} count */
-const pins = count => html` <span class="pins" title="${plural(count, 'pin')}: as long as there is one, it cannot freeze"><span aria-hidden="true">${'●'.repeat(Math.min(count, 6))}</span><span class="unseen">, ${plural(count, 'pin')}</span></span>`;
+const pins = count => html` <span class="pins" title="${plural(count, 'pin')}: a pinned directory cannot be frozen"><span aria-hidden="true">${'●'.repeat(Math.min(count, 6))}</span><span class="unseen">, ${plural(count, 'pin')}</span></span>`;

@@ -11,17 +11,17 @@ export function start() {
   const open = data.lessons.find(l => !parts.every(part => isDone(l.id, part)));
   const begun = data.lessons.some(l => parts.some(part => isDone(l.id, part)));
   return html`<div class="start"><section class="hero"><div>
-      <h2 tabindex="-1">This software runs in data centres all over the world. You are about to crash it.</h2>
-      <p>Ceph keeps files on many servers at once. To share the work, one server hands a directory over to another, while people go on using it. The servers talk to each other about it, and their messages can cross, come late, or meet a server that has just failed.</p>
+      <h2 tabindex="-1">This is a model of Ceph, a distributed file system. You are about to crash the model.</h2>
+      <p>Ceph keeps files on many servers. To share the work, one server hands a directory over to another, while clients keep using it. The servers talk to each other about it, and their messages can cross, come late, or meet a server that has just failed.</p>
       <p>Here you decide what happens next. Find out why the rules are as they are, and what goes wrong without them.</p>
-      ${open ? html`<p class="row"><a class="go big" data-key="begin" href="#lesson=${open.id}">${begun ? 'Go on' : 'Start'}: ${open.title}</a></p>`
-        : html`<p class="row"><a class="go big" href="#finding=${data.findings[0].id}">Go on: errors to find</a></p>`}</div>
+      ${open ? html`<p class="row"><a class="go big" data-key="begin" href="#lesson=${open.id}">${begun ? 'Continue' : 'Start'}: ${open.title}</a></p>`
+        : html`<p class="row"><a class="go big" href="#finding=${data.findings[0].id}">Continue: findings to reproduce</a></p>`}</div>
       ${crossing()}</section>
     <section aria-label="Lessons"><h3>The lessons</h3><ol class="lessons">${data.lessons.map((l, i) => html`<li><a href="#lesson=${l.id}"><span class="n">${i + 1}</span> ${l.title}
       ${parts.some(part => isDone(l.id, part)) ? html`<small>${parts.filter(part => isDone(l.id, part)).length} of ${parts.length} done</small>` : nothing}</a></li>`)}</ol></section>
-    <section class="ways"><div><h3>Errors to find</h3><p>${data.findings.length} errors found in this protocol, each as an exercise. They use Ceph’s own words: a server is a rank, a directory a tree, a handover an export, and to crash is to abort.</p>
+    <section class="ways"><div><h3>Findings to reproduce</h3><p>The model of Ceph 14.2.9 has 68 findings and ${data.findings.length} repairs, and each repair has one exercise. The exercises use Ceph’s terms: a server is a rank, a directory is a tree, a handover is an export, and to crash is to abort.</p>
         <details><summary>Show them</summary><ul>${data.findings.map(f => html`<li><a href="#finding=${f.id}">${f.title}</a>${isDone(f.id, 'break') ? ' ✓' : ''}</li>`)}</ul></details></div>
-      <div><h3>Free play</h3><p>Any cluster, any rule switched off, and a search that finds the shortest way to a crash.</p><a class="act" href="#lesson=free">Play freely</a></div>
+      <div><h3>Free play</h3><p>Choose any model, switch off any rule, and search for the shortest path to a crash.</p><a class="act" href="#lesson=free">Play freely</a></div>
       <div><h3>Open a trace</h3><p>Step through a counterexample, from Tern or from any other protocol.</p>${opener()}</div></section></div>`;
 }
 

@@ -17,14 +17,14 @@ export function bar(text) {
   const { at, steps } = state.place;
   return html`<div class="bar">
     <button type="button" class="icon" data-key="back" ?disabled=${!at} aria-label="One step back" @click=${() => go(at - 1)}>◀</button>
-    <button type="button" class="icon" data-key="on" ?disabled=${at === steps.length} aria-label="One step on" @click=${() => go(at + 1)}>▶</button>
+    <button type="button" class="icon" data-key="on" ?disabled=${at === steps.length} aria-label="One step forward" @click=${() => go(at + 1)}>▶</button>
     <div class="scene">${text}${forEver()}</div></div>`;
 }
 
 function forEver() {
   const { loop, steps: { length } } = state.place;
   if (loop < 0) return nothing;
-  return html`<p class="broken">∞ ${loop ? `Steps ${length - loop + 1} to ${length} are repeated for ever.` : `After step ${length}, nothing happens any more.`}</p>`;
+  return html`<p class="broken">∞ ${loop ? `Steps ${length - loop + 1} to ${length} repeat forever.` : `After step ${length}, nothing more happens.`}</p>`;
 }
 
 /** @param {Look} seen */
@@ -66,8 +66,8 @@ export function ending(seen) {
   const dead = seen.scenes[state.place.at - 1]?.fate === 'DIED' ? seen.scenes[state.place.at - 1].at : '';
   const stuck = violated.includes('RestInv');
   const waits = stuck ? ask('waits', state.place.at) : [];
-  const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It has met a case that its authors thought impossible.' : plainly}` : stuck ? 'Stuck for ever: nobody has anything left to do, and yet it is not finished.' : `A promise is broken: ${plainly || violated[0]}`;
+  const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It reached a case that its code treats as impossible.' : plainly}` : stuck ? 'Stuck forever: no server can make progress, but the work is not finished.' : `A property is violated: ${plainly || violated[0]}`;
   return html`<div class="ending" role="alert"><h3>${title}</h3>
     ${Array.isArray(waits) ? circle(waits) : nothing}
-    <details class="whole" ?open=${state.place.view === 'free'}><summary>What the checker says</summary>${[headline, ...lines].map(l => html`<p>${line(l, false)}</p>`)}</details></div>`;
+    <details class="whole" ?open=${state.place.view === 'free'}><summary>The checker’s report</summary>${[headline, ...lines].map(l => html`<p>${line(l, false)}</p>`)}</details></div>`;
 }

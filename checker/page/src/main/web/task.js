@@ -56,10 +56,10 @@ function closed(exercise) {
   const { place, seen } = state;
   const by = closedBy(exercise, soFar());
   const scene = by === undefined ? undefined : seen?.scenes[by - 1];
-  if (!by || !scene) return html`<p class="verdict other" role="status">You can no longer get there from here.</p>`;
+  if (!by || !scene) return html`<p class="verdict other" role="status">You can no longer reach the goal from here.</p>`;
   const before = distance(exercise, place.steps.slice(0, by - 1));
   const lost = before && 'way' in before ? before.way.length : 0;
-  return html`<div class="verdict other" role="status"><p>You can no longer get there from here. Step ${by} closed the way:
+  return html`<div class="verdict other" role="status"><p>You can no longer reach the goal from here. Step ${by} made the goal unreachable:
       ${scene.arrival ? html`${line(scene.at)} got ${scene.label}` : html`“${scene.label}”`}. ${line(scene.reason)}
       ${lost ? `Before it, ${plural(lost, 'step')} would have been enough.` : nothing}</p>
     <div class="row"><button type="button" class="go" data-key="undo" @click=${() => go(by - 1)}>Go back to before step ${by}</button></div></div>`;
@@ -72,10 +72,10 @@ function solved(exercise) {
   const taken = place.steps.length - (kept ? exercise.begin.length : 0);
   const best = distance(exercise, exercise.begin);
   const least = kept && best && 'way' in best ? best.way.length : undefined;
-  const compared = least === undefined ? '.' : taken > least ? `; ${least} are enough.` : '. There is no shorter way.';
+  const compared = least === undefined ? '.' : taken > least ? `; ${least} are enough.` : '. There is no shorter path.';
   const next = after(place);
   return html`<div class="verdict good" role="status"><p><b>${exercise.part === 'break' ? 'You broke it' : 'Done'}</b> in ${plural(taken, 'step')}${compared}</p>${prose(exercise.done)}
-    <div class="row">${exercise.part === 'break' && (place.repairs !== 'all' || place.rules) ? html`<button type="button" class="act" data-key="again" @click=${replay}>The same with all rules in force</button>` : nothing}
+    <div class="row">${exercise.part === 'break' && (place.repairs !== 'all' || place.rules) ? html`<button type="button" class="act" data-key="again" @click=${replay}>Replay with all rules and repairs</button>` : nothing}
     <a class="go" data-key="next" href=${next.href}>${next.text}</a></div></div>`;
 }
 
@@ -84,7 +84,7 @@ function skip(exercise) {
   const far = distance(exercise, soFar());
   if (!far || !('way' in far) || far.way.length < 8 || state.place.at < exercise.begin.length + 3) return nothing;
   const some = far.way.length - 3;
-  return html`<button type="button" class="act" data-key="skip" @click=${() => walk(far.way.slice(0, some))}>Take the next ${some} for me</button>`;
+  return html`<button type="button" class="act" data-key="skip" @click=${() => walk(far.way.slice(0, some))}>Take the next ${some} steps for me</button>`;
 }
 
 function replayed() {

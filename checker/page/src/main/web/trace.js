@@ -25,7 +25,7 @@ const openTrace = (name, text) => show(name, readTrace(name, text));
 
 /** @param {string} name @param {Trace & {problem?: string}} trace @param {string[]} [more] */
 function show(name, trace, more = []) {
-  if (trace.problem) return refuse(`${name} cannot be opened. Mend it, or choose another file.`, trace.problem);
+  if (trace.problem) return refuse(`${name} cannot be opened. Correct the file, or choose another one.`, trace.problem);
   const { model = '', set = '', repairs = '', steps = [], loop = -1, plain, headline } = trace;
   const notice = headline ? { text: headline, more } : null;
   if (state.place.view !== 'start') keep();
@@ -45,7 +45,7 @@ function show(name, trace, more = []) {
 export function reopen(at) {
   state.place = { ...START };
   if (last) show(last.name, last.trace);
-  else if (!openGiven()) open(START, { text: 'This address is of a trace that was dropped onto the page. Drop it here again.' });
+  else if (!openGiven()) open(START, { text: 'This address refers to a trace that was dropped onto the page. Drop it here again.' });
   go(at);
 }
 
@@ -58,7 +58,7 @@ function refuse(text, detail) {
 /** @param {File | undefined | null} file */
 async function openFile(file) {
   if (!file) return;
-  if (file.size > LARGEST) return refuse(`${file.name} is larger than ${LARGEST / 1e6} MB, too large for this page.`, 'On the command line, tern explain reads it.');
+  if (file.size > LARGEST) return refuse(`${file.name} is larger than ${LARGEST / 1e6} MB, too large for this page.`, 'Open it on the command line with tern explain.');
   try {
     return openTrace(file.name, decoded(new Uint8Array(await file.arrayBuffer())));
   } catch {

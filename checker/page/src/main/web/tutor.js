@@ -99,7 +99,7 @@ function find(exercise, steps) {
 function meaning(answer) {
   if (answer.found) return { way: answer.way };
   if (answer.complete) return { never: true };
-  return { problem: answer.problem ?? 'The search has found no way from here in the time that it has. Go back a few steps, or start again.' };
+  return { problem: answer.problem ?? 'The search reached its limit without finding a path from here. Go back a few steps, or start again.' };
 }
 
 /** How many states the search has found that runs, if one runs. */

@@ -11,8 +11,8 @@ export const tight = (step = '') => step.replace(/\s/g, '');
 
 /** @type {Record<string, string>} */
 const STATES = {
-  active: 'at work',
-  starting: 'starts',
+  active: 'is active',
+  starting: 'is starting',
   replay: 'reads its journal',
   resolve: 'asks the others who owns what',
   reconnect: 'waits for its clients',
@@ -46,8 +46,8 @@ const IMPORT = {
   PREPPING: 'gets ready',
   PREPPED: 'is ready',
   LOGGINGSTART: 'writes to its journal that it takes it',
-  ACKING: 'has it, waits for the last word',
-  FINISHING: 'waits for the last word',
+  ACKING: 'has it, waits for the final message',
+  FINISHING: 'waits for the final message',
   ABORTING: 'gives it back',
 };
 

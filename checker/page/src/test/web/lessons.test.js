@@ -22,14 +22,14 @@ async function solve(page, use, task) {
     }
     await use(page, step(right));
   }
-  await says(page, '#task.solved', 'There is no shorter way');
+  await says(page, '#task.solved', 'There is no shorter path');
 }
 
 async function predict(page, use, task) {
   const answers = ['No, never', 'Yes, it can happen'];
   const [wrong, right] = task.steps < 0 ? answers.reverse() : answers;
   await use(page, key(wrong));
-  await says(page, '#task .verdict', 'Not so.');
+  await says(page, '#task .verdict', 'Wrong.');
   await use(page, key(right));
   await says(page, '#task .verdict', 'Right.');
 }
@@ -43,12 +43,12 @@ for (const [name, use] of [['clicks', click], ['keyboard', type]]) {
         await (part === 'predict' ? predict : solve)(page, use, task);
         if (part === 'break') {
           await use(page, key('again'));
-          await says(page, '#task', /With all rules in force, /);
+          await says(page, '#task', /With all rules and repairs, /);
         }
         await use(page, key('next'));
       }
     }
-    await says(page, '#lesson', 'Error 1 of');
+    await says(page, '#lesson', 'Exercise 1 of');
     assert.equal(await page.locator('.dot.all').count(), data.lessons.length);
     await solve(page, use, data.findings[0].task);
   }));
@@ -56,7 +56,7 @@ for (const [name, use] of [['clicks', click], ['keyboard', type]]) {
 
 test('a dead end is told unasked, with the step to blame', () => visit(browser, `${FILE}#lesson=ask`, async page => {
   for (const title of ['PublishStopping(r1)', 'HandleMdsMap(r0, 1)', 'HandleMdsMap(r1, 1)']) await click(page, step(title));
-  await says(page, '#task', 'Step 2 closed the way');
+  await says(page, '#task', 'Step 2 made the goal unreachable');
   await click(page, key('undo'));
   await page.waitForSelector(step('ExportDir(r0, /a, r1)'));
 }));

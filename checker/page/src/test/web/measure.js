@@ -43,7 +43,7 @@ async function measure(browser) {
 
 const shoot = (browser, path) => visit(browser, `${FILE}#lesson=crash&part=break`, async page => {
   for (const title of CRASH) await click(page, step(title));
-  await says(page, '#task', 'no shorter way');
+  await says(page, '#task', 'no shorter path');
   await page.screenshot({ path });
 }, { viewport: { width: 1360, height: 900 } });
 

@@ -64,7 +64,7 @@ test('a dropped trace opens, and a damaged one leaves the run alone', () => visi
   assert.match(page.url(), /at=3$/);
   await drop(page, '{"states": [{"x": 1}, {"x": "<b>"}], "loop": 0}');
   await says(page, '.changes', 'x: "<b>" → 1');
-  await says(page, '.scene', 'Steps 1 to 2 are repeated for ever');
+  await says(page, '.scene', 'Steps 1 to 2 repeat forever');
   await page.goBack();
   await says(page, '.scene', 'Give up handing over /a');
 }));
@@ -77,5 +77,5 @@ test('a trace that a later repair forbids opens whole', () => visit(browser, FIL
 test('a browser without workers is told so', () => visit(browser, `${FILE}#lesson=free`, async page => {
   await page.evaluate(() => delete window.Worker);
   await click(page, key('find'));
-  await says(page, '.find', 'All else works');
+  await says(page, '.find', 'Everything else works');
 }));

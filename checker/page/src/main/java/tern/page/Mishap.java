@@ -12,11 +12,11 @@ record Mishap(Kind kind, int place) {
   /// The ways to do that, with what is said of the step; `@` is what is said of it otherwise.
   enum Kind {
     NONE("@", "@"),
-    OVERTAKES("@, out of order", "It has overtaken an earlier message. @"),
+    OVERTAKES("@, out of order", "This message has overtaken an earlier one. @"),
     LOST("@, lost", "The network loses the message, and nobody notices."),
-    AGAIN("@, duplicated", "The network keeps a duplicate of it. @"),
+    AGAIN("@, duplicated", "The network keeps a duplicate of this message. @"),
     FROZEN("@, although it is frozen", "@"),
-    IGNORED("@, ignored", "The server answers “Noted”, but notes nothing."),
+    IGNORED("@, ignored", "The server acknowledges the warning, but does not record it."),
     UNSAVED(
         "Say “it is safe” without writing it down",
         "The directory is only in this server's memory.");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.findings.Findings;
 import tern.kernel.Repair;
 import tern.page.build.Exercise;
 import tern.page.build.Lesson;
@@ -106,6 +107,13 @@ final class LessonsTest {
       int steps = distance(task, task.repairs(), "");
       assertTrue(steps > 0 && steps <= task.steps(), exercise.id() + ": " + steps);
     }
+  }
+
+  @Test
+  void theStartScreenStatesTheNumberOfFindings() throws IOException {
+    var script = Files.readString(Clone.HOME.resolve("checker/page/src/main/web/start.js"));
+    var claim = " has " + Findings.of(Clone.HOME.resolve("spec")).all().size() + " findings ";
+    assertTrue(script.contains(claim), "start.js should say:" + claim);
   }
 
   @Test

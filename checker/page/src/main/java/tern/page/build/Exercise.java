@@ -37,7 +37,9 @@ public record Exercise(String id, String title, String seen, String today, Task 
   private static String title(Finding finding, Findings findings) {
     var title = finding.consequence();
     for (var other : findings.all()) {
-      title = title.replace("As " + other.name() + ",", other.consequence() + " Here: the same,");
+      title =
+          title.replace(
+              "As " + other.name() + ",", other.consequence() + " This finding is the same,");
     }
     return title;
   }
@@ -60,7 +62,7 @@ public record Exercise(String id, String title, String seen, String today, Task 
             begin,
             finding.situation(),
             left,
-            "Make this error happen. It is at most " + left + " steps away.",
+            "Reproduce this finding. It is at most " + left + " steps away.",
             "The repair `" + finding.repair() + "`: " + finding.repair().sentence());
     return new Exercise(
         finding.repair().toString(),
