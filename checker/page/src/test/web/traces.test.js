@@ -60,7 +60,7 @@ test('a dropped trace opens, and a damaged one leaves the run alone', () => visi
   await drop(page, Buffer.from('\uFEFF' + text('checker/cli/src/test/resources/released/cancel.tlc.txt'), 'utf16le'));
   await says(page, '.scene', 'Give up handing over /a');
   await drop(page, '{"tern": 1}\n{"action" "A"}');
-  await says(page, '.notice', 'trace:2: what begins here is not JSON');
+  await says(page, '.notice', 'trace:2: the value that starts here is not valid JSON');
   assert.match(page.url(), /at=3$/);
   await drop(page, '{"states": [{"x": 1}, {"x": "<b>"}], "loop": 0}');
   await says(page, '.changes', 'x: "<b>" → 1');

@@ -52,7 +52,7 @@ public final class BrowserTokens implements JsonTokens {
     } else if (token == JsonToken.END_OBJECT) {
       names.pop();
     } else if (token == JsonToken.PROPERTY_NAME && !names.element().add(text())) {
-      throw new IllegalArgumentException(Excerpt.of(piece.text()) + " is there twice");
+      throw new IllegalArgumentException(Excerpt.of(piece.text()) + " occurs twice");
     }
     return token;
   }
@@ -86,14 +86,14 @@ public final class BrowserTokens implements JsonTokens {
       piece = ahead.element();
       depth += kind.isStructStart() ? 1 : kind.isStructEnd() ? -1 : 0;
       if (depth > DEEPEST) {
-        throw new IllegalArgumentException("brackets more than " + DEEPEST + " deep");
+        throw new IllegalArgumentException("brackets are nested more than " + DEEPEST + " deep");
       }
     }
     if (depth > 0) {
-      throw new IllegalArgumentException("cut off in the middle of an object");
+      throw new IllegalArgumentException("the JSON is cut off in the middle of an object");
     }
     if (!ahead.isEmpty() && !isJson(ahead.stream().map(Piece::text).collect(joining(" ")))) {
-      throw new IllegalArgumentException("what begins here is not JSON");
+      throw new IllegalArgumentException("the value that starts here is not valid JSON");
     }
     return !ahead.isEmpty();
   }

@@ -49,7 +49,7 @@ final class Opener {
     var any = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
     if (any.steps().size() > MOST_STEPS + (any.hasStates() ? 1 : 0)) {
       throw new BadTrace(
-          file + " has more than " + MOST_STEPS + " steps: tern explain --reduce shortens it");
+          file + " has more than " + MOST_STEPS + " steps: shorten it with tern explain --reduce");
     }
     if (!isOfKernel(any)) {
       return PlainTrace.ofAnyProtocol(any);
@@ -62,7 +62,7 @@ final class Opener {
     if (best == null && !trace.hasStates()) {
       throw new BadTrace(
           trace.place()
-              + ": its model is none that this page has. tern explain --format html makes a page that has it");
+              + ": this page does not include the trace's model: create a page for it with tern explain --format html");
     }
     var problem =
         best != null && best.outcome() instanceof Replay.Divergence divergence

@@ -136,7 +136,7 @@ final class SameWordsTest {
             .asString()
             .contains("cannot be taken"));
     assertEquals(
-        "a:1: \"tern\" is there twice",
+        "a:1: \"tern\" occurs twice",
         ask("read", "a", "{\"tern\":1,\"tern\":1}", "").get("problem").asString());
     var endless = "{\"tern\":1}" + "{\"action\":\"A\"}".repeat(2001);
     assertTrue(

@@ -89,7 +89,7 @@ public final class Cleanup {
 
   private static void requireGoingOn() {
     if (over) {
-      throw new IllegalStateException("the run is over");
+      throw new IllegalStateException("the JVM is shutting down");
     }
   }
 

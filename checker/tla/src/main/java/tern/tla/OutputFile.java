@@ -161,7 +161,7 @@ public final class OutputFile {
     var at = file.toAbsolutePath();
     for (int links = 0; Files.isSymbolicLink(at); links++) {
       if (links == MOST_LINKS) {
-        throw new FileSystemException(file.toString(), null, "its links lead nowhere");
+        throw new FileSystemException(file.toString(), null, "too many levels of symbolic links");
       }
       at = at.resolveSibling(Files.readSymbolicLink(at));
     }

@@ -58,7 +58,7 @@ final class OutputFileTest {
     assertTrue(Files.isSymbolicLink(link));
     Files.delete(directory.resolve("x"));
     Files.createSymbolicLink(directory.resolve("x"), Path.of("y"));
-    assertRefused("its links lead nowhere", link);
+    assertRefused("too many levels of symbolic links", link);
   }
 
   @Test

@@ -44,7 +44,8 @@ final class KernelScript {
     if (!problems.getSevereProblems().isEmpty()) {
       TeaVMProblemRenderer.describeProblems(
           tool.getDependencyInfo().getCallGraph(), problems, new ConsoleTeaVMToolLog(false));
-      throw new TeaVMToolException("the kernel or its words use what a browser does not have");
+      throw new TeaVMToolException(
+          "the page's Java code uses classes or methods that TeaVM does not support");
     }
     var script = Files.readString(directory.resolve(FILE));
     return minify(

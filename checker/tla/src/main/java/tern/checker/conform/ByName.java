@@ -38,7 +38,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   public Value state(S state) {
     if (!(state instanceof Record variables)) {
       throw new IllegalArgumentException(
-          "a state is a record with a component for each variable of the spec, not "
+          "a state must be a record with one component for each variable of the spec, not "
               + named(state));
     }
     return Value.record(fields(variables));
@@ -52,7 +52,7 @@ public final class ByName<S, E> implements Translation<S, E> {
       case Enum<?> constant -> new ActionCall(constant.toString(), List.of());
       default ->
           throw new IllegalArgumentException(
-              "an event is a record or an enum constant with the name of an action, not "
+              "an event must be a record or an enum constant named after an action, not "
                   + named(event));
     };
   }
@@ -75,7 +75,8 @@ public final class ByName<S, E> implements Translation<S, E> {
       case io.vavr.collection.Set<?> set -> Value.set(values(set));
       case Traversable<?> list -> Value.tuple(values(list));
       case null, default ->
-          throw new IllegalArgumentException("TLA+ has no value for " + named(object));
+          throw new IllegalArgumentException(
+              "cannot translate " + named(object) + " to a TLA+ value");
     };
   }
 

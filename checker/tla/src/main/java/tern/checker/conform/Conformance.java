@@ -114,7 +114,7 @@ public final class Conformance<S, E> implements GraphListener {
   private int takeUp(Value state) {
     Integer number = waiting.poll();
     if (number == null || !kernel.value(number).equals(state)) {
-      throw new IllegalStateException("TLC has taken up another state than the next: " + state);
+      throw new IllegalStateException("TLC expanded a state out of order: " + state);
     }
     return number;
   }
@@ -165,7 +165,8 @@ public final class Conformance<S, E> implements GraphListener {
       return new Outcome.Equal(certificate());
     }
     if (verdict instanceof Verdict.Holds) {
-      throw new IllegalStateException("TLC has told %d of %d states".formatted(done, graph.size()));
+      throw new IllegalStateException(
+          "TLC reported only %d of %d states".formatted(done, graph.size()));
     }
     return new Outcome.Unfinished(done);
   }

@@ -67,7 +67,7 @@ public final class Constants {
           var other = constants.getOrDefault(name, value);
           if (!other.equals(value)) {
             throw new UserError(
-                "%s: %s is %s there, and %s in %s"
+                "%s: %s is %s in this file but %s in %s: give both the same value"
                     .formatted(file, name, other, value, protocol.getClass().getSimpleName()));
           }
         });
@@ -123,7 +123,7 @@ public final class Constants {
       }
     }
     throw new IllegalArgumentException(
-        "%s has a constant %s, which is no component of %s: name one so, or write a .cfg beside the module"
+        "%s declares the constant %s, but %s has no record component of that name: add one, or write a .cfg file beside the module"
             .formatted(module, name, protocol.getClass().getSimpleName()));
   }
 }

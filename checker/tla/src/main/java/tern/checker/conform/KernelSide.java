@@ -28,7 +28,7 @@ final class KernelSide<S, E> {
 
   KernelSide(StateGraph<S, E> graph, Translation<S, E> translation) {
     if (!graph.complete()) {
-      throw new IllegalArgumentException("a graph of which something is missing");
+      throw new IllegalArgumentException("the state graph is incomplete");
     }
     this.graph = graph;
     this.translation = translation;

@@ -35,13 +35,8 @@ public final class MismatchStory {
       Mismatch mismatch, String java, Function<ActionCall, String> names) {
     var story = new MismatchStory(java, names);
     switch (mismatch) {
-      case Mismatch.Beginning(var spec, _, var differences) -> {
-        story.lines.add(
-            "The spec begins in "
-                + (spec.size() == 1 ? "another state" : "other states")
-                + " than the "
-                + java
-                + ":");
+      case Mismatch.Beginning(_, _, var differences) -> {
+        story.lines.add("The spec and the %s have different initial states:".formatted(java));
         story.differences(differences);
       }
       case Mismatch.Steps(var path, _, var extra) -> {
@@ -62,7 +57,7 @@ public final class MismatchStory {
       }
       case Mismatch.Unevaluated(var path, _, var problem) -> {
         story.path(path);
-        story.lines.add("The spec cannot be evaluated there:");
+        story.lines.add("TLC cannot evaluate the spec in this state:");
         problem.lines().forEach(line -> story.lines.add("  " + line.strip()));
       }
     }
@@ -87,11 +82,11 @@ public final class MismatchStory {
     } else {
       lines.add("Then only the " + name(side) + " allows " + action + ".");
       if (nearest == null) {
-        lines.add("  The " + name(side.other()) + " has no such action there.");
+        lines.add("  The " + name(side.other()) + " does not allow this action in this state.");
         return;
       }
       lines.add(
-          "  The nearest that the "
+          "  The closest step that the "
               + name(side.other())
               + " allows is "
               + names.apply(nearest)

@@ -45,7 +45,7 @@ public final class SameGraph {
                       String.join(
                           "\n", MismatchStory.tell(mismatch, "class", ActionCall::toString))));
       case Outcome.Alone _, Outcome.Unfinished _ ->
-          throw new IllegalStateException("the comparison did not end");
+          throw new IllegalStateException("the comparison did not finish");
     };
   }
 

@@ -70,7 +70,7 @@ final class ChildProcess implements AutoCloseable {
       Files.writeString(directory.resolve(TlcSpec.CONFIG_NAME + ".cfg"), config);
     } catch (IOException failure) {
       throw new UserError(
-          "cannot write to %s, where TLC is to work: %s"
+          "cannot write TLC's working files to %s: %s"
               .formatted(directory.getParent(), failure.getMessage()),
           failure);
     }
@@ -107,7 +107,7 @@ final class ChildProcess implements AutoCloseable {
     synchronized (complaints) {
       said = String.join("\n", complaints);
     }
-    String message = "TLC ended with exit status " + process.exitValue();
+    String message = "TLC exited with status " + process.exitValue();
     return new Fault(
         Fault.Kind.SYSTEM, said.isEmpty() ? message : message + ": " + said, List.of());
   }

@@ -30,7 +30,7 @@ final class GraphReader {
         listener.fail(new ValueDecoder(in).read(), Fault.read(in));
         yield false;
       }
-      default -> throw new IllegalArgumentException("no part of a graph has the number " + kind);
+      default -> throw new IllegalArgumentException("unknown kind of graph frame: " + kind);
     };
   }
 

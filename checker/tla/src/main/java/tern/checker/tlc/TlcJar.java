@@ -28,7 +28,7 @@ public record TlcJar(Path path) {
       if (connection instanceof JarURLConnection jar) {
         return new TlcJar(path(jar.getJarFileURL()));
       }
-      throw new IllegalStateException("the TLA+ tools are in no jar: " + found);
+      throw new IllegalStateException("the TLA+ tools are not in a jar: " + found);
     } catch (IOException failure) {
       throw new IllegalStateException("cannot find the TLA+ tools: " + found, failure);
     }
@@ -42,10 +42,10 @@ public record TlcJar(Path path) {
     }
     try (ZipFile jar = new ZipFile(path.toFile())) {
       if (jar.getEntry(MAIN) == null) {
-        throw new UserError(path + " is no jar of the TLA+ tools: it has no " + MAIN);
+        throw new UserError(path + " is not a jar of the TLA+ tools: it has no " + MAIN);
       }
     } catch (ZipException failure) {
-      throw new UserError(path + " is no jar: " + failure.getMessage(), failure);
+      throw new UserError(path + " is not a jar file: " + failure.getMessage(), failure);
     } catch (IOException failure) {
       throw new UserError("cannot read " + path + ": " + TextFiles.reason(failure), failure);
     }

@@ -63,7 +63,7 @@ public final class TlcRun implements AutoCloseable {
       Consumer<Progress> listener,
       @Nullable GraphListener graph) {
     if (graph != null && options.workers() != 1) {
-      throw new IllegalArgumentException("a graph is told in order, so by one worker");
+      throw new IllegalArgumentException("a graph listener requires exactly one worker");
     }
     TlcRun run = new TlcRun(child, heir, listener, graph);
     Thread.ofPlatform().daemon().name("tlc-run").start(() -> run.follow(spec, options));

@@ -13,7 +13,8 @@ public final class ByteReader {
 
   public int readByte() {
     if (position >= bytes.length) {
-      throw new IllegalArgumentException("cut off after " + bytes.length + " bytes");
+      throw new IllegalArgumentException(
+          "unexpected end of input after " + bytes.length + " bytes");
     }
     return bytes[position++] & 0xff;
   }
@@ -36,7 +37,7 @@ public final class ByteReader {
   public int readCount() {
     long count = readLongCount();
     if (count < 0 || count > Integer.MAX_VALUE) {
-      throw new IllegalArgumentException("not a count: " + count);
+      throw new IllegalArgumentException("count out of range: " + count);
     }
     return (int) count;
   }
@@ -49,7 +50,8 @@ public final class ByteReader {
   public String readString() {
     int length = readCount();
     if (length > bytes.length - position) {
-      throw new IllegalArgumentException("cut off after " + bytes.length + " bytes");
+      throw new IllegalArgumentException(
+          "unexpected end of input after " + bytes.length + " bytes");
     }
     String text = new String(bytes, position, length, StandardCharsets.UTF_8);
     position += length;

@@ -52,7 +52,8 @@ public final class Fn implements Value {
   /// The function with the same domain and other values, in the order of [#keys].
   public Fn withValues(List<Value> others) {
     if (others.size() != values.length) {
-      throw new IllegalArgumentException(others.size() + " values for the domain " + keys());
+      throw new IllegalArgumentException(
+          "expected one value for each key of " + keys() + ", found " + others.size());
     }
     return new Fn(shape, others.toArray(new Value[0]));
   }

@@ -38,7 +38,7 @@ public final class Tuple implements Value {
   public Value at(int position) {
     if (position < 1 || position > elements.length) {
       throw new IllegalArgumentException(
-          "position " + position + " of a tuple with " + elements.length + " elements");
+          "position " + position + " is outside a tuple of " + elements.length + " elements");
     }
     return elements[position - 1];
   }

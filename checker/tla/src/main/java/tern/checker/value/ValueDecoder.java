@@ -29,7 +29,7 @@ public final class ValueDecoder {
     ByteReader in = new ByteReader(bytes);
     Value value = new ValueDecoder(in).read();
     if (!in.atEnd()) {
-      throw new IllegalArgumentException("bytes after the value");
+      throw new IllegalArgumentException("unexpected bytes after the value");
     }
     return value;
   }
@@ -67,7 +67,7 @@ public final class ValueDecoder {
         yield remember(Fn.ofOwned(shape, readAll(shape.size())), shape.size());
       }
       case Tag.OLD_VALUE -> known(composites);
-      default -> throw new IllegalArgumentException("no value begins with byte " + tag);
+      default -> throw new IllegalArgumentException("unknown value tag: " + tag);
     };
   }
 
@@ -82,7 +82,8 @@ public final class ValueDecoder {
   private <T> T known(List<T> list) {
     int number = in.readCount();
     if (number >= list.size()) {
-      throw new IllegalArgumentException("number " + number + " of " + list.size());
+      throw new IllegalArgumentException(
+          "back-reference " + number + " is out of range for a table of size " + list.size());
     }
     return list.get(number);
   }

@@ -93,7 +93,7 @@ public final class ValueJson {
           case "#bigint" -> integer(string(name, json));
           case "#unserializable" ->
               throw new IllegalArgumentException(
-                  "a value that its writer could not write: " + brief(string(name, json)));
+                  "the trace marks a value as #unserializable: " + brief(string(name, json)));
           default -> throw new IllegalArgumentException("not a TLA+ value: {" + brief(name) + "}");
         };
     if (json.nextToken() != JsonToken.END_OBJECT) {
@@ -150,7 +150,7 @@ public final class ValueJson {
       return Int.of(Integer.parseInt(digits));
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
-          "an integer that has more than TLC's 32 bits: " + brief(digits), e);
+          "an integer does not fit in TLC's 32 bits: " + brief(digits), e);
     }
   }
 

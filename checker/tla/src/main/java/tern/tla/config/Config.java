@@ -68,7 +68,9 @@ public record Config(
       throw new UserError(
           "no constant "
               + Excerpt.of(name)
-              + (near.isEmpty() ? "; there are " + String.join(", ", constants.keySet()) : near));
+              + (near.isEmpty()
+                  ? "; valid names: " + String.join(", ", constants.keySet())
+                  : near));
     }
     return value;
   }
@@ -78,7 +80,7 @@ public record Config(
     Value old = constant(name);
     if (!sameType(old, value)) {
       throw new UserError(
-          "%s is %s, such as %s; not %s: %s"
+          "%s must be %s, such as %s, not %s: %s"
               .formatted(name, type(old), shown(old), type(value), shown(value)));
     }
     SequencedMap<String, Value> changed = new LinkedHashMap<>(constants);
@@ -197,7 +199,7 @@ public record Config(
       case Int _ -> "a number";
       case Str _ -> "a string";
       case SetOf set when set.size() == 0 -> "a set";
-      case SetOf set -> "a set with " + type(set.elements().getFirst());
+      case SetOf set -> "a set containing " + type(set.elements().getFirst());
       case Tuple _, Fn _ -> "a function";
     };
   }

@@ -67,7 +67,7 @@ final class ConfigLexer {
       end++;
     }
     if (end == text.length() || isLineEnd(end)) {
-      throw error("a string without an end");
+      throw error("unterminated string");
     }
     position = end + 1;
     return new ConfigToken(Kind.STRING, content.toString(), line);
@@ -140,7 +140,7 @@ final class ConfigLexer {
       } else if (position < text.length()) {
         advance();
       } else {
-        throw new UserError(place.apply(begin) + ": a comment without an end");
+        throw new UserError(place.apply(begin) + ": unterminated comment");
       }
     } while (depth > 0);
   }

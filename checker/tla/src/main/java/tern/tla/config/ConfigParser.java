@@ -120,7 +120,7 @@ public final class ConfigParser {
 
   private void once(ConfigToken keyword, ConfigToken said) {
     if (single.putIfAbsent(keyword.text(), said) != null) {
-      throw error(keyword, keyword.text() + " for the second time");
+      throw error(keyword, keyword.text() + " occurs twice");
     }
   }
 
@@ -153,7 +153,7 @@ public final class ConfigParser {
       }
       Value value = sign.is("=") ? assigned(name) : substituted(name);
       if (constants.putIfAbsent(name.text(), value) != null) {
-        throw error(name, name.shown() + " for the second time");
+        throw error(name, name.shown() + " occurs twice");
       }
       lines.put(name.text(), name.line());
     }
@@ -163,7 +163,7 @@ public final class ConfigParser {
     ConfigToken first = peek();
     if (first.kind() == Kind.WORD && first.is(name.text())) {
       throw error(
-          first, name.shown() + " is a model value, and the spec has none: leave the line out");
+          first, name.shown() + " is a model value, which Tern does not support: remove the line");
     }
     return value(0);
   }
@@ -172,7 +172,8 @@ public final class ConfigParser {
     ConfigToken operator = take();
     Value value = operator.isName() ? operators.apply(operator) : null;
     if (value == null) {
-      throw error(operator, "no substitution: write a value for " + name.shown() + " here");
+      throw error(
+          operator, "cannot substitute an operator for " + name.shown() + ": write = and a value");
     }
     return value;
   }
@@ -185,7 +186,7 @@ public final class ConfigParser {
       case WORD -> word(token);
       case SIGN, END -> {
         if (token.is("{") && depth == MOST_NESTED) {
-          throw error(token, "more than " + MOST_NESTED + " sets in each other");
+          throw error(token, "sets are nested more than " + MOST_NESTED + " deep");
         }
         if (token.is("{")) {
           yield set(depth + 1);
@@ -199,7 +200,7 @@ public final class ConfigParser {
     try {
       return Value.of(Integer.parseInt(token.text()));
     } catch (NumberFormatException _) {
-      throw error(token, "not a number of 32 bits: " + token.shown());
+      throw error(token, "not a 32-bit integer: " + token.shown());
     }
   }
 
@@ -212,7 +213,7 @@ public final class ConfigParser {
               token,
               "expected a number, a string, TRUE, FALSE or a set of them, not "
                   + token.shown()
-                  + (token.isName() ? "; a string has quotes" : ""));
+                  + (token.isName() ? "; put a string in quotes" : ""));
     };
   }
 

@@ -16,14 +16,14 @@ final class Keywords {
               .split("\\s+"));
 
   private static final String BOUNDS =
-      "the constants Max... bound the states: lower one, and leave this out";
-  private static final String TLC = "leave it out, or run TLC itself";
+      "remove it, and lower one of the Max... constants to limit the states";
+  private static final String TLC = "remove it, or run TLC directly";
 
   /// What to do instead.
   private static final Map<String, String> UNSUPPORTED =
       Map.ofEntries(
-          Map.entry("SYMMETRY", "the spec has no model values that could be swapped: leave it out"),
-          Map.entry("VIEW", "states are compared with all their variables: leave it out"),
+          Map.entry("SYMMETRY", "remove it, since the spec has no model values to permute"),
+          Map.entry("VIEW", "remove it, since Tern compares states by all their variables"),
           Map.entry("CONSTRAINT", BOUNDS),
           Map.entry("CONSTRAINTS", BOUNDS),
           Map.entry("ACTION_CONSTRAINT", BOUNDS),

@@ -57,8 +57,9 @@ public final class Nearest {
       return suggestion;
     }
     return names.size() <= FEW
-        ? "; there are " + String.join(", ", names)
-        : "; there are " + String.join(", ", few(name, names)) + " and others: " + all + " all";
+        ? "; valid names: " + String.join(", ", names)
+        : "; valid names include %s (%s them all)"
+            .formatted(String.join(", ", few(name, names)), all);
   }
 
   /// How many letters must be added, left out or changed.

@@ -31,7 +31,9 @@ final class HeadJson {
     JsonMember format = members.get(FORMAT);
     if (format != null && !(format.value().isInt() && format.value().intValue() == 1)) {
       throw format.error(
-          "format " + JsonMember.brief(format.value()) + " of traces; this Tern reads 1");
+          "unsupported trace format "
+              + JsonMember.brief(format.value())
+              + ": this release of Tern reads format 1");
     }
     JsonMember model = members.get("model");
     JsonMember repairs = members.get("repairs");
@@ -59,7 +61,7 @@ final class HeadJson {
         .findFirst()
         .orElseThrow(() ->
             member.error(
-                "no protocol %s; there are %s".formatted(name, String.join(", ", PROTOCOLS))));
+                "no protocol %s; valid names: %s".formatted(name, String.join(", ", PROTOCOLS))));
   }
 
   private static SortedMap<String, String> set(@Nullable JsonMember member) {

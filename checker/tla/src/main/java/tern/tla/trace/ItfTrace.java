@@ -90,7 +90,8 @@ public final class ItfTrace {
     }
     requireEnd();
     if (!found) {
-      throw new BadTrace(file, 1, "JSON, but no trace: expected an object with \"states\" (ITF)");
+      throw new BadTrace(
+          file, 1, "this JSON is not a trace: expected an object with \"states\" (ITF)");
     }
     Trace trace = new Trace(file, line, head, steps);
     return loop == null || loop.value().isNull() || steps.isEmpty()

@@ -46,7 +46,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
         .formatted(
             owner,
             JsonSource.brief(name),
-            near.isEmpty() ? ", only " + String.join(", ", known) : near);
+            near.isEmpty() ? "; valid keys: " + String.join(", ", known) : near);
   }
 
   BadTrace error(String message) {
@@ -95,7 +95,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
   /// A text that a terminal shows as it is.
   String plain(String text, String what) {
     if (text.length() > 1000 || text.chars().anyMatch(Character::isISOControl)) {
-      throw error("not a name for " + what + ": " + JsonSource.brief(text));
+      throw error("not a valid name for " + what + ": " + JsonSource.brief(text));
     }
     return text;
   }

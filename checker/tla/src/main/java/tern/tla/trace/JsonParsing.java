@@ -38,7 +38,7 @@ record JsonParsing(String file, String text) {
                   .build())
           .build();
 
-  private static final String CUT_OFF = "cut off in the middle of an object";
+  private static final String CUT_OFF = "the JSON is cut off in the middle of an object";
   private static final Pattern DUPLICATE = Pattern.compile("Duplicate Object property (\".*\")");
 
   private static final Pattern STEP = Pattern.compile("\\s*\\{\\s*\"(?:action|state|tern)\".*");
@@ -98,19 +98,19 @@ record JsonParsing(String file, String text) {
       return CUT_OFF;
     }
     if (message.contains("CTRL-CHAR, code 10)") || message.contains("CTRL-CHAR, code 13)")) {
-      return "the line ends in the middle of a text";
+      return "the line ends in the middle of a string";
     }
     if (e instanceof StreamConstraintsException) {
       return message.contains("nesting")
-          ? "brackets more than " + DEEPEST + " deep"
-          : "a text or a number of more than " + LONGEST_TEXT + " characters";
+          ? "brackets are nested more than " + DEEPEST + " deep"
+          : "a string or a number is longer than " + LONGEST_TEXT + " characters";
     }
     if (duplicate.matches()) {
-      return JsonSource.brief(duplicate.group(1)) + " is there twice";
+      return JsonSource.brief(duplicate.group(1)) + " occurs twice";
     }
     if (outside && message.startsWith("Unexpected character (','")) {
       return "a comma between two objects that are not in an array";
     }
-    return "not JSON, character " + place.getColumnNr() + ": " + message;
+    return "invalid JSON at column " + place.getColumnNr() + ": " + message;
   }
 }

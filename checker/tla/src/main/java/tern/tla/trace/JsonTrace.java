@@ -73,7 +73,7 @@ final class JsonTrace {
       return JsonMember.unknown("a trace", slip.get(), TELLING);
     }
     return headless
-        ? "the head is missing: the first object of a trace has \"tern\": 1"
-        : "JSON, but no trace: expected an object with \"states\" (ITF)";
+        ? "the header is missing: the first object of a trace must contain \"tern\": 1"
+        : "this JSON is not a trace: expected an object with \"states\" (ITF)";
   }
 }

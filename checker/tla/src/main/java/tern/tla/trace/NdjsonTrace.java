@@ -53,7 +53,7 @@ public final class NdjsonTrace {
     Map<String, JsonMember> members = JsonMember.read(file, json, _ -> true);
     for (JsonMember member : members.values()) {
       if (!HEAD.contains(member.name())) {
-        throw member.error(JsonMember.unknown("the head", member.name(), HEAD));
+        throw member.error(JsonMember.unknown("the header", member.name(), HEAD));
       }
     }
     TraceHead head = HeadJson.read(members);
@@ -113,7 +113,7 @@ public final class NdjsonTrace {
       }
     }
     if (action == null && !parameters.isEmpty()) {
-      throw new BadTrace(file, line, "parameters without an action");
+      throw new BadTrace(file, line, "this step has parameters but no action");
     }
     return new Step(
         line, action == null ? null : new Call(action, ordered(action, parameters)), state);
@@ -142,14 +142,14 @@ public final class NdjsonTrace {
           "expected a string for action, found "
               + JsonSource.brief(JsonTree.read(json).toString()));
     }
-    return name("no action is called ", json.text());
+    return name("not a valid action name: ", json.text());
   }
 
   private Map<String, Value> parameters() {
     JsonMember.requireObject(json);
     Map<String, Value> parameters = new LinkedHashMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = name("no parameter is called ", json.text());
+      String name = name("not a valid parameter name: ", json.text());
       json.nextToken();
       parameters.put(name, ValueJson.fromTokens(json));
     }

@@ -73,7 +73,7 @@ final class TlcJsonTrace {
 
   private void require(JsonToken token, String what) {
     if (json.currentToken() != token) {
-      throw new IllegalArgumentException("expected " + what + " here, as TLC writes traces");
+      throw new IllegalArgumentException("expected " + what + " at this point of TLC's JSON trace");
     }
   }
 
@@ -137,9 +137,7 @@ final class TlcJsonTrace {
     states.forEach((number, step) -> {
       if (number != steps.size() + 1) {
         throw new BadTrace(
-            file,
-            step.line(),
-            "state " + number + " comes where " + (steps.size() + 1) + " is due");
+            file, step.line(), "expected state " + (steps.size() + 1) + ", found state " + number);
       }
       steps.add(new Step(step.line(), calls.get(number), step.state()));
     });

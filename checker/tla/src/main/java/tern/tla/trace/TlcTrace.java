@@ -68,7 +68,7 @@ final class TlcTrace {
       case STATE -> {
         if (head.number() != steps.size() + 1) {
           throw bad(
-              place, "state " + head.number() + " comes where " + (steps.size() + 1) + " is due");
+              place, "expected state " + (steps.size() + 1) + ", found state " + head.number());
         }
         String title = title(place);
         Call call = head.number() == 1 ? null : call(title);
@@ -83,10 +83,10 @@ final class TlcTrace {
   private void goBack(TlcLines.Place place) {
     int number = place.head().number();
     if (number < 1 || number > steps.size()) {
-      throw bad(place, "back to state " + number + ", which the trace does not have");
+      throw bad(place, "the trace loops back to state " + number + ", which it does not contain");
     }
     if (place.end() == text.length() && place.head().title().isEmpty()) {
-      throw bad(place, "the text ends in the number of a state: it may be cut off");
+      throw bad(place, "the text ends right after a state number: it may be cut off");
     }
     repeated = OptionalInt.of(steps.size() - number + 1);
     Value state = steps.get(number - 1).state();
@@ -132,7 +132,7 @@ final class TlcTrace {
     variables.remove(TraceSpec.COUNTER);
     boolean whole = !last || isEnded(position);
     if (variables.isEmpty() && (steps.isEmpty() || !whole)) {
-      throw bad(place, "no variables follow");
+      throw bad(place, "this state has no variables");
     }
     List<String> missing = new ArrayList<>(state.keySet());
     missing.removeAll(variables.keySet());
@@ -140,7 +140,7 @@ final class TlcTrace {
       throw new BadTrace(
           file,
           lines.lineAt(position),
-          "the text ends within state %d, before %s; if that is as it was, add an empty line"
+          "the text ends within state %d, before %s: if the remaining variables are unchanged, add an empty line"
               .formatted(place.head().number(), String.join(", ", missing)));
     }
     missing.forEach(name -> variables.put(name, state.get(name)));

@@ -44,10 +44,13 @@ public final class TraceReader {
         throw new BadTrace(
             trace.file(),
             step.line(),
-            trace.hasStates() ? "a state is missing here" : "a state, but none before it");
+            trace.hasStates()
+                ? "this step has no state, but the first step has one"
+                : "this step has a state, but the first step has none");
       }
       if (step.state() == null && step.call() == null) {
-        throw new BadTrace(trace.file(), step.line(), "neither an action nor a state");
+        throw new BadTrace(
+            trace.file(), step.line(), "this step has neither an action nor a state");
       }
     }
   }

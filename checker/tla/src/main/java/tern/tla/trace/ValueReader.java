@@ -80,7 +80,7 @@ public final class ValueReader {
 
   public Value read() {
     if (++depth > MAX_DEPTH) {
-      throw new BadText(position, "nested too deep");
+      throw new BadText(position, "the value is nested too deeply");
     }
     int start = position();
     Value value = factor();
@@ -131,7 +131,7 @@ public final class ValueReader {
   private Value interval(int from, int to, int position) {
     numbers += Math.max(0, (long) to - from);
     if (numbers > MAX_NUMBERS) {
-      throw new BadText(position, "intervals of more than a million numbers");
+      throw new BadText(position, "the intervals contain more than a million numbers");
     }
     List<Value> elements = new ArrayList<>();
     for (long i = from; i <= to; i++) {
@@ -248,7 +248,7 @@ public final class ValueReader {
     throw new BadText(
         start,
         position - start > MAX_TOKEN
-            ? "a string of more than " + MAX_TOKEN + " characters"
+            ? "a string is longer than " + MAX_TOKEN + " characters"
             : "the string that begins here does not end");
   }
 
@@ -269,7 +269,7 @@ public final class ValueReader {
       position++;
     }
     if (position - start > MAX_TOKEN) {
-      throw new BadText(start, "a name of more than " + MAX_TOKEN + " characters");
+      throw new BadText(start, "a name is longer than " + MAX_TOKEN + " characters");
     }
     return text.substring(start, position);
   }

@@ -52,10 +52,10 @@ class MismatchStoryTest {
         """
         In the initial state:
         Then only the kernel allows AuthPin(0, "/a").
-          The nearest that the spec allows is AuthPin(1, "/a"):
+          The closest step that the spec allows is AuthPin(1, "/a"):
           mds[0].lastTid: spec 1, kernel 2
         Then only the spec allows ExportDir(0, "/a").
-          The kernel has no such action there.
+          The kernel does not allow this action in this state.
         """);
   }
 
@@ -74,7 +74,7 @@ class MismatchStoryTest {
     assertStory(
         new Mismatch.Beginning(List.of(STATE), STATE, PHASE.subList(1, 2)),
         """
-        The spec begins in another state than the kernel:
+        The spec and the kernel have different initial states:
           mds[0].lastTid: spec 1, kernel 2
         """);
   }
@@ -85,7 +85,7 @@ class MismatchStoryTest {
         new Mismatch.Unevaluated(List.of(PIN), STATE, "Exporting.tla:3:4: no field\n  x"),
         """
            1  AuthPin(0, "/a")
-        The spec cannot be evaluated there:
+        TLC cannot evaluate the spec in this state:
           Exporting.tla:3:4: no field
           x
         """);

@@ -91,6 +91,8 @@ final class SameGraphTest {
     Files.writeString(config, "SPECIFICATION Spec\nCONSTANT most = 2\n");
     assertEquals(3, SameGraph.require(new Counter(2), module).states());
     var error = assertThrows(UserError.class, () -> SameGraph.require(new Counter(3), module));
-    assertEquals(config + ": most is 2 there, and 3 in Counter", error.getMessage());
+    assertEquals(
+        config + ": most is 2 in this file but 3 in Counter: give both the same value",
+        error.getMessage());
   }
 }

@@ -107,7 +107,7 @@ final class SpecServiceTest {
         assertThrows(
             TlcException.class,
             () -> grid.submit(List.of(Value.record(Map.of("x", Value.of(1))))).await());
-    assertEquals("the given state leaves open: y", missing.getMessage());
+    assertEquals("the given state assigns no value to: y", missing.getMessage());
     TlcException foreign =
         assertThrows(
             TlcException.class,

@@ -175,7 +175,7 @@ final class TlcRunTest {
   void aJarThatIsNotTlcIsRefused() throws URISyntaxException {
     Path jar = otherJar();
     assertEquals(
-        jar + " is no jar of the TLA+ tools: it has no tlc2/TLC.class",
+        jar + " is not a jar of the TLA+ tools: it has no tlc2/TLC.class",
         assertThrows(UserError.class, () -> TlcJar.at(jar)).getMessage());
   }
 

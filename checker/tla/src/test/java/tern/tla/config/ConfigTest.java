@@ -83,13 +83,13 @@ final class ConfigTest {
       textBlock =
           """
           MaxExport=3       | no constant MaxExport, did you mean MaxExports?
-          Colour=3          | no constant Colour; there are Shape, MaxExports, Debt, Repairs, Lossy
-          MaxExports="3"    | MaxExports is a number, such as 2; not a string: "3"
+          Colour=3          | no constant Colour; valid names: Shape, MaxExports, Debt, Repairs, Lossy
+          MaxExports="3"    | MaxExports must be a number, such as 2, not a string: "3"
           MaxExports=       | expected NAME=VALUE, such as MaxPins=2, not MaxExports=
           =3                | expected NAME=VALUE, such as MaxPins=2, not =3
           MaxExports=3 4    | MaxExports=3 4: expected nothing after the value, not 4
-          Repairs={1}       | Repairs is a set with a string, such as {"A", "B"}; not a set with a number: {1}
-          Lossy=yes         | Lossy=yes: expected a number, a string, TRUE, FALSE or a set of them, not yes; a string has quotes
+          Repairs={1}       | Repairs must be a set containing a string, such as {"A", "B"}, not a set containing a number: {1}
+          Lossy=yes         | Lossy=yes: expected a number, a string, TRUE, FALSE or a set of them, not yes; put a string in quotes
           Lossy             | expected NAME=VALUE, such as MaxPins=2, not Lossy
           """)
   void aBadOverrideIsTold(String assignment, String message) {
@@ -102,26 +102,26 @@ final class ConfigTest {
       textBlock =
           """
           CONSTANT A                   | m.cfg:2: expected = after A, not the end of the file
-          CONSTANT A <- B              | m.cfg:2: no substitution: write a value for A here
-          CONSTANT A = B               | m.cfg:2: expected a number, a string, TRUE, FALSE or a set of them, not B; a string has quotes
-          CONSTANT A = 99999999999     | m.cfg:2: not a number of 32 bits: 99999999999
+          CONSTANT A <- B              | m.cfg:2: cannot substitute an operator for A: write = and a value
+          CONSTANT A = B               | m.cfg:2: expected a number, a string, TRUE, FALSE or a set of them, not B; put a string in quotes
+          CONSTANT A = 99999999999     | m.cfg:2: not a 32-bit integer: 99999999999
           CONSTANT A = {1 2}           | m.cfg:2: expected , or } in a set, not 2
-          CONSTANT A = 1 A = 2         | m.cfg:2: A for the second time
-          CONSTANT A = "x              | m.cfg:2: a string without an end
+          CONSTANT A = 1 A = 2         | m.cfg:2: A occurs twice
+          CONSTANT A = "x              | m.cfg:2: unterminated string
           CONSTANT A = ?               | m.cfg:2: unexpected ?
-          (* forever                   | m.cfg:2: a comment without an end
+          (* forever                   | m.cfg:2: unterminated comment
           INIT Init                    | m.cfg: expected either SPECIFICATION, or INIT and NEXT
-          SPECIFICATION Other          | m.cfg:2: SPECIFICATION for the second time
-          SYMMETRY Perms               | m.cfg:2: SYMMETRY is not supported: the spec has no model values that could be swapped: leave it out
-          VIEW vars                    | m.cfg:2: VIEW is not supported: states are compared with all their variables: leave it out
-          CONSTRAINT Few               | m.cfg:2: CONSTRAINT is not supported: the constants Max... bound the states: lower one, and leave this out
-          POSTCONDITION Done           | m.cfg:2: POSTCONDITION is not supported: leave it out, or run TLC itself
-          _PERIODIC Done               | m.cfg:2: _PERIODIC is not supported: leave it out, or run TLC itself
+          SPECIFICATION Other          | m.cfg:2: SPECIFICATION occurs twice
+          SYMMETRY Perms               | m.cfg:2: SYMMETRY is not supported: remove it, since the spec has no model values to permute
+          VIEW vars                    | m.cfg:2: VIEW is not supported: remove it, since Tern compares states by all their variables
+          CONSTRAINT Few               | m.cfg:2: CONSTRAINT is not supported: remove it, and lower one of the Max... constants to limit the states
+          POSTCONDITION Done           | m.cfg:2: POSTCONDITION is not supported: remove it, or run TLC directly
+          _PERIODIC Done               | m.cfg:2: _PERIODIC is not supported: remove it, or run TLC directly
           INVARIANCE TypeInv           | m.cfg:2: expected a keyword such as CONSTANTS, not INVARIANCE, did you mean INVARIANT or INVARIANTS?
           constants A = 1              | m.cfg:2: expected a keyword such as CONSTANTS, not constants, did you mean CONSTANTS or CONSTANT?
-          CONSTANT A = A               | m.cfg:2: A is a model value, and the spec has none: leave the line out
+          CONSTANT A = A               | m.cfg:2: A is a model value, which Tern does not support: remove the line
           CONSTANT A = 1, B = 2        | m.cfg:2: expected a keyword such as CONSTANTS, not ,
-          CHECK_DEADLOCK TRUE CHECK_DEADLOCK TRUE | m.cfg:2: CHECK_DEADLOCK for the second time
+          CHECK_DEADLOCK TRUE CHECK_DEADLOCK TRUE | m.cfg:2: CHECK_DEADLOCK occurs twice
           CHECK_DEADLOCK maybe         | m.cfg:2: expected TRUE or FALSE, not maybe
           """)
   void aBadFileIsToldWithItsLine(String line, String message) {
@@ -142,7 +142,7 @@ final class ConfigTest {
   @Test
   void whatIsTooLargeIsRefusedInAShortLine() {
     assertEquals(
-        "m.cfg:1: more than 100 sets in each other",
+        "m.cfg:1: sets are nested more than 100 deep",
         error(() -> parse("CONSTANT A = " + "{".repeat(100_000)).text()));
     for (var text : List.of("9".repeat(1000), "x".repeat(100_000), "A " + "y".repeat(1_000))) {
       var message = error(() -> parse("CONSTANT A = " + text).text());

@@ -70,7 +70,7 @@ public final class Anatomy {
               (Class<?>) generic.getRawType(),
               Arrays.stream(generic.getActualTypeArguments()).map(Anatomy::type).toList());
       case Class<?> plain -> JavaType.of(plain);
-      default -> throw new CodecException("no way to write " + type.getTypeName());
+      default -> throw new CodecException("no TLA+ encoding for the type " + type.getTypeName());
     };
   }
 

@@ -96,7 +96,7 @@ final class Codecs {
     }
     var alternatives = Anatomy.alternatives(plain);
     if (alternatives.isEmpty()) {
-      throw new CodecException("no way to write " + type);
+      throw new CodecException("no TLA+ encoding for the type " + type);
     }
     return new UnionCodec(tagging(plain), codecs(alternatives));
   }
@@ -112,13 +112,13 @@ final class Codecs {
     if (type.raw() == Vector.class) {
       return new SequenceCodec(arguments.get(0));
     }
-    throw new CodecException("no way to write " + type);
+    throw new CodecException("no TLA+ encoding for the type " + type);
   }
 
   private Tagging tagging(Class<?> sealed) {
     var tagging = taggings.get(sealed);
     if (tagging == null) {
-      throw new CodecException("no field that tells the alternatives of " + sealed.getSimpleName());
+      throw new CodecException("no tag field is registered for " + sealed.getSimpleName());
     }
     return tagging;
   }

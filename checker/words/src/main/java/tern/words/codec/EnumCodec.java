@@ -27,7 +27,7 @@ final class EnumCodec implements Codec {
   public Object decode(Value value) {
     var constant = constants.get(value);
     if (constant == null) {
-      throw new CodecException("no " + type + ": " + value);
+      throw new CodecException("not a valid " + type + ": " + value);
     }
     return constant;
   }

@@ -128,7 +128,7 @@ public final class ModelCodec {
   /// What is said of something that should be a set of such names.
   public static String noRepairs(Value repairs) {
     return Excerpt.of(repairs.toString())
-        + " is no set of repairs; there are "
+        + " is not a set of repairs; valid names: "
         + TreeSet.of(Repair.values()).mkString(", ");
   }
 
@@ -144,7 +144,7 @@ public final class ModelCodec {
     if (value instanceof Int number && number.number() >= 0) {
       return value;
     }
-    throw new CodecException("expected a number from 0 up, not " + Excerpt.of(value.toString()))
+    throw new CodecException("expected a non-negative number, not " + Excerpt.of(value.toString()))
         .under(name);
   }
 

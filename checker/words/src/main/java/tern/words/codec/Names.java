@@ -38,18 +38,18 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
 
   /// What is said of a rank that is not there; `text` is how somebody has written it.
   public String noRank(String text) {
-    return "no rank " + text + " in this model, only " + allRanks();
+    return "no rank " + text + " in this model, which has only " + allRanks();
   }
 
   /// What is said of a dirfrag that is not there.
   public String noDir(String path) {
-    return "no directory " + path + " in this model, only " + String.join(", ", dirs);
+    return "no directory " + path + " in this model, which has only " + String.join(", ", dirs);
   }
 
   private String noClient(String name) {
     return clients.isEmpty()
-        ? "no client " + name + " in this model, nor any other"
-        : "no client " + name + " in this model, only " + String.join(", ", clients);
+        ? "no client " + name + " in this model, which has no clients"
+        : "no client " + name + " in this model, which has only " + String.join(", ", clients);
   }
 
   /// The rank, which must be there.

@@ -66,7 +66,7 @@ final class RecordCodec implements Codec {
   /// The inverse.
   Object decodeComponents(List<Value> values) {
     if (values.size() != fields.size()) {
-      throw new CodecException("not " + names() + ": " + values);
+      throw new CodecException("expected values for " + names() + ", found " + values);
     }
     var arguments = new @Nullable Object[fields.size()];
     for (int i = 0; i < arguments.length; i++) {
@@ -117,12 +117,13 @@ final class RecordCodec implements Codec {
     if (!tag.isNone()) {
       var name = Scalars.text(get(record, tag.field()));
       if (!name.equals(tag.name())) {
-        throw new CodecException("not " + tag.name() + ": \"" + name + "\"").under(tag.field());
+        throw new CodecException("expected \"%s\", found \"%s\"".formatted(tag.name(), name))
+            .under(tag.field());
       }
       expected++;
     }
     if (record.size() > expected) {
-      throw new CodecException("more fields than " + names() + ": " + record.keys());
+      throw new CodecException("expected only the fields " + names() + ", found " + record.keys());
     }
     for (int i = 0; i < arguments.length; i++) {
       var field = fields.get(i);

@@ -72,7 +72,7 @@ final class ShapeCodec {
   private static void requireLetters(String name) {
     if (!name.matches("[%+,./:=@\\w~-]+")) {
       throw new CodecException(
-          "\"%s\" is no name here: use letters, digits and %%+,-.:=@_~".formatted(name));
+          "\"%s\" is not a valid name: use letters, digits and %%+,-.:=@_~".formatted(name));
     }
   }
 
@@ -129,6 +129,6 @@ final class ShapeCodec {
     if (value instanceof Tuple tuple && tuple.size() == size) {
       return decode.apply(tuple.at(position));
     }
-    throw new CodecException("not a tuple of " + size + ": " + value);
+    throw new CodecException("not a tuple of " + size + " elements: " + value);
   }
 }

@@ -258,13 +258,13 @@ class CodecTest {
         Value.function(Map.of(value("/a"), record("state", value("FROZEN"), "tid", Value.of(1))));
     assertProblem("exports[\"/a\"].state: no such alternative: \"FROZEN\"", "exports", exports);
     assertProblem("lastTid: not a number: \"x\"", "lastTid", value("x"));
-    assertProblem("assertion: no Assertion: \"Bug\"", "assertion", value("Bug"));
+    assertProblem("assertion: not a valid Assertion: \"Bug\"", "assertion", value("Bug"));
     assertProblem(
         "journal[1].bounds: the field is missing",
         "journal",
         Value.tuple(record("kind", value("EExport"), "dir", value("/a"))));
     assertProblem(
-        "journal[1]: more fields than [dir, tid]: [\"dir\", \"kind\", \"tid\", \"x\"]",
+        "journal[1]: expected only the fields [dir, tid], found [\"dir\", \"kind\", \"tid\", \"x\"]",
         "journal",
         Value.tuple(
             record(

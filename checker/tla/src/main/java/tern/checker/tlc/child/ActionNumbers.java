@@ -74,6 +74,6 @@ final class ActionNumbers {
   private static FaultException unknown(Action action) {
     return new FaultException(
         new Fault(
-            Fault.Kind.SYSTEM, "no action of the spec is known for TLC's " + action, List.of()));
+            Fault.Kind.SYSTEM, "no action of the spec matches TLC's action " + action, List.of()));
   }
 }

@@ -33,7 +33,7 @@ final class Answers {
       case Request.EVALUATE -> evaluate(request.readString(), out);
       case Request.WALK ->
           walk(request.readLongCount(), request.readCount(), request.readNumber(), out);
-      default -> throw new IllegalArgumentException("no request has the number " + kind);
+      default -> throw new IllegalArgumentException("unknown kind of request: " + kind);
     }
   }
 
@@ -156,7 +156,8 @@ final class Answers {
 
   private static void requireAssigned(TLCState state, String action, int number) {
     if (!state.allAssigned()) {
-      String message = action + " leaves open: " + String.join(", ", LoadedSpec.unassigned(state));
+      String message =
+          action + " assigns no value to: " + String.join(", ", LoadedSpec.unassigned(state));
       throw new FaultException(new Fault(Kind.EVALUATION, message, List.of()), number, null);
     }
   }

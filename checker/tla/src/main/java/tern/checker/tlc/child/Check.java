@@ -52,7 +52,7 @@ final class Check {
       throw new FaultException(
           new Fault(
               Fault.Kind.SYSTEM,
-              "TLC refuses its arguments: " + Messages.violated(EC.WRONG_COMMANDLINE_PARAMS_TLC),
+              "TLC rejected its arguments: " + Messages.violated(EC.WRONG_COMMANDLINE_PARAMS_TLC),
               List.of()));
     }
     tlc.setResolver(new SimpleFilenameToStream(head.directories().toArray(String[]::new)));
@@ -108,7 +108,7 @@ final class Check {
     } catch (InterruptedException _) {
       // The check has ended.
     } catch (IOException gone) {
-      throw new UncheckedIOException("the parent is gone", gone);
+      throw new UncheckedIOException("cannot write to the parent process", gone);
     }
   }
 
@@ -118,7 +118,7 @@ final class Check {
     try {
       progress.join();
     } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts", e);
+      throw new IllegalStateException("unexpected interrupt", e);
     }
   }
 
@@ -149,7 +149,7 @@ final class Check {
       return new FaultException(
           new Fault(
               Fault.Kind.SYSTEM,
-              "TLC did not begin to check a spec with " + actions + " actions",
+              "TLC read the spec (" + actions + " actions) but did not start to check it",
               List.of()));
     } catch (FaultException failure) {
       return failure;

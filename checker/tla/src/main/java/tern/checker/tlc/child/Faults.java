@@ -87,7 +87,8 @@ final class Faults {
 
   /// That TLC has no room left for what it writes.
   static String fullDisk() {
-    return "no space left on the disk of %s, where TLC works".formatted(directory().getParent());
+    return "no space left on the disk that holds TLC's working files, in %s"
+        .formatted(directory().getParent());
   }
 
   /// Where this JVM works.
@@ -104,7 +105,8 @@ final class Faults {
   static String message(Throwable failure) {
     String message = failure.getMessage();
     return switch (failure) {
-      case StackOverflowError _ -> "the evaluation does not end: Java's stack is full";
+      case StackOverflowError _ ->
+          "stack overflow while evaluating the spec: a recursion is too deep or does not end";
       case OutOfMemoryError _ -> "out of memory";
       default ->
           message == null || message.isBlank() ? failure.toString() : essence(message.strip());

@@ -66,7 +66,7 @@ final class GraphWriter implements InvocationHandler {
       field.setAccessible(true);
       field.set(tlc, writer);
     } catch (ReflectiveOperationException failure) {
-      throw new LinkageError("a writer of states (" + failure + ")", failure);
+      throw new LinkageError("a field for the state writer (" + failure + ")", failure);
     }
   }
 
@@ -219,7 +219,7 @@ final class GraphWriter implements InvocationHandler {
     try {
       frames.send(frame);
     } catch (IOException gone) {
-      throw new UncheckedIOException("the parent is gone", gone);
+      throw new UncheckedIOException("cannot write to the parent process", gone);
     }
   }
 }

@@ -22,7 +22,7 @@ final class Inbox {
     try {
       return unread.take();
     } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts", e);
+      throw new IllegalStateException("unexpected interrupt", e);
     }
   }
 

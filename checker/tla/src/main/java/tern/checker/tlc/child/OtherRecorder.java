@@ -18,7 +18,7 @@ final class OtherRecorder implements InvocationHandler {
           Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new OtherRecorder());
       Object _ = MP.class.getMethod("setRecorder", type).invoke(null, recorder);
     } catch (ReflectiveOperationException failure) {
-      throw new LinkageError("it tells nobody what it finds (" + failure + ")", failure);
+      throw new LinkageError("a message recorder (" + failure + ")", failure);
     }
   }
 

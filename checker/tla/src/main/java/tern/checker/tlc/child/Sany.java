@@ -98,7 +98,7 @@ final class Sany {
 
   private static String noModule(File file) {
     if (file.length() > 0) {
-      return file.getName() + " holds no module";
+      return file.getName() + " contains no TLA+ module";
     }
     return Faults.directory().equals(file.toPath().toAbsolutePath().getParent())
         ? Faults.fullDisk() // a standard module, just taken out of TLC's jar
@@ -123,7 +123,7 @@ final class Sany {
       Stream.of(errors.getAborts(), errors.getErrors()).flatMap(Stream::of).forEach(messages::add);
     }
     if (messages.isEmpty()) {
-      return new Fault(Kind.PARSE, "no module " + module, List.of());
+      return new Fault(Kind.PARSE, "cannot find the module " + module, List.of());
     }
     Fault first = fault(messages.getFirst());
     List<String> lines = new ArrayList<>();

@@ -46,7 +46,7 @@ final class Service {
         frames.send(answer(answers, requests.take()));
       }
     } catch (IOException gone) {
-      throw new UncheckedIOException("the parent is gone", gone);
+      throw new UncheckedIOException("cannot write to the parent process", gone);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -61,7 +61,7 @@ final class TlcDecoder {
         yield remember(domain.function(readAll(domain.size())));
       }
       case Tag.OLD_VALUE -> composites.get(in.readCount());
-      default -> throw new IllegalArgumentException("no value begins with byte " + tag);
+      default -> throw new IllegalArgumentException("unknown value tag: " + tag);
     };
   }
 

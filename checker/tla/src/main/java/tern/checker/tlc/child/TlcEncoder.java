@@ -89,7 +89,9 @@ final class TlcEncoder {
       case IntervalValue interval -> writeInterval(interval);
       case ModelValue model ->
           throw new IllegalArgumentException(
-              "model value " + model.val + " in a state; use a string instead");
+              "a state contains the model value "
+                  + model.val
+                  + ", which Tern does not support: use a string instead");
       case Value composite -> writeComposite(composite);
       default -> throw unknown(value);
     }
@@ -259,6 +261,6 @@ final class TlcEncoder {
 
   private static IllegalArgumentException unknown(IValue value) {
     return new IllegalArgumentException(
-        "no value of a state: " + value + " (" + value.getClass().getSimpleName() + ")");
+        "unsupported value in a state: " + value + " (" + value.getClass().getSimpleName() + ")");
   }
 }

@@ -24,7 +24,7 @@ final class TlcValues {
       case UniqueString string -> Value.of(string.toString());
       case Integer number -> Value.of(number);
       case Value value -> value;
-      default -> throw new IllegalArgumentException("no key of a function: " + key);
+      default -> throw new IllegalArgumentException("unsupported key of a function: " + key);
     };
   }
 }

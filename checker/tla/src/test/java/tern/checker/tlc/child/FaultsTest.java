@@ -10,7 +10,8 @@ final class FaultsTest {
   @Test
   void ofAFullDiskItSaysWhichAndNothingElse() {
     var directory = Path.of("").toAbsolutePath().getParent();
-    var full = "no space left on the disk of %s, where TLC works".formatted(directory);
+    var full =
+        "no space left on the disk that holds TLC's working files, in %s".formatted(directory);
     var cause = new IOException("No space left on device");
     assertEquals(full, Faults.message(cause));
     assertEquals(full, Faults.message(new IllegalStateException(cause)));
