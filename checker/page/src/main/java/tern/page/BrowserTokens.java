@@ -15,7 +15,7 @@ import tools.jackson.core.JsonToken;
 /// JSON in a browser. `JSON.parse` tells no lines and takes only one value, so the text is cut into
 /// tokens here; `JSON.parse` judges each outermost value and decodes the strings.
 public final class BrowserTokens implements JsonTokens {
-  private static final int DEEPEST = 500;
+  private static final int MAX_DEPTH = 500;
   private static final String MARKS = "{}[]:,";
 
   private record Piece(String text, int line) {}
@@ -85,8 +85,8 @@ public final class BrowserTokens implements JsonTokens {
       ahead.add(next);
       piece = ahead.element();
       depth += kind.isStructStart() ? 1 : kind.isStructEnd() ? -1 : 0;
-      if (depth > DEEPEST) {
-        throw new IllegalArgumentException("brackets are nested more than " + DEEPEST + " deep");
+      if (depth > MAX_DEPTH) {
+        throw new IllegalArgumentException("brackets are nested more than " + MAX_DEPTH + " deep");
       }
     }
     if (depth > 0) {

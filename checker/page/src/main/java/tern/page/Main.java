@@ -19,7 +19,7 @@ import tern.words.situation.Vocabulary;
 public final class Main {
   private static @Nullable Session session;
 
-  private static final Opener OPENER = new Opener();
+  private static final TraceOpener OPENER = new TraceOpener();
 
   private Main() {}
 
@@ -164,7 +164,7 @@ public final class Main {
           Search.find(setting, run.last(), setting.situation(situation), limit, Main::progress);
       return object(
           "found", result.found(),
-          "way", result.way().stream().map(Move::title).toList(),
+          "way", result.path().stream().map(Move::title).toList(),
           "states", result.states(),
           "complete", result.complete(),
           "ms", System.currentTimeMillis() - begin);

@@ -43,9 +43,9 @@ final class Run {
   ///
   /// @return whether it can happen
   boolean take(String title) {
-    var wanted = tight(title);
+    var wanted = withoutSpaces(title);
     for (var move : next(moves.size())) {
-      if (tight(move.title()).equals(wanted)) {
+      if (withoutSpaces(move.title()).equals(wanted)) {
         moves.add(move);
         states.add(move.next());
         return true;
@@ -54,7 +54,7 @@ final class Run {
     return false;
   }
 
-  private static String tight(String title) {
+  private static String withoutSpaces(String title) {
     return title.replace(" ", "");
   }
 

@@ -19,16 +19,16 @@ final class Search {
   /// @param way its steps, none if there is none
   /// @param states how many states were found
   /// @param complete whether these are all that can be reached
-  record Result(boolean found, List<Move> way, int states, boolean complete) {
+  record Result(boolean found, List<Move> path, int states, boolean complete) {
     Result {
-      way = List.copyOf(way);
+      path = List.copyOf(path);
     }
   }
 
   /// Hears how far a search is.
   @FunctionalInterface
   interface Progress {
-    void looked(int done, int found);
+    void update(int done, int found);
   }
 
   /// A state, and how it was reached.
@@ -52,7 +52,7 @@ final class Search {
     for (int i = 0; i < states.size(); i++) {
       var cluster = states.get(i).cluster();
       if (goal.test(cluster)) {
-        return new Result(true, way(i), states.size(), false);
+        return new Result(true, path(i), states.size(), false);
       }
       if (i >= limit) {
         return new Result(false, List.of(), states.size(), false);
@@ -63,18 +63,18 @@ final class Search {
         }
       }
       if (i % INTERVAL == INTERVAL - 1) {
-        progress.looked(i + 1, states.size());
+        progress.update(i + 1, states.size());
       }
     }
     return new Result(false, List.of(), states.size(), true);
   }
 
-  private List<Move> way(int end) {
-    var way = new ArrayList<Move>();
+  private List<Move> path(int end) {
+    var path = new ArrayList<Move>();
     for (var at = states.get(end); at.by() != null; at = states.get(at.before())) {
-      way.add(at.by());
+      path.add(at.by());
     }
-    Collections.reverse(way);
-    return way;
+    Collections.reverse(path);
+    return path;
   }
 }

@@ -199,7 +199,7 @@ final class Session {
   /// What a rank might do, and the guard because of which it cannot.
   List<Map<String, Object>> whyNot(int rank, int at) {
     var all = new ArrayList<Map<String, Object>>();
-    for (var event : new Thinkable(model).at(rank)) {
+    for (var event : new CandidateEvents(model).at(rank)) {
       if (run.state(at).apply(model, event) instanceof Outcome.Disabled(var guard)) {
         var call = Move.call(event);
         all.add(object("title", call.toString(), "guard", guard));

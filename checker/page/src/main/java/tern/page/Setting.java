@@ -62,7 +62,7 @@ record Setting(Model model, Set<Rule> broken) {
       moves.add(new Move(step.event(), Mishap.NONE, cluster, step.next()));
     }
     if (!broken.isEmpty() && cluster.isAlive()) {
-      moves.addAll(new Sloppiness(broken).moves(model, cluster, moves));
+      moves.addAll(new RuleViolations(broken).moves(model, cluster, moves));
       moves.addAll(new Network(broken).moves(model, cluster));
     }
     return moves;

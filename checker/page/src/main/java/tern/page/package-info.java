@@ -2,7 +2,7 @@
 ///
 /// ```text
 /// page ──Main──▶ Run ──▶ Told ──▶ Json ──▶ page
-///                 │  Network, Sloppiness: the steps that break a rule
+///                 │  Network, RuleViolations: the steps that break a rule
 ///                 └──▶ Search: the shortest way from here to a situation
 /// ```
 ///

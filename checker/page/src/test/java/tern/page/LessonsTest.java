@@ -43,12 +43,12 @@ final class LessonsTest {
     var session = begun(task, repairs, rules);
     var result = search(session, task.goal());
     assertTrue(result.found() || result.complete(), "too large for a browser");
-    for (var move : result.way()) {
+    for (var move : result.path()) {
       assertTrue(session.take(move.title()));
       int at = session.run().moves().size();
       assertTrue(Json.text(session.look(at)).contains(move.title()));
     }
-    return result.found() ? result.way().size() : Task.NEVER;
+    return result.found() ? result.path().size() : Task.NEVER;
   }
 
   @TestFactory

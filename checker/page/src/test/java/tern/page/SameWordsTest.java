@@ -124,7 +124,7 @@ final class SameWordsTest {
   }
 
   @Test
-  void whatIsWrongWithATraceIsSaidWithItsLine() throws Exception {
+  void whatIsWrongWithATraceIsReportedWithItsLine() throws Exception {
     assertTrue(
         read(TRACES.resolve("cut-off.ndjson"))
             .get("problem")

@@ -31,21 +31,21 @@ public final class Cleanup {
   private static volatile boolean interrupted;
 
   /// Guarded by this class.
-  private static boolean over;
+  private static boolean shutDown;
 
-  private static volatile Supplier<String> first = () -> "";
+  private static volatile Supplier<String> interruptHandler = () -> "";
 
   private Cleanup() {}
 
   /// What is to be done first when a signal ends the run, as long as it is not called again. The
   /// words that it returns are added to the line that tells of the signal.
   public static void onInterrupt(Supplier<String> act) {
-    first = act;
+    interruptHandler = act;
   }
 
   /// Starts a child, to be killed with us.
   public static synchronized Process start(ProcessBuilder builder) throws IOException {
-    requireGoingOn();
+    requireRunning();
     var process = builder.start();
     CHILDREN.add(process);
     var _ = process.onExit().thenRun(() -> CHILDREN.remove(process));
@@ -54,7 +54,7 @@ public final class Cleanup {
 
   /// A new directory, to be deleted with all that is in it.
   public static synchronized Path temporaryDirectory() {
-    requireGoingOn();
+    requireRunning();
     try {
       var directory = Files.createTempDirectory("tern-");
       TEMPORARY.add(directory);
@@ -69,26 +69,26 @@ public final class Cleanup {
 
   /// What is done whole or not at all.
   @FunctionalInterface
-  public interface Whole {
+  public interface IoAction {
     void run() throws IOException;
   }
 
   /// Does something that no signal comes between.
-  public static synchronized void uninterrupted(Whole action) throws IOException {
+  public static synchronized void uninterrupted(IoAction action) throws IOException {
     action.run();
   }
 
   /// A new file in a directory, to be deleted if it is still there.
   public static synchronized Path temporaryFile(Path directory) throws IOException {
-    requireGoingOn();
+    requireRunning();
     // Not a file of the JDK's making, which nobody else may read.
     var file = Files.createFile(directory.resolve(".tern-" + UUID.randomUUID()));
     TEMPORARY.add(file);
     return file;
   }
 
-  private static void requireGoingOn() {
-    if (over) {
+  private static void requireRunning() {
+    if (shutDown) {
       throw new IllegalStateException("the JVM is shutting down");
     }
   }
@@ -121,15 +121,15 @@ public final class Cleanup {
   private static void run() {
     if (!exiting) {
       interrupted = true;
-      var more = first.get();
+      var more = interruptHandler.get();
       if (System.getenv(CHILD) == null) {
         System.err.println(Progress.CLEAR + "tern: interrupted" + more);
       }
     }
     synchronized (Cleanup.class) {
-      over = true;
+      shutDown = true;
       CHILDREN.forEach(Cleanup::kill);
-      TEMPORARY.forEach(Cleanup::deleteAtLast);
+      TEMPORARY.forEach(Cleanup::deleteWithRetries);
       if (interrupted) {
         System.err.flush();
         Runtime.getRuntime().halt(INTERRUPTED);
@@ -138,7 +138,7 @@ public final class Cleanup {
   }
 
   /// Whoever was about to write into it may need a moment to see that it is gone.
-  private static void deleteAtLast(Path directory) {
+  private static void deleteWithRetries(Path directory) {
     for (int left = 9; ; left--) {
       try {
         deleteTree(directory);
@@ -176,17 +176,17 @@ public final class Cleanup {
 
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-            return goneOr(e);
+            return ignoreIfMissing(e);
           }
 
           @Override
           public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e)
               throws IOException {
             Files.deleteIfExists(directory);
-            return e == null ? FileVisitResult.CONTINUE : goneOr(e);
+            return e == null ? FileVisitResult.CONTINUE : ignoreIfMissing(e);
           }
 
-          private static FileVisitResult goneOr(IOException e) throws IOException {
+          private static FileVisitResult ignoreIfMissing(IOException e) throws IOException {
             if (e instanceof NoSuchFileException) {
               return FileVisitResult.CONTINUE;
             }

@@ -20,7 +20,7 @@ public final class OutputFile {
       Set.of("/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
   private static final Pattern OPEN_FILE =
       Pattern.compile("/dev/(std\\w+|fd/\\d+)|/proc/.+/fd/\\d+");
-  private static final int MOST_LINKS = 40;
+  private static final int MAX_LINKS = 40;
 
   private OutputFile() {}
 
@@ -42,7 +42,7 @@ public final class OutputFile {
     try {
       for (var entry : texts.entrySet()) {
         var file = entry.getKey();
-        requirePossible(file);
+        requireWritable(file);
         try {
           if (isStream(file)) {
             append(file, entry.getValue());
@@ -103,7 +103,7 @@ public final class OutputFile {
   /// Takes a file for an option, and says at once if it cannot be written, when what is to be in it
   /// takes a while.
   public static void check(Path file) {
-    requirePossible(file);
+    requireWritable(file);
     FilesInUse.writing(file);
   }
 
@@ -114,7 +114,7 @@ public final class OutputFile {
     }
   }
 
-  private static void requirePossible(Path file) {
+  private static void requireWritable(Path file) {
     if (isStream(file)) {
       return;
     }
@@ -160,7 +160,7 @@ public final class OutputFile {
     }
     var at = file.toAbsolutePath();
     for (int links = 0; Files.isSymbolicLink(at); links++) {
-      if (links == MOST_LINKS) {
+      if (links == MAX_LINKS) {
         throw new FileSystemException(file.toString(), null, "too many levels of symbolic links");
       }
       at = at.resolveSibling(Files.readSymbolicLink(at));

@@ -35,7 +35,7 @@ final class CleanupTest {
   }
 
   @Test
-  void whoHasStartedAnotherTellsOfASignalAlone() throws Exception {
+  void onlyTheParentProcessReportsASignal() throws Exception {
     endOf("wait", 2, "", Cleanup.CHILD);
   }
 

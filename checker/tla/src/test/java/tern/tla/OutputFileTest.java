@@ -82,7 +82,7 @@ final class OutputFileTest {
   }
 
   @Test
-  void halfACharacterIsNoReasonToStop() throws Exception {
+  void anUnpairedSurrogateIsReplaced() throws Exception {
     var file = directory.resolve("x");
     OutputFile.write(file, "a\uD800b");
     assertEquals("a?b", Files.readString(file));
@@ -99,7 +99,7 @@ final class OutputFileTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aFullDeviceIsSaid() {
+  void aFullDeviceIsReported() {
     assertRefused("No space left on device", Path.of("/dev/full"));
   }
 
@@ -163,7 +163,7 @@ final class OutputFileTest {
   }
 
   @Test
-  void aDirectoryIsNoFileAndOneThatIsMissingHoldsNone() {
+  void aDirectoryAndAFileInAMissingDirectoryAreRefused() {
     assertEquals(
         "cannot write " + directory + ": it is a directory",
         assertThrows(UserError.class, () -> OutputFile.write(directory, "")).getMessage());

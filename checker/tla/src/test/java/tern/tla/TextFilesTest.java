@@ -38,14 +38,14 @@ final class TextFilesTest {
   }
 
   @Test
-  void aByteOfACodePageIsToldWithItsLine() {
+  void aByteOfACodePageIsReportedWithItsLine() {
     assertEquals(
         "x:2: the byte FC is not UTF-8: save the file as UTF-8",
         refusal("one\nfür\n".getBytes(ISO_8859_1)));
   }
 
   @Test
-  void whatIsNoTextIsToldAsSuch() {
+  void aBinaryFileIsReportedAsSuch() {
     assertEquals("x is not a text file in UTF-8", refusal(new byte[] {1, 0, (byte) 0xc0, 2}));
   }
 }

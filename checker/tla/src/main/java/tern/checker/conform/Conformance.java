@@ -75,12 +75,12 @@ public final class Conformance<S, E> implements GraphListener {
 
   /// Compares states that only one side begins in, as far as there are any.
   private static Mismatch beginning(List<Value> theirs, Set<Value> ours) {
-    var our = firstBeside(ours, theirs);
+    var our = firstNotIn(ours, theirs);
     return new Mismatch.Beginning(
-        theirs, our, theirs.isEmpty() ? List.of() : Diff.between(firstBeside(theirs, ours), our));
+        theirs, our, theirs.isEmpty() ? List.of() : Diff.between(firstNotIn(theirs, ours), our));
   }
 
-  private static Value firstBeside(Collection<Value> states, Collection<Value> others) {
+  private static Value firstNotIn(Collection<Value> states, Collection<Value> others) {
     return states.stream()
         .filter(state -> !others.contains(state))
         .findFirst()
@@ -89,7 +89,7 @@ public final class Conformance<S, E> implements GraphListener {
 
   @Override
   public boolean next(Expansion theirs) {
-    int at = takeUp(theirs.state());
+    int at = dequeue(theirs.state());
     mismatch = compare(at, theirs);
     if (mismatch != null) {
       return false;
@@ -100,7 +100,7 @@ public final class Conformance<S, E> implements GraphListener {
 
   @Override
   public void fail(Value state, Fault fault) {
-    int at = takeUp(state);
+    int at = dequeue(state);
     mismatch = new Mismatch.Unevaluated(kernel.path(at), state, fault.toString());
   }
 
@@ -111,7 +111,7 @@ public final class Conformance<S, E> implements GraphListener {
     }
   }
 
-  private int takeUp(Value state) {
+  private int dequeue(Value state) {
     Integer number = waiting.poll();
     if (number == null || !kernel.value(number).equals(state)) {
       throw new IllegalStateException("TLC expanded a state out of order: " + state);

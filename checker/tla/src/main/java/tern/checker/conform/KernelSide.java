@@ -19,7 +19,7 @@ final class KernelSide<S, E> {
   private final GraphHash hash = new GraphHash();
   private final List<String> predicates = new ArrayList<>();
   private final List<Integer> questions = new ArrayList<>();
-  private final Map<Integer, Value> ahead = new HashMap<>();
+  private final Map<Integer, Value> frontier = new HashMap<>();
   private final Map<E, ActionCall> actions = new HashMap<>();
   private final Map<E, String> labels = new HashMap<>();
   private final GraphHash.Digest[] digests;
@@ -58,7 +58,9 @@ final class KernelSide<S, E> {
 
   /// The state with this number.
   Value value(int number) {
-    return taken.get(number) ? translate(number) : ahead.computeIfAbsent(number, this::translate);
+    return taken.get(number)
+        ? translate(number)
+        : frontier.computeIfAbsent(number, this::translate);
   }
 
   /// The steps from a state, each with the number of the state after it. They are taken once, and
@@ -87,7 +89,7 @@ final class KernelSide<S, E> {
           hash.addStep(from, label(event), digest(successor));
           transitions++;
         });
-    ahead.remove(number);
+    frontier.remove(number);
     taken.set(number);
   }
 

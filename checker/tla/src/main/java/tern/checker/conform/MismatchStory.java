@@ -10,7 +10,7 @@ import tern.checker.value.Value;
 
 /// A mismatch for a reader: how to get there, who does what, and where that differs.
 public final class MismatchStory {
-  private static final int MOST_DIFFERENCES = 20;
+  private static final int MAX_DIFFERENCES = 20;
 
   private final Function<ActionCall, String> names;
   private final List<String> lines = new ArrayList<>();
@@ -96,9 +96,9 @@ public final class MismatchStory {
   }
 
   private void differences(List<Difference> differences) {
-    differences.stream().limit(MOST_DIFFERENCES).forEach(this::difference);
-    if (differences.size() > MOST_DIFFERENCES) {
-      lines.add("  ... and " + (differences.size() - MOST_DIFFERENCES) + " more differences");
+    differences.stream().limit(MAX_DIFFERENCES).forEach(this::difference);
+    if (differences.size() > MAX_DIFFERENCES) {
+      lines.add("  ... and " + (differences.size() - MAX_DIFFERENCES) + " more differences");
     }
   }
 

@@ -26,8 +26,8 @@ final class ChildProcess implements AutoCloseable {
   private final Process process;
   private final Path directory;
   private final Frames frames;
-  private final Deque<String> complaints = new ArrayDeque<>();
-  private final Thread listener;
+  private final Deque<String> stderrTail = new ArrayDeque<>();
+  private final Thread stderrReader;
   private boolean closed;
 
   private ChildProcess(Process process, Path directory) {
@@ -37,7 +37,7 @@ final class ChildProcess implements AutoCloseable {
         new Frames(
             new BufferedInputStream(process.getInputStream(), 1 << 16),
             new BufferedOutputStream(process.getOutputStream(), 1 << 16));
-    this.listener = Thread.ofVirtual().unstarted(this::listen);
+    this.stderrReader = Thread.ofVirtual().unstarted(this::readStderr);
   }
 
   /// Starts a JVM whose working directory holds the configuration.
@@ -49,7 +49,7 @@ final class ChildProcess implements AutoCloseable {
           Cleanup.start(
               new ProcessBuilder(command(jar, directory, options)).directory(directory.toFile()));
       ChildProcess child = new ChildProcess(process, directory);
-      child.listener.start();
+      child.stderrReader.start();
       return child;
     } catch (IOException failure) {
       Cleanup.delete(directory);
@@ -96,31 +96,31 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /// Why the child ended without an answer.
-  Fault lastWords() {
+  Fault exitFault() {
     try {
       process.waitFor();
-      listener.join();
+      stderrReader.join();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    String said;
-    synchronized (complaints) {
-      said = String.join("\n", complaints);
+    String stderr;
+    synchronized (stderrTail) {
+      stderr = String.join("\n", stderrTail);
     }
     String message = "TLC exited with status " + process.exitValue();
     return new Fault(
-        Fault.Kind.SYSTEM, said.isEmpty() ? message : message + ": " + said, List.of());
+        Fault.Kind.SYSTEM, stderr.isEmpty() ? message : message + ": " + stderr, List.of());
   }
 
-  private void listen() {
+  private void readStderr() {
     try (BufferedReader reader =
         new BufferedReader(
             new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8))) {
       for (@Nullable String line = reader.readLine(); line != null; line = reader.readLine()) {
-        synchronized (complaints) {
-          complaints.addLast(line);
-          if (complaints.size() > 20) {
-            complaints.removeFirst();
+        synchronized (stderrTail) {
+          stderrTail.addLast(line);
+          if (stderrTail.size() > 20) {
+            stderrTail.removeFirst();
           }
         }
       }

@@ -73,7 +73,7 @@ final class Connection {
     } catch (IOException _) {
       // The child was ended in the middle of a frame.
     }
-    TlcException ended = new TlcException(child.lastWords(), null);
+    TlcException ended = new TlcException(child.exitFault(), null);
     end = ended;
     open.values().forEach(question -> question.answer().completeExceptionally(ended));
   }

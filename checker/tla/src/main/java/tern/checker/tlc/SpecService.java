@@ -48,14 +48,14 @@ public final class SpecService implements AutoCloseable {
       child.frames().send(job);
       ByteReader reply = child.frames().receive();
       if (reply == null) {
-        throw new TlcException(child.lastWords(), null);
+        throw new TlcException(child.exitFault(), null);
       }
       if (reply.readByte() != Reply.READY) {
         throw new TlcException(Fault.read(reply), null);
       }
       return new SpecService(child, threads, SpecHeading.read(reply));
     } catch (IOException _) {
-      Fault fault = child.lastWords();
+      Fault fault = child.exitFault();
       child.close();
       throw new TlcException(fault, null);
     } catch (RuntimeException failure) {

@@ -55,7 +55,7 @@ public final class TlcPool implements AutoCloseable {
       Consumer<Progress> listener,
       @Nullable GraphListener graph) {
     var jvm = new JvmOptions(options.workers(), options.megabytes(), shortRun);
-    return TlcRun.start(take(spec, jvm), heir(spec, jvm), spec, options, listener, graph);
+    return TlcRun.start(take(spec, jvm), release(spec, jvm), spec, options, listener, graph);
   }
 
   private ChildProcess take(TlcSpec spec, JvmOptions jvm) {
@@ -72,7 +72,7 @@ public final class TlcPool implements AutoCloseable {
   }
 
   /// Only the TLC that Tern comes with is known to stand being used again.
-  private Consumer<ChildProcess> heir(TlcSpec spec, JvmOptions jvm) {
+  private Consumer<ChildProcess> release(TlcSpec spec, JvmOptions jvm) {
     return jar.equals(TlcJar.bundled())
         ? child -> giveBack(new Idle(spec.module(), jvm, child))
         : ChildProcess::close;

@@ -17,21 +17,21 @@ import tern.checker.value.ValueDecoder;
 /// One model-checking by TLC, in a JVM of its own.
 public final class TlcRun implements AutoCloseable {
   private final ChildProcess child;
-  private final Consumer<ChildProcess> heir;
+  private final Consumer<ChildProcess> release;
   private final Consumer<Progress> listener;
   private final @Nullable GraphListener graph;
   private final CompletableFuture<TlcResult> result = new CompletableFuture<>();
   private volatile boolean cancelled;
-  private boolean handedOver;
+  private boolean released;
   private Progress last = new Progress(0, 0, 0, 0, 0);
 
   private TlcRun(
       ChildProcess child,
-      Consumer<ChildProcess> heir,
+      Consumer<ChildProcess> release,
       Consumer<Progress> listener,
       @Nullable GraphListener graph) {
     this.child = child;
-    this.heir = heir;
+    this.release = release;
     this.listener = listener;
     this.graph = graph;
   }
@@ -57,7 +57,7 @@ public final class TlcRun implements AutoCloseable {
   /// child.
   static TlcRun start(
       ChildProcess child,
-      Consumer<ChildProcess> heir,
+      Consumer<ChildProcess> release,
       TlcSpec spec,
       TlcOptions options,
       Consumer<Progress> listener,
@@ -65,8 +65,8 @@ public final class TlcRun implements AutoCloseable {
     if (graph != null && options.workers() != 1) {
       throw new IllegalArgumentException("a graph listener requires exactly one worker");
     }
-    TlcRun run = new TlcRun(child, heir, listener, graph);
-    Thread.ofPlatform().daemon().name("tlc-run").start(() -> run.follow(spec, options));
+    TlcRun run = new TlcRun(child, release, listener, graph);
+    Thread.ofPlatform().daemon().name("tlc-run").start(() -> run.runToEnd(spec, options));
     return run;
   }
 
@@ -84,7 +84,7 @@ public final class TlcRun implements AutoCloseable {
 
   /// Ends TLC; the verdict is [Verdict.Cancelled] unless there is one already.
   public synchronized void cancel() {
-    if (!handedOver) {
+    if (!released) {
       cancelled = true;
       child.close();
     }
@@ -95,11 +95,11 @@ public final class TlcRun implements AutoCloseable {
     cancel();
   }
 
-  private void follow(TlcSpec spec, TlcOptions options) {
+  private void runToEnd(TlcSpec spec, TlcOptions options) {
     try {
-      TlcResult found = converse(spec, options);
+      TlcResult found = exchangeFrames(spec, options);
       if (found.verdict() instanceof Verdict.Holds) {
-        handOver();
+        releaseChild();
       }
       result.complete(found);
     } catch (RuntimeException | Error failure) {
@@ -109,10 +109,10 @@ public final class TlcRun implements AutoCloseable {
     }
   }
 
-  private synchronized void handOver() {
+  private synchronized void releaseChild() {
     if (!cancelled) {
-      handedOver = true;
-      heir.accept(child);
+      released = true;
+      release.accept(child);
     }
   }
 
@@ -130,7 +130,7 @@ public final class TlcRun implements AutoCloseable {
     return job;
   }
 
-  private TlcResult converse(TlcSpec spec, TlcOptions options) {
+  private TlcResult exchangeFrames(TlcSpec spec, TlcOptions options) {
     GraphReader reader = graph == null ? null : new GraphReader(graph);
     try {
       child.frames().send(job(spec, options));
@@ -142,25 +142,25 @@ public final class TlcRun implements AutoCloseable {
           return readResult(next);
         }
         if (kind == Reply.FAILED) {
-          return soFar(new Verdict.Failed(Fault.read(next), Behaviour.NONE));
+          return partialResult(new Verdict.Failed(Fault.read(next), Behaviour.NONE));
         }
         if (kind == Reply.PROGRESS) {
           last = readProgress(next);
           listener.accept(last);
         } else if (reader != null && !reader.read(kind, next)) {
-          return soFar(new Verdict.Cancelled());
+          return partialResult(new Verdict.Cancelled());
         }
       }
     } catch (IOException _) {
       // The child has ended in the middle of a frame.
     }
-    return soFar(
+    return partialResult(
         cancelled
             ? new Verdict.Cancelled()
-            : new Verdict.Failed(child.lastWords(), Behaviour.NONE));
+            : new Verdict.Failed(child.exitFault(), Behaviour.NONE));
   }
 
-  private TlcResult soFar(Verdict verdict) {
+  private TlcResult partialResult(Verdict verdict) {
     return new TlcResult(
         verdict, last.distinct(), last.generated(), 0, last.depth(), last.seconds());
   }

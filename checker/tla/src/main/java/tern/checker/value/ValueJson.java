@@ -24,7 +24,7 @@ public final class ValueJson {
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
   /// The most characters of a wrong value that a message repeats.
-  private static final int LONGEST = 60;
+  private static final int EXCERPT_LENGTH = 60;
 
   private ValueJson() {}
 
@@ -165,7 +165,7 @@ public final class ValueJson {
   }
 
   private static String brief(Object text) {
-    return Excerpt.of(text.toString(), LONGEST);
+    return Excerpt.of(text.toString(), EXCERPT_LENGTH);
   }
 
   /// A name that begins with `#` would be taken for one of ITF's.

@@ -35,12 +35,12 @@ final class ConfigLexer {
       return string();
     }
     if (isWord(first)) {
-      String word = take(run());
+      String word = take(wordLength());
       return new ConfigToken(isNumber(word) ? Kind.NUMBER : Kind.WORD, word, line);
     }
     if (first == '-' && position + 1 < text.length() && isWord(text.charAt(position + 1))) {
       position++;
-      return new ConfigToken(Kind.NUMBER, "-" + take(run()), line);
+      return new ConfigToken(Kind.NUMBER, "-" + take(wordLength()), line);
     }
     if (text.startsWith("<-", position)) {
       return new ConfigToken(Kind.SIGN, take(2), line);
@@ -95,7 +95,7 @@ final class ConfigLexer {
     position++;
   }
 
-  private int run() {
+  private int wordLength() {
     int end = position;
     while (end < text.length() && isWord(text.charAt(end))) {
       end++;
@@ -117,7 +117,7 @@ final class ConfigLexer {
           position++;
         }
       } else if (text.startsWith("(*", position)) {
-        skipBox();
+        skipBlockComment();
       } else if (isBlank(text.charAt(position))) {
         advance();
       } else {
@@ -127,7 +127,7 @@ final class ConfigLexer {
     return false;
   }
 
-  private void skipBox() {
+  private void skipBlockComment() {
     int begin = line;
     int depth = 0;
     do {

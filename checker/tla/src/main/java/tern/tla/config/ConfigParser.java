@@ -16,7 +16,7 @@ import tern.tla.config.ConfigToken.Kind;
 /// Reads the part of TLC's configuration language that a model needs.
 public final class ConfigParser {
   /// More than any constant has; each level takes some of Java's stack.
-  private static final int MOST_NESTED = 100;
+  private static final int MAX_DEPTH = 100;
 
   private final IntFunction<String> place;
   private final Function<ConfigToken, @Nullable Value> operators;
@@ -118,8 +118,8 @@ public final class ConfigParser {
     throw new UserError(place.apply(0) + ": expected either SPECIFICATION, or INIT and NEXT");
   }
 
-  private void once(ConfigToken keyword, ConfigToken said) {
-    if (single.putIfAbsent(keyword.text(), said) != null) {
+  private void once(ConfigToken keyword, ConfigToken value) {
+    if (single.putIfAbsent(keyword.text(), value) != null) {
       throw error(keyword, keyword.text() + " occurs twice");
     }
   }
@@ -185,8 +185,8 @@ public final class ConfigParser {
       case NUMBER -> number(token);
       case WORD -> word(token);
       case SIGN, END -> {
-        if (token.is("{") && depth == MOST_NESTED) {
-          throw error(token, "sets are nested more than " + MOST_NESTED + " deep");
+        if (token.is("{") && depth == MAX_DEPTH) {
+          throw error(token, "sets are nested more than " + MAX_DEPTH + " deep");
         }
         if (token.is("{")) {
           yield set(depth + 1);

@@ -35,7 +35,7 @@ final class Keywords {
           Map.entry("_RL_REWARD", TLC));
 
   /// Shorter words are near to any.
-  private static final int SHORTEST = 3;
+  private static final int MIN_HINT_LENGTH = 3;
 
   private Keywords() {}
 
@@ -51,7 +51,7 @@ final class Keywords {
 
   /// The end of a message about a word that may be a misspelt keyword: empty if it is none.
   static String hint(String word) {
-    return word.length() < SHORTEST
+    return word.length() < MIN_HINT_LENGTH
         ? ""
         : Nearest.suggestion(word.toUpperCase(Locale.ROOT), SUPPORTED);
   }

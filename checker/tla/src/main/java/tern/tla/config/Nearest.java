@@ -6,38 +6,38 @@ import java.util.List;
 
 /// Guesses what was meant by a name that does not exist.
 public final class Nearest {
-  private static final int MOST = 3;
-  private static final int FEW = 5;
+  private static final int MAX_SUGGESTIONS = 3;
+  private static final int MAX_LISTED = 5;
 
   /// No name that exists is nearly as long.
-  private static final int LONGEST = 200;
+  private static final int MAX_NAME_LENGTH = 200;
 
   private Nearest() {}
 
   /// The names that are few typing mistakes away, or begin with this one; the nearest first.
   public static List<String> to(String name, Collection<String> names) {
-    if (name.isEmpty() || name.length() > LONGEST) {
+    if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
       return List.of();
     }
     int tolerance = Math.max(2, name.length() / 3);
     return names.stream()
         .filter(candidate -> candidate.startsWith(name) || distance(name, candidate) <= tolerance)
         .sorted(Comparator.comparingInt(candidate -> distance(name, candidate)))
-        .limit(MOST)
+        .limit(MAX_SUGGESTIONS)
         .toList();
   }
 
   /// A few names that are as near as any, however far that is: those that have this one in them,
   /// then those that are the fewest typing mistakes away.
-  private static List<String> few(String name, Collection<String> names) {
-    if (name.length() > LONGEST) {
-      return names.stream().limit(FEW).toList();
+  private static List<String> closest(String name, Collection<String> names) {
+    if (name.length() > MAX_NAME_LENGTH) {
+      return names.stream().limit(MAX_LISTED).toList();
     }
     return names.stream()
         .sorted(
             Comparator.comparing((String candidate) -> !candidate.contains(name))
                 .thenComparingInt(candidate -> distance(name, candidate)))
-        .limit(FEW)
+        .limit(MAX_LISTED)
         .toList();
   }
 
@@ -56,10 +56,10 @@ public final class Nearest {
     if (!suggestion.isEmpty()) {
       return suggestion;
     }
-    return names.size() <= FEW
+    return names.size() <= MAX_LISTED
         ? "; valid names: " + String.join(", ", names)
         : "; valid names include %s (%s them all)"
-            .formatted(String.join(", ", few(name, names)), all);
+            .formatted(String.join(", ", closest(name, names)), all);
   }
 
   /// How many letters must be added, left out or changed.

@@ -72,9 +72,9 @@ public final class ItfTrace {
     boolean found = false;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
-      Optional<String> slip = Slip.of(name, KEYS);
-      if (slip.isPresent()) {
-        throw new IllegalArgumentException(JsonMember.unknown("ITF", name, List.of(slip.get())));
+      Optional<String> typo = Typo.of(name, KEYS);
+      if (typo.isPresent()) {
+        throw new IllegalArgumentException(JsonMember.unknown("ITF", name, List.of(typo.get())));
       }
       int place = json.line();
       JsonToken token = json.nextToken();
@@ -105,7 +105,7 @@ public final class ItfTrace {
       token = json.nextToken();
     }
     if (token != null) {
-      throw new IllegalArgumentException(JsonTrace.SECOND);
+      throw new IllegalArgumentException(JsonTrace.SECOND_TRACE);
     }
   }
 
@@ -119,7 +119,7 @@ public final class ItfTrace {
         JsonMember.read(
             file,
             json,
-            name -> HeadJson.KEYS.contains(name) || Slip.of(name, HeadJson.KEYS).isPresent());
+            name -> HeadJson.KEYS.contains(name) || Typo.of(name, HeadJson.KEYS).isPresent());
     if (members.containsKey(HeadJson.FORMAT)) {
       for (JsonMember member : members.values()) {
         if (!HeadJson.KEYS.contains(member.name())) {

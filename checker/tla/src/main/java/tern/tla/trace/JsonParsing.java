@@ -20,18 +20,18 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// The limits are far beyond any state: brackets 500 deep, 10,000 characters a string.
 record JsonParsing(String file, String text) {
-  private static final int DEEPEST = 500;
-  private static final int LONGEST_TEXT = 10_000;
+  private static final int MAX_DEPTH = 500;
+  private static final int MAX_TOKEN_LENGTH = 10_000;
 
   private static final JsonMapper JSON =
       JsonMapper.builder(
               JsonFactory.builder()
                   .streamReadConstraints(
                       StreamReadConstraints.builder()
-                          .maxNestingDepth(DEEPEST)
-                          .maxStringLength(LONGEST_TEXT)
-                          .maxNameLength(LONGEST_TEXT)
-                          .maxNumberLength(LONGEST_TEXT)
+                          .maxNestingDepth(MAX_DEPTH)
+                          .maxStringLength(MAX_TOKEN_LENGTH)
+                          .maxNameLength(MAX_TOKEN_LENGTH)
+                          .maxNumberLength(MAX_TOKEN_LENGTH)
                           .build())
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -44,7 +44,7 @@ record JsonParsing(String file, String text) {
   private static final Pattern STEP = Pattern.compile("\\s*\\{\\s*\"(?:action|state|tern)\".*");
 
   /// Where a message of the parser turns to the parser itself.
-  private static final Pattern ASIDE =
+  private static final Pattern PARSER_DETAILS =
       Pattern.compile(
           "(?s) \\((?:start marker|for \\w+ starting|not recognized).*|, from `[^`]*`|\n.*");
 
@@ -92,7 +92,7 @@ record JsonParsing(String file, String text) {
   }
 
   private static String problem(JacksonException e, TokenStreamLocation place, boolean outside) {
-    String message = ASIDE.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
+    String message = PARSER_DETAILS.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
     Matcher duplicate = DUPLICATE.matcher(message);
     if (e instanceof UnexpectedEndOfInputException) {
       return CUT_OFF;
@@ -102,8 +102,8 @@ record JsonParsing(String file, String text) {
     }
     if (e instanceof StreamConstraintsException) {
       return message.contains("nesting")
-          ? "brackets are nested more than " + DEEPEST + " deep"
-          : "a string or a number is longer than " + LONGEST_TEXT + " characters";
+          ? "brackets are nested more than " + MAX_DEPTH + " deep"
+          : "a string or a number is longer than " + MAX_TOKEN_LENGTH + " characters";
     }
     if (duplicate.matches()) {
       return JsonSource.brief(duplicate.group(1)) + " occurs twice";

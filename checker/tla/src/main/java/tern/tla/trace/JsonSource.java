@@ -19,7 +19,7 @@ final class JsonSource {
       Pattern.compile("\\{\\s*\"(?:tern|#meta|vars|states|counterexample)\"\\s*:");
 
   /// The most characters of a text that a message repeats.
-  private static final int LONGEST = 60;
+  private static final int EXCERPT_LENGTH = 60;
 
   private final String file;
   private final String text;
@@ -30,7 +30,7 @@ final class JsonSource {
   }
 
   /// Whether a text is meant to be a trace in JSON, even with something else before it.
-  static boolean isOne(String text) {
+  static boolean looksLikeTrace(String text) {
     String json = clean(text);
     return START.matcher(json).lookingAt()
         || (TRACE.matcher(json).find() && !json.contains("State 1:"));
@@ -80,6 +80,6 @@ final class JsonSource {
 
   /// The beginning of a text, on one line.
   static String brief(String text) {
-    return Excerpt.of(text.strip().replaceAll("\\p{Cntrl}", "?"), LONGEST);
+    return Excerpt.of(text.strip().replaceAll("\\p{Cntrl}", "?"), EXCERPT_LENGTH);
   }
 }

@@ -8,9 +8,10 @@ import tools.jackson.core.JsonToken;
 
 /// A trace in JSON: Tern's own NDJSON, ITF, or what TLC's `-dumpTrace json` writes.
 final class JsonTrace {
-  static final String SECOND = "a second trace begins here: put it in a file of its own";
+  static final String SECOND_TRACE = "a second trace begins here: put it in a file of its own";
 
-  private static final List<String> TELLING = List.of(HeadJson.FORMAT, "states", "counterexample");
+  private static final List<String> IDENTIFYING_KEYS =
+      List.of(HeadJson.FORMAT, "states", "counterexample");
 
   /// How the formats are told apart: by the keys of the first object.
   private enum Format {
@@ -67,10 +68,10 @@ final class JsonTrace {
   }
 
   private static String problem(List<String> names, boolean headless) {
-    Optional<String> slip =
-        names.stream().filter(name -> Slip.of(name, TELLING).isPresent()).findFirst();
-    if (slip.isPresent()) {
-      return JsonMember.unknown("a trace", slip.get(), TELLING);
+    Optional<String> typo =
+        names.stream().filter(name -> Typo.of(name, IDENTIFYING_KEYS).isPresent()).findFirst();
+    if (typo.isPresent()) {
+      return JsonMember.unknown("a trace", typo.get(), IDENTIFYING_KEYS);
     }
     return headless
         ? "the header is missing: the first object of a trace must contain \"tern\": 1"

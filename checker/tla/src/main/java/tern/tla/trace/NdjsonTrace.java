@@ -100,7 +100,7 @@ public final class NdjsonTrace {
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
       if (action == null && state == null && HeadJson.KEYS.contains(name)) {
-        throw new BadTrace(file, line, JsonTrace.SECOND);
+        throw new BadTrace(file, line, JsonTrace.SECOND_TRACE);
       }
       if (!STEP.contains(name)) {
         throw new IllegalArgumentException(JsonMember.unknown("a step", name, STEP));

@@ -21,7 +21,7 @@ import tools.jackson.core.JsonToken;
 /// functions are texts. Where the last step goes back to an earlier state, it is repeated from
 /// there.
 final class TlcJsonTrace {
-  private static final int MOST_STATES = 999_999_999;
+  private static final int MAX_STATES = 999_999_999;
 
   private final String file;
   private final JsonTokens json;
@@ -122,7 +122,7 @@ final class TlcJsonTrace {
   private int number() {
     require(JsonToken.VALUE_NUMBER_INT, "the number of a state");
     return new JsonMember(file, json.line(), "the number of a state", JsonTree.read(json))
-        .number(MOST_STATES);
+        .number(MAX_STATES);
   }
 
   private @Nullable Call call() {

@@ -27,7 +27,7 @@ final class TlcRecords {
       Pattern.compile("(?m)(?:^|==)\\s*+<<(?=\\s*+\\(?\\s*+\\[\\s*+\\w++\\s*+\\|->)");
 
   /// What names of the Toolbox's own begin with.
-  private static final String OWN = "_TE";
+  private static final String TOOLBOX_PREFIX = "_TE";
 
   private TlcRecords() {}
 
@@ -60,7 +60,7 @@ final class TlcRecords {
     Map<String, Value> variables = new TreeMap<>();
     for (Value name : record.keys()) {
       String text = Fields.text(name);
-      if (!text.startsWith(OWN) && !text.equals(TraceSpec.COUNTER)) {
+      if (!text.startsWith(TOOLBOX_PREFIX) && !text.equals(TraceSpec.COUNTER)) {
         variables.put(text, record.field(text));
       }
     }
@@ -69,7 +69,7 @@ final class TlcRecords {
 
   private static @Nullable Call call(Fn record, TraceSpec spec) {
     return record
-        .get(Value.of(OWN + "Action"))
+        .get(Value.of(TOOLBOX_PREFIX + "Action"))
         .filter(Fields::isFunction)
         .flatMap(action -> Fields.get(action, "name"))
         .map(name -> name instanceof Str text ? text.text() : "")

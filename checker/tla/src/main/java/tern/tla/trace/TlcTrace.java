@@ -62,7 +62,7 @@ final class TlcTrace {
   private void add(TlcLines.Place place, boolean last) {
     TlcHead head = place.head();
     if (repeated.isPresent() || (head.isFirst() && !steps.isEmpty())) {
-      throw bad(place, JsonTrace.SECOND);
+      throw bad(place, JsonTrace.SECOND_TRACE);
     }
     switch (head.kind()) {
       case STATE -> {
@@ -117,7 +117,8 @@ final class TlcTrace {
     Map<String, Value> variables = new TreeMap<>();
     Matcher variable = VARIABLE.matcher(text);
     int position = start;
-    while (variable.region(position, text.length()).lookingAt() && isOne(variable, variables)) {
+    while (variable.region(position, text.length()).lookingAt()
+        && belongsToState(variable, variables)) {
       reader.moveTo(variable.end());
       try {
         variables.put(variable.group(2), reader.read());
@@ -148,7 +149,7 @@ final class TlcTrace {
   }
 
   /// Whether this is one more variable of the state: what follows a state may look like one.
-  private boolean isOne(Matcher variable, Map<String, Value> before) {
+  private boolean belongsToState(Matcher variable, Map<String, Value> before) {
     return variable.group(1) != null || before.isEmpty() || spec.isVariable(variable.group(2));
   }
 

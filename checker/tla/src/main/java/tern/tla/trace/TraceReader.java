@@ -24,7 +24,7 @@ public final class TraceReader {
     if (text.isBlank()) {
       throw new BadTrace(file, 1, "the file is empty");
     }
-    return JsonSource.isOne(text)
+    return JsonSource.looksLikeTrace(text)
         ? JsonTrace.parse(file, text, spec)
         : TlcTrace.parse(file, text, spec)
             .orElseThrow(() ->

@@ -26,7 +26,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void anotherOutcomeIsToldFieldByField() {
+  void anotherOutcomeIsReportedFieldByField() {
     assertStory(
         new Mismatch.Steps(
             List.of(PIN, EXPORT), STATE, List.of(new ExtraStep(Side.SPEC, PIN, PIN, PHASE))),
@@ -40,7 +40,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void aStepOfOneSideIsToldBesideTheNearest() {
+  void aStepOfOneSideIsReportedBesideTheNearest() {
     var far = call("AuthPin", Value.of(1), Value.of("/a"));
     assertStory(
         new Mismatch.Steps(
@@ -60,7 +60,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void aPropertyWithTwoValuesIsTold() {
+  void aPropertyWithTwoValuesIsReported() {
     assertStory(
         new Mismatch.Truth(List.of(PIN), STATE, "AuditInv", true, false),
         """
@@ -70,7 +70,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void anotherBeginningIsTold() {
+  void anotherBeginningIsReported() {
     assertStory(
         new Mismatch.Beginning(List.of(STATE), STATE, PHASE.subList(1, 2)),
         """
@@ -80,7 +80,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void whatTheSpecCannotEvaluateIsTold() {
+  void whatTheSpecCannotEvaluateIsReported() {
     assertStory(
         new Mismatch.Unevaluated(List.of(PIN), STATE, "Exporting.tla:3:4: no field\n  x"),
         """

@@ -64,7 +64,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void aKilledRunIsToldAndLeavesNothing() throws InterruptedException {
+  void aKilledRunIsReportedAndLeavesNothing() throws InterruptedException {
     try (TlcRun run = running()) {
       ProcessHandle child = child(ProcessHandle.current());
       Path directory = directory(child);

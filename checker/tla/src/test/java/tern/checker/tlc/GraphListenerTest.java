@@ -21,16 +21,16 @@ final class GraphListenerTest {
   private static final int SIZE = 5;
 
   /// Writes down what it is told, up to a number of states.
-  private static final class Notes implements GraphListener {
+  private static final class Recorder implements GraphListener {
     final List<String> predicates;
-    final int most;
+    final int limit;
     final List<Value> initial = new ArrayList<>();
-    final List<Expansion> told = new ArrayList<>();
+    final List<Expansion> expansions = new ArrayList<>();
     @Nullable Value failed;
     @Nullable Fault fault;
 
-    Notes(int most, String... predicates) {
-      this.most = most;
+    Recorder(int limit, String... predicates) {
+      this.limit = limit;
       this.predicates = List.of(predicates);
     }
 
@@ -47,8 +47,8 @@ final class GraphListenerTest {
 
     @Override
     public boolean next(Expansion expansion) {
-      told.add(expansion);
-      return told.size() < most;
+      expansions.add(expansion);
+      return expansions.size() < limit;
     }
 
     @Override
@@ -60,64 +60,65 @@ final class GraphListenerTest {
     /// Every state in the order in which it was found.
     List<Value> found() {
       Set<Value> found = new LinkedHashSet<>(initial);
-      told.forEach(at -> at.successors().forEach(step -> found.add(step.state())));
+      expansions.forEach(at -> at.successors().forEach(step -> found.add(step.state())));
       return List.copyOf(found);
     }
 
     List<Value> states() {
-      return told.stream().map(Expansion::state).toList();
+      return expansions.stream().map(Expansion::state).toList();
     }
   }
 
-  private static TlcResult run(TlcSpec spec, Notes notes) {
-    try (TlcRun run = TlcRun.start(Specs.TLC, spec, notes)) {
+  private static TlcResult run(TlcSpec spec, Recorder recorder) {
+    try (TlcRun run = TlcRun.start(Specs.TLC, spec, recorder)) {
       return run.await();
     }
   }
 
-  private static Notes all(String... predicates) {
-    return new Notes(Integer.MAX_VALUE, predicates);
+  private static Recorder all(String... predicates) {
+    return new Recorder(Integer.MAX_VALUE, predicates);
   }
 
   @Test
-  void everyStateIsToldOnceInTheOrderOfTheSearch() {
-    Notes notes = all("DiagonalInv", "LowInv");
-    TlcResult result = run(Specs.grid(SIZE, LINES), notes);
+  void everyStateIsReportedOnceInTheOrderOfTheSearch() {
+    Recorder recorder = all("DiagonalInv", "LowInv");
+    TlcResult result = run(Specs.grid(SIZE, LINES), recorder);
     assertEquals(new Verdict.Holds(), result.verdict());
-    assertEquals(Set.of(GridByHand.at(0, 0), GridByHand.at(1, 0)), Set.copyOf(notes.initial));
-    assertEquals(result.distinct(), notes.told.size());
-    assertEquals(notes.found(), notes.states());
+    assertEquals(Set.of(GridByHand.at(0, 0), GridByHand.at(1, 0)), Set.copyOf(recorder.initial));
+    assertEquals(result.distinct(), recorder.expansions.size());
+    assertEquals(recorder.found(), recorder.states());
     for (int x = 0; x <= SIZE; x++) {
       for (int y = 0; y <= SIZE; y++) {
         var there =
             new Expansion(
                 GridByHand.at(x, y), List.of(x != y, x + y < SIZE), GridByHand.steps(SIZE, x, y));
-        assertTrue(notes.told.contains(there), there::toString);
+        assertTrue(recorder.expansions.contains(there), there::toString);
       }
     }
   }
 
   @Test
-  void aStateWithoutStepsIsToldInItsTurn() {
-    Notes notes = all();
-    TlcResult result = run(Specs.couriers(false, "SPECIFICATION Spec"), notes);
-    assertEquals(result.distinct(), notes.told.size());
-    assertEquals(notes.found(), notes.states());
-    assertTrue(notes.told.stream().anyMatch(at -> at.successors().isEmpty()));
+  void aStateWithoutStepsIsReportedInItsTurn() {
+    Recorder recorder = all();
+    TlcResult result = run(Specs.couriers(false, "SPECIFICATION Spec"), recorder);
+    assertEquals(result.distinct(), recorder.expansions.size());
+    assertEquals(recorder.found(), recorder.states());
+    assertTrue(recorder.expansions.stream().anyMatch(at -> at.successors().isEmpty()));
     assertEquals(
-        result.transitions(), notes.told.stream().mapToInt(at -> at.successors().size()).sum());
+        result.transitions(),
+        recorder.expansions.stream().mapToInt(at -> at.successors().size()).sum());
   }
 
   @Test
   void anActionThatTlcTakesApartFurtherKeepsItsNameAndParameters() {
     TlcSpec spec = Specs.spec("Split", "", LINES);
-    Notes notes = all();
-    assertEquals(new Verdict.Holds(), run(spec, notes).verdict());
-    assertEquals(4, notes.told.size());
+    Recorder recorder = all();
+    assertEquals(new Verdict.Holds(), run(spec, recorder).verdict());
+    assertEquals(4, recorder.expansions.size());
     try (SpecService service = SpecService.open(Specs.TLC, spec, 1)) {
       assertEquals(
-          service.expand(notes.states()).stream().map(GraphListenerTest::counted).toList(),
-          notes.told.stream().map(at -> counted(at.successors())).toList());
+          service.expand(recorder.states()).stream().map(GraphListenerTest::counted).toList(),
+          recorder.expansions.stream().map(at -> counted(at.successors())).toList());
     }
   }
 
@@ -127,11 +128,11 @@ final class GraphListenerTest {
 
   @Test
   void anInvariantThatTlcChecksIsTrueWhereItGoesOn() {
-    Notes notes = all("LowInv", "DiagonalInv");
-    TlcResult result = run(Specs.grid(SIZE, LINES + "\nINVARIANT LowInv"), notes);
+    Recorder recorder = all("LowInv", "DiagonalInv");
+    TlcResult result = run(Specs.grid(SIZE, LINES + "\nINVARIANT LowInv"), recorder);
     assertInstanceOf(Verdict.InvariantViolated.class, result.verdict());
-    assertTrue(!notes.told.isEmpty());
-    for (Expansion at : notes.told) {
+    assertTrue(!recorder.expansions.isEmpty());
+    for (Expansion at : recorder.expansions) {
       int x = coordinate(at, "x");
       int y = coordinate(at, "y");
       assertTrue(x + y < SIZE);
@@ -146,19 +147,19 @@ final class GraphListenerTest {
   }
 
   @Test
-  void whoIsToldMayEndTheSearch() {
-    Notes notes = new Notes(3);
-    assertEquals(new Verdict.Cancelled(), run(Specs.grid(2000, LINES), notes).verdict());
-    assertEquals(3, notes.told.size());
+  void whoIsReportedMayEndTheSearch() {
+    Recorder recorder = new Recorder(3);
+    assertEquals(new Verdict.Cancelled(), run(Specs.grid(2000, LINES), recorder).verdict());
+    assertEquals(3, recorder.expansions.size());
   }
 
   @Test
-  void aPredicateWithoutValueIsToldWithItsPlaceAfterAllThatHasOne() {
-    Notes notes = all("EdgeInv");
-    assertEquals(new Verdict.Cancelled(), run(Specs.grid(SIZE, LINES), notes).verdict());
-    var failed = assertInstanceOf(Value.class, notes.failed);
-    assertEquals(notes.found().get(notes.told.size()), failed);
-    var fault = assertInstanceOf(Fault.class, notes.fault);
+  void aPredicateWithoutValueIsReportedWithItsPlaceAfterAllThatHasOne() {
+    Recorder recorder = all("EdgeInv");
+    assertEquals(new Verdict.Cancelled(), run(Specs.grid(SIZE, LINES), recorder).verdict());
+    var failed = assertInstanceOf(Value.class, recorder.failed);
+    assertEquals(recorder.found().get(recorder.expansions.size()), failed);
+    var fault = assertInstanceOf(Fault.class, recorder.fault);
     assertEquals(Kind.EVALUATION, fault.kind());
     assertEquals("Grid", fault.spots().getLast().module());
   }

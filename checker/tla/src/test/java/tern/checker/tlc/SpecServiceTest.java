@@ -102,7 +102,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void aStateThatIsNoneIsTold() {
+  void aMalformedStateIsReported() {
     TlcException missing =
         assertThrows(
             TlcException.class,
@@ -132,7 +132,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void aSpecThatCannotBeReadIsTold() {
+  void aSpecThatCannotBeReadIsReported() {
     TlcException parse = assertThrows(TlcException.class, () -> open("Broken").close());
     assertEquals(Kind.PARSE, parse.fault().kind());
     assertTrue(String.valueOf(parse.getMessage()).startsWith("Broken.tla:5:18: "), parse::toString);

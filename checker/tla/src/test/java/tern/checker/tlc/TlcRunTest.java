@@ -145,7 +145,7 @@ final class TlcRunTest {
   }
 
   @Test
-  void aConfigurationThatDoesNotFitIsTold() {
+  void aConfigurationThatDoesNotFitIsReported() {
     Fault fault =
         verdict(Verdict.Failed.class, Specs.couriers(true, SPEC + "INVARIANT NoSuchInv")).fault();
     assertEquals(Kind.CONFIG, fault.kind());
@@ -153,7 +153,7 @@ final class TlcRunTest {
   }
 
   @Test
-  void aConfigurationThatDoesNotParseIsTold() {
+  void aConfigurationThatDoesNotParseIsReported() {
     Fault fault =
         verdict(Verdict.Failed.class, Specs.couriers(true, SPEC + "CONSTANT = 3")).fault();
     assertEquals(Kind.CONFIG, fault.kind());
@@ -180,7 +180,7 @@ final class TlcRunTest {
   }
 
   @Test
-  void aTlcThatLacksWhatTernNeedsIsTold() throws URISyntaxException {
+  void aTlcThatLacksWhatTernNeedsIsReported() throws URISyntaxException {
     TlcResult result =
         TlcRun.run(
             new TlcJar(otherJar()), Specs.grid(2, "INIT Init\nNEXT Next"), TlcOptions.workers(1));
@@ -198,20 +198,20 @@ final class TlcRunTest {
   }
 
   @Test
-  void progressIsTold() {
-    List<Progress> told = Collections.synchronizedList(new ArrayList<>());
+  void progressIsReported() {
+    List<Progress> reports = Collections.synchronizedList(new ArrayList<>());
     try (TlcRun run =
         TlcRun.start(
             Specs.TLC,
             Specs.grid(2000, "INIT Init\nNEXT Next"),
             TlcOptions.workers(1),
-            told::add)) {
-      while (told.size() < 2) {
+            reports::add)) {
+      while (reports.size() < 2) {
         Thread.onSpinWait();
       }
       run.cancel();
       assertEquals(new Verdict.Cancelled(), run.await().verdict());
     }
-    assertTrue(told.getLast().distinct() > 0, () -> told.toString());
+    assertTrue(reports.getLast().distinct() > 0, () -> reports.toString());
   }
 }

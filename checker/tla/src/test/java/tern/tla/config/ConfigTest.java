@@ -92,7 +92,7 @@ final class ConfigTest {
           Lossy=yes         | Lossy=yes: expected a number, a string, TRUE, FALSE or a set of them, not yes; put a string in quotes
           Lossy             | expected NAME=VALUE, such as MaxPins=2, not Lossy
           """)
-  void aBadOverrideIsTold(String assignment, String message) {
+  void aBadOverrideIsReported(String assignment, String message) {
     assertEquals(message, error(() -> parse(TEXT).set(assignment).text()));
   }
 
@@ -124,7 +124,7 @@ final class ConfigTest {
           CHECK_DEADLOCK TRUE CHECK_DEADLOCK TRUE | m.cfg:2: CHECK_DEADLOCK occurs twice
           CHECK_DEADLOCK maybe         | m.cfg:2: expected TRUE or FALSE, not maybe
           """)
-  void aBadFileIsToldWithItsLine(String line, String message) {
+  void aBadFileIsReportedWithItsLine(String line, String message) {
     assertEquals(message, error(() -> parse("SPECIFICATION Spec\n" + line + "\n").text()));
   }
 

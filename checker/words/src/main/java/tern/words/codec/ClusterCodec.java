@@ -22,7 +22,7 @@ public final class ClusterCodec {
   /// many objects in common. For one thread, and not for long.
   public static ClusterCodec remembering() {
     var codecs = KernelTypes.codecs();
-    KernelTypes.COMPONENTS.forEach(type -> codecs.put(type, new Memory(codecs.of(type))));
+    KernelTypes.COMPONENTS.forEach(type -> codecs.put(type, new CachingCodec(codecs.of(type))));
     return new ClusterCodec(codecs);
   }
 

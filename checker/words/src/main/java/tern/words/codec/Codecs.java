@@ -63,7 +63,7 @@ final class Codecs {
     if (known != null) {
       return known;
     }
-    var codec = sharing ? new Shared(make(type)) : make(type);
+    var codec = sharing ? new InterningCodec(make(type)) : make(type);
     made.put(type, codec);
     return codec;
   }
@@ -126,7 +126,7 @@ final class Codecs {
   private Map<Class<?>, RecordCodec> codecs(List<Class<?>> alternatives) {
     var codecs = new HashMap<Class<?>, RecordCodec>();
     for (var alternative : alternatives) {
-      if (Shared.bare(of(alternative)) instanceof RecordCodec codec) {
+      if (InterningCodec.unwrap(of(alternative)) instanceof RecordCodec codec) {
         codecs.put(alternative, codec);
       } else {
         throw new CodecException("not a record: " + alternative.getSimpleName());

@@ -59,7 +59,7 @@ final class Check {
     if (writer != null) {
       writer.install(tlc);
     }
-    Thread progress = Thread.ofPlatform().daemon().start(this::tellProgress);
+    Thread progress = Thread.ofPlatform().daemon().start(this::sendProgress);
     int code = tlc.process();
     end(progress);
     if (writer != null) {
@@ -89,7 +89,7 @@ final class Check {
         .toArray(String[]::new);
   }
 
-  private void tellProgress() {
+  private void sendProgress() {
     try {
       while (true) {
         Thread.sleep(PROGRESS_MILLIS);

@@ -54,7 +54,7 @@ final class CheckReport {
       case DEADLOCK -> Trace.ending(Messages.behaviour()).write(tool, out);
       case FAULT -> {
         Optional<Diagnosis.Finding> found = finding();
-        found.map(Diagnosis.Finding::fault).orElseGet(this::said).write(out);
+        found.map(Diagnosis.Finding::fault).orElseGet(this::reportedFault).write(out);
         Trace.ending(found.map(Diagnosis.Finding::behaviour).orElseGet(Messages::behaviour))
             .write(tool, out);
       }
@@ -76,9 +76,9 @@ final class CheckReport {
   }
 
   /// What TLC itself says.
-  private Fault said() {
+  private Fault reportedFault() {
     int about = code == EC.NO_ERROR ? EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY : code;
-    String text = Faults.essence(Messages.text(about));
+    String text = Faults.simplify(Messages.text(about));
     Kind kind =
         switch (about) {
           case EC.TLC_ASSUMPTION_FALSE -> Kind.ASSUMPTION;

@@ -43,7 +43,7 @@ public final class ChildMain {
   }
 
   /// Ends this JVM, in which TLC leaves threads behind.
-  static void leave() {
+  static void exit() {
     deleteDirectory();
     Runtime.getRuntime().halt(0);
   }
@@ -92,8 +92,8 @@ public final class ChildMain {
   private static Check check(Frames frames, SpecHead head, ByteReader job) {
     int workers = job.readCount();
     boolean deadlocks = job.readByte() != 0;
-    boolean telling = job.readByte() != 0;
-    GraphWriter writer = telling ? new GraphWriter(frames, readStrings(job)) : null;
+    boolean wantsGraph = job.readByte() != 0;
+    GraphWriter writer = wantsGraph ? new GraphWriter(frames, readStrings(job)) : null;
     return new Check(frames, head, workers, deadlocks, writer);
   }
 

@@ -98,7 +98,7 @@ final class Faults {
 
   /// What TLC says, or what counts in it: to a disk that is full it adds that the spec may be
   /// wrong.
-  static String essence(String text) {
+  static String simplify(String text) {
     return text.contains("No space left on device") ? fullDisk() : text;
   }
 
@@ -109,7 +109,7 @@ final class Faults {
           "stack overflow while evaluating the spec: a recursion is too deep or does not end";
       case OutOfMemoryError _ -> "out of memory";
       default ->
-          message == null || message.isBlank() ? failure.toString() : essence(message.strip());
+          message == null || message.isBlank() ? failure.toString() : simplify(message.strip());
     };
   }
 }

@@ -36,17 +36,17 @@ final class GraphWriter implements InvocationHandler {
   private final TlcEncoder encoder = new TlcEncoder();
   private final List<TLCState> initial = new ArrayList<>();
   private final Queue<TLCState> waiting = new ArrayDeque<>();
-  private @Nullable Told told;
+  private @Nullable SpecInfo specInfo;
   private @Nullable TLCState at;
   private ByteWriter out = new ByteWriter();
   private int complete;
   private boolean failed;
 
   /// What the spec is known by, once TLC has read it.
-  private record Told(LoadedSpec spec, ActionNumbers numbers, Truths truths) {
-    static Told about(ITool tool, List<String> predicates) {
+  private record SpecInfo(LoadedSpec spec, ActionNumbers numbers, Truths truths) {
+    static SpecInfo of(ITool tool, List<String> predicates) {
       LoadedSpec spec = new LoadedSpec(tool);
-      return new Told(
+      return new SpecInfo(
           spec, ActionNumbers.of(tool, spec.actions()), Truths.of(spec, tool, predicates));
     }
   }
@@ -99,22 +99,22 @@ final class GraphWriter implements InvocationHandler {
   @SuppressWarnings("ReferenceEquality") // TLC takes up a state once.
   private void step(TLCState from, TLCState to, boolean isNew, Action action) {
     if (from != at) {
-      takeUp(from);
+      advanceTo(from);
     }
     if (isNew) {
       waiting.add(to);
     }
     if (!failed) {
-      out.writeCount(1 + told().numbers().of(action));
-      told().spec().write(to, encoder);
+      out.writeCount(1 + specInfo().numbers().of(action));
+      specInfo().spec().write(to, encoder);
     }
   }
 
-  private Told told() {
-    Told known = told;
+  private SpecInfo specInfo() {
+    SpecInfo known = specInfo;
     if (known == null) {
-      known = Told.about(TLCGlobals.mainChecker.tool, names);
-      told = known;
+      known = SpecInfo.of(TLCGlobals.mainChecker.tool, names);
+      specInfo = known;
       begin(known.spec());
     }
     return known;
@@ -132,34 +132,34 @@ final class GraphWriter implements InvocationHandler {
   }
 
   @SuppressWarnings("ReferenceEquality") // Mostly it is the same object, else it was on a disk.
-  private void takeUp(TLCState state) {
+  private void advanceTo(TLCState state) {
     at = state;
-    told();
-    end();
+    specInfo();
+    endState();
     TLCState next = waiting.remove();
     while (next != state && !next.equals(state)) {
-      tell(next);
-      end();
+      beginState(next);
+      endState();
       next = waiting.remove();
     }
-    tell(next);
+    beginState(next);
   }
 
   /// Tells a state; its steps follow.
-  private void tell(TLCState state) {
+  private void beginState(TLCState state) {
     if (failed) {
       return;
     }
     try {
-      told().truths().write(state, out);
-      told().spec().write(state, encoder);
+      specInfo().truths().write(state, out);
+      specInfo().spec().write(state, encoder);
     } catch (FaultException failure) {
       fail(state, failure);
     }
   }
 
   /// The state told last has no more steps.
-  private void end() {
+  private void endState() {
     if (failed || out.size() == complete) {
       return;
     }
@@ -176,7 +176,7 @@ final class GraphWriter implements InvocationHandler {
     ByteWriter last = new ByteWriter();
     last.writeByte(Reply.UNEVALUATED);
     encoder.begin(last);
-    told().spec().write(state, encoder);
+    specInfo().spec().write(state, encoder);
     failure.fault().write(last);
     send(last);
     failed = true;
@@ -189,12 +189,12 @@ final class GraphWriter implements InvocationHandler {
     if (initial.isEmpty()) {
       return;
     }
-    told();
+    specInfo();
     if (all) {
-      end();
+      endState();
       for (TLCState state : waiting) {
-        tell(state);
-        end();
+        beginState(state);
+        endState();
       }
     }
     if (!failed) {

@@ -34,6 +34,6 @@ final class Inbox {
     } catch (IOException _) {
       // The parent ended in the middle of a frame.
     }
-    ChildMain.leave();
+    ChildMain.exit();
   }
 }

@@ -12,17 +12,17 @@ import tlc2.tool.TLCStateInfo;
 /// What TLC says in this JVM: messages by their number, with what they are about. None is text to
 /// be parsed.
 final class Messages {
-  private static final List<Said> SAID = new ArrayList<>();
+  private static final List<Message> RECORDED = new ArrayList<>();
 
   private Messages() {}
 
   /// A message.
-  private record Said(int code, List<Object> about) {}
+  private record Message(int code, List<Object> parameters) {}
 
   /// Begins to listen, and forgets what was said before.
   static void listen() {
-    synchronized (SAID) {
-      SAID.clear();
+    synchronized (RECORDED) {
+      RECORDED.clear();
     }
     try {
       BundledRecorder.install();
@@ -31,21 +31,21 @@ final class Messages {
     }
   }
 
-  static void add(int code, @Nullable Object @Nullable [] about) {
+  static void add(int code, @Nullable Object @Nullable [] parameters) {
     List<Object> present = new ArrayList<>();
-    if (about != null) {
-      for (Object each : about) {
+    if (parameters != null) {
+      for (Object each : parameters) {
         present.add(each == null ? "" : each);
       }
     }
-    synchronized (SAID) {
-      SAID.add(new Said(code, List.copyOf(present)));
+    synchronized (RECORDED) {
+      RECORDED.add(new Message(code, List.copyOf(present)));
     }
   }
 
-  private static Stream<Said> with(int code) {
-    synchronized (SAID) {
-      return List.copyOf(SAID).stream().filter(said -> said.code() == code);
+  private static Stream<Message> with(int code) {
+    synchronized (RECORDED) {
+      return List.copyOf(RECORDED).stream().filter(message -> message.code() == code);
     }
   }
 
@@ -57,7 +57,7 @@ final class Messages {
   private static List<String> last(int code) {
     return with(code)
         .reduce((_, later) -> later)
-        .map(said -> said.about().stream().map(String::valueOf).toList())
+        .map(message -> message.parameters().stream().map(String::valueOf).toList())
         .orElse(List.of());
   }
 
@@ -90,8 +90,9 @@ final class Messages {
   /// The states of the behaviour.
   static List<TLCState> behaviour() {
     return with(EC.TLC_STATE_PRINT2)
-        .flatMap(said -> said.about().stream())
-        .flatMap(about -> about instanceof TLCStateInfo info ? Stream.of(info.state) : Stream.of())
+        .flatMap(message -> message.parameters().stream())
+        .flatMap(parameter ->
+            parameter instanceof TLCStateInfo info ? Stream.of(info.state) : Stream.of())
         .filter(TLCState::allAssigned)
         .toList();
   }

@@ -43,15 +43,15 @@ final class Sany {
     } catch (FrontEndException failure) {
       return new Fault(Kind.PARSE, Faults.message(failure), List.of());
     }
-    Fault syntax = sany.syntax();
-    return syntax == null ? sany.meaning(module) : syntax;
+    Fault syntaxFault = sany.syntaxFault();
+    return syntaxFault == null ? sany.semanticFault(module) : syntaxFault;
   }
 
   /// The first module that the grammar does not allow.
-  private @Nullable Fault syntax() {
+  private @Nullable Fault syntaxFault() {
     for (ParseUnit unit : spec.parseUnitContext.values()) {
       if (unit.getParseTree() == null) {
-        Fault fault = syntax(unit.getName());
+        Fault fault = syntaxFault(unit.getName());
         if (fault != null) {
           return fault;
         }
@@ -60,16 +60,16 @@ final class Sany {
     return null;
   }
 
-  private @Nullable Fault syntax(String module) {
+  private @Nullable Fault syntaxFault(String module) {
     File file = resolver.resolve(module, true);
     if (file.isFile() && !beginsModule(file)) {
       return new Fault(Kind.PARSE, noModule(file), List.of());
     }
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream out = ToolIO.out;
     try (InputStream text = new FileInputStream(file)) {
       TLAplusParser parser = new TLAplusParser(text);
-      ToolIO.out = new PrintStream(said, true, StandardCharsets.UTF_8);
+      ToolIO.out = new PrintStream(output, true, StandardCharsets.UTF_8);
       if (parser.parse()) {
         return null;
       }
@@ -78,7 +78,7 @@ final class Sany {
       Token at = last.next == null ? last : last.next;
       return new Fault(
           Kind.PARSE,
-          essence(said.toString(StandardCharsets.UTF_8)),
+          simplify(output.toString(StandardCharsets.UTF_8)),
           List.of(new Spot(module, at.beginLine, at.beginColumn)));
     } catch (IOException _) {
       return null;
@@ -106,13 +106,15 @@ final class Sany {
   }
 
   /// What the parser says, without its title and its stack.
-  private static String essence(String said) {
-    int stack = said.indexOf("Residual stack trace");
-    return (stack < 0 ? said : said.substring(0, stack)).replace("***Parse Error***", "").strip();
+  private static String simplify(String output) {
+    int stack = output.indexOf("Residual stack trace");
+    return (stack < 0 ? output : output.substring(0, stack))
+        .replace("***Parse Error***", "")
+        .strip();
   }
 
   /// Names that are not known, levels that do not fit.
-  private Fault meaning(String module) {
+  private Fault semanticFault(String module) {
     List<String> messages = new ArrayList<>();
     for (Errors errors :
         List.of(

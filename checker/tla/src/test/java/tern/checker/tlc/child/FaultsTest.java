@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class FaultsTest {
   @Test
-  void ofAFullDiskItSaysWhichAndNothingElse() {
+  void aFullDiskIsReportedOnlyWithItsDirectory() {
     var directory = Path.of("").toAbsolutePath().getParent();
     var full =
         "no space left on the disk that holds TLC's working files, in %s".formatted(directory);
@@ -17,7 +17,7 @@ final class FaultsTest {
     assertEquals(full, Faults.message(new IllegalStateException(cause)));
     assertEquals(
         full,
-        Faults.essence(
+        Faults.simplify(
             "TLC threw an unexpected exception.\nThe exception was a java.lang.RuntimeException\n"
                 + ": java.io.IOException: No space left on device"));
     assertEquals("something else", Faults.message(new IOException(" something else\n")));

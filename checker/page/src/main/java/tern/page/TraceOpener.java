@@ -23,9 +23,9 @@ import tern.words.why.Ending;
 
 /// Turns the text of a trace into what the page shows: a run of the kernel where the model can be
 /// found, else a plain list of steps.
-final class Opener {
+final class TraceOpener {
   /// Every step is a row of the diagram and a part of the address.
-  private static final int MOST_STEPS = 2_000;
+  private static final int MAX_STEPS = 2_000;
 
   private static final String REPAIRS = "Repairs";
 
@@ -47,9 +47,9 @@ final class Opener {
   /// @param config the constants of its model; empty if the trace has to tell
   Map<String, Object> open(String file, String text, String config) {
     var any = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
-    if (any.steps().size() > MOST_STEPS + (any.hasStates() ? 1 : 0)) {
+    if (any.steps().size() > MAX_STEPS + (any.hasStates() ? 1 : 0)) {
       throw new BadTrace(
-          file + " has more than " + MOST_STEPS + " steps: shorten it with tern explain --reduce");
+          file + " has more than " + MAX_STEPS + " steps: shorten it with tern explain --reduce");
     }
     if (!isOfKernel(any)) {
       return PlainTrace.ofAnyProtocol(any);

@@ -6,11 +6,11 @@ import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
 /// A codec that encodes the same object only once.
-final class Memory implements Codec {
+final class CachingCodec implements Codec {
   private final Codec codec;
   private final IdentityHashMap<Object, Value> known = new IdentityHashMap<>();
 
-  Memory(Codec codec) {
+  CachingCodec(Codec codec) {
     this.codec = codec;
   }
 

@@ -13,12 +13,12 @@ import tern.words.codec.Names;
 
 /// Every event at a rank that names somebody and something of the model, whether it can happen or
 /// not.
-final class Thinkable {
+final class CandidateEvents {
   private static final EventCodec EVENTS = new EventCodec();
 
   private final Names names;
 
-  Thinkable(Model model) {
+  CandidateEvents(Model model) {
     names = Names.of(model.shape());
   }
 

@@ -7,17 +7,17 @@ import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
 /// A codec that decodes equal objects as the same one.
-final class Shared implements Codec {
+final class InterningCodec implements Codec {
   private final Codec codec;
   private final Map<Object, Object> known = new HashMap<>();
 
-  Shared(Codec codec) {
+  InterningCodec(Codec codec) {
     this.codec = codec;
   }
 
   /// What a codec is without it.
-  static Codec bare(Codec codec) {
-    return codec instanceof Shared shared ? shared.codec : codec;
+  static Codec unwrap(Codec codec) {
+    return codec instanceof InterningCodec shared ? shared.codec : codec;
   }
 
   @Override

@@ -6,21 +6,21 @@ import java.util.Optional;
 
 /// A name with one slip of the keyboard: a letter added, left out or changed, or two in the wrong
 /// order. Letters of the other case are none.
-final class Slip {
-  private Slip() {}
+final class Typo {
+  private Typo() {}
 
   /// Which of the `known` names is meant, if this is not one of them.
   static Optional<String> of(String name, Collection<String> known) {
     return known.contains(name)
         ? Optional.empty()
-        : known.stream().filter(meant -> isOf(lower(name), lower(meant))).findFirst();
+        : known.stream().filter(meant -> isTypoOf(lower(name), lower(meant))).findFirst();
   }
 
   private static String lower(String name) {
     return name.toLowerCase(Locale.ROOT);
   }
 
-  private static boolean isOf(String name, String meant) {
+  private static boolean isTypoOf(String name, String meant) {
     int shorter = Math.min(name.length(), meant.length());
     int start = 0;
     while (start < shorter && name.charAt(start) == meant.charAt(start)) {

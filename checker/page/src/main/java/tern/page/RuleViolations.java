@@ -16,7 +16,7 @@ import tern.kernel.cluster.Model;
 
 /// What can happen when ranks break some rules of the protocol. The kernel cannot break them: each
 /// such step is one of the kernel's, with one rank's value changed around it.
-record Sloppiness(Set<Rule> broken) {
+record RuleViolations(Set<Rule> broken) {
   /// What can happen only because of that, beside the `proper` steps.
   List<Move> moves(Model model, Cluster cluster, List<Move> proper) {
     var moves = new ArrayList<Move>();
@@ -38,26 +38,26 @@ record Sloppiness(Set<Rule> broken) {
       for (var mds : cluster.mds().values()) {
         mds.cache()
             .keySet()
-            .forEach(dir -> intrusion(model, cluster, mds, dir).ifPresent(moves::add));
+            .forEach(dir -> pinWhileFrozen(model, cluster, mds, dir).ifPresent(moves::add));
       }
     }
     return moves;
   }
 
   private static boolean isWarning(Input input) {
-    return input instanceof Input.Mail(Message.MExportDirNotify news)
-        && !news.newAuth().equals(DirAuth.sole(news.newAuth().first()));
+    return input instanceof Input.Mail(Message.MExportDirNotify notify)
+        && !notify.newAuth().equals(DirAuth.sole(notify.newAuth().first()));
   }
 
   /// A request begins as if the directory were not frozen.
-  private static Optional<Move> intrusion(Model model, Cluster cluster, Mds mds, Dir dir) {
+  private static Optional<Move> pinWhileFrozen(Model model, Cluster cluster, Mds mds, Dir dir) {
     var frozen = mds.dirfrag(dir);
     if (!frozen.frozen()) {
       return Optional.empty();
     }
     var event = new Event.AuthPin(mds.rank(), dir);
-    var thawed = with(cluster, mds.withDirfrag(dir, it -> it.withFreeze(Dir.NONE, false)));
-    if (!(thawed.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
+    var unfrozen = with(cluster, mds.withDirfrag(dir, it -> it.withFreeze(Dir.NONE, false)));
+    if (!(unfrozen.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
       return Optional.empty();
     }
     var pinned =
