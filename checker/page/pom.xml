@@ -11,20 +11,20 @@
   </parent>
   <artifactId>page</artifactId>
   <name>Tern page</name>
-  <description>The kernel and its words in a browser: lessons, free play, traces</description>
+  <description>The kernel in a browser: lessons, free play and a trace viewer</description>
 
   <properties>
     <teavm.version>0.16.0</teavm.version>
   </properties>
 
   <dependencies>
-    <!-- The kernel and its words, and the tools that make the page's data. -->
+    <!-- The kernel, the explanations of traces, and the tools that generate the page's data. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>tools</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Java in a browser: the JDK's classes, calls from and to JavaScript, classes that stand in for others. -->
+    <!-- TeaVM's libraries for Java in a browser: the JDK's classes, JavaScript interop, and class substitution. -->
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-classlib</artifactId>
@@ -43,28 +43,28 @@
       <version>${teavm.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Compiles class files to JavaScript. Its Maven plugin would run on Maven's JVM, which may be too old for them. -->
+    <!-- Compiles class files to JavaScript. Its Maven plugin would run on Maven's JVM, which may be too old for these class files. -->
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-tooling</artifactId>
       <version>${teavm.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Takes a tenth off the compiled kernel, which keeps the page small enough to mail. -->
+    <!-- Makes the compiled kernel about a tenth smaller, which keeps the page small enough to mail. -->
     <dependency>
       <groupId>com.google.javascript</groupId>
       <artifactId>closure-compiler</artifactId>
       <version>v20261118</version>
       <scope>provided</scope>
     </dependency>
-    <!-- What draws the page. -->
+    <!-- The template library that renders the page. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-html</artifactId>
       <version>3.3.2</version>
       <scope>provided</scope>
       <exclusions>
-        <!-- Types for TypeScript. -->
+        <!-- TypeScript declarations, which the build does not need. -->
         <exclusion>
           <groupId>org.webjars.npm</groupId>
           <artifactId>types__trusted-types</artifactId>
@@ -75,12 +75,12 @@
 
   <build>
     <plugins>
-      <!-- A toolchain even where Maven's own JDK would do: without one, `java` below is the one on the path. -->
+      <!-- Selects a toolchain even if Maven's own JDK would do. Without one, the executions below would run the `java` on the PATH. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <configuration><useJdk>Never</useJdk></configuration>
       </plugin>
-      <!-- Runs the parts of the checker that make sources and data, on the JDK of the toolchain. -->
+      <!-- Runs the programs that generate sources and build the page, on the toolchain's JDK. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -132,7 +132,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- `checker/target/tern-VERSION.tar.gz`, which runs without a clone and without Maven. -->
+      <!-- Builds the distribution `checker/target/tern-VERSION.tar.gz`, which runs without a clone and without Maven. -->
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <version>3.7.1</version>
@@ -156,7 +156,7 @@
   </build>
 
   <profiles>
-    <!-- `mvn verify -Pbrowser`: checks the scripts and plays the page. Needs Node.js 20 and Chromium. -->
+    <!-- `mvn verify -Pbrowser`: lints the scripts and tests the page in a browser. Needs Node.js 20 and Chromium. -->
     <profile>
       <id>browser</id>
       <build>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>tla</artifactId>
   <name>Tern TLA+</name>
-  <description>TLA+ values, TLC and its configurations, and the proof that a state machine and a spec have the same graph</description>
+  <description>TLA+ values, TLC and its configurations, and the comparison of a state machine's graph with its spec's</description>
 
   <dependencies>
     <!-- The state machine that a spec is compared with. -->
@@ -20,12 +20,12 @@
       <artifactId>engine</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Persistent collections, which state machines are made of, as values of TLA+. -->
+    <!-- Persistent collections, which ByName translates to TLA+ values. -->
     <dependency>
       <groupId>io.vavr</groupId>
       <artifactId>vavr</artifactId>
     </dependency>
-    <!-- Values in ITF. -->
+    <!-- Reads and writes values and traces as JSON. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

@@ -1,5 +1,5 @@
 /**
- * What the reader can do.
+ * The reader's actions: opening an address, taking steps, and moving through the run.
  * @import {Notice, Place, Setting} from 'tern/types.js'
  */
 import { START, write } from 'tern/address.js';
@@ -13,6 +13,7 @@ import { changed, state } from 'tern/state.js';
 const WAYS_ON = [{ text: 'All lessons', href: '#' }, { text: 'Free play', href: '#lesson=free' }];
 
 /**
+ * Opens a place: starts its run, takes its steps and shows the result.
  * @param {Place} asked
  * @param {Notice | null} [notice]
  */
@@ -47,12 +48,12 @@ export function open(asked, notice = null) {
   return arrive();
 }
 
-/** Forgets what held for the last state only. */
+/** Clears the hint and the other UI state that applied only to the previous step. */
 function moment() {
   Object.assign(state, { hint: false, replayed: null, before: null });
 }
 
-/** Shows the state that the run has come to. */
+/** Queries the kernel for the current state, checks the exercise, and redraws the page. */
 function arrive() {
   if (state.place.model) {
     look();
@@ -61,7 +62,7 @@ function arrive() {
   changed();
 }
 
-/** Whether the exercise is done. */
+/** Sets `state.solved`, and records the exercise as done if the run has reached its goal. */
 function judge() {
   const { place } = state;
   const exercise = exerciseOf(place);
@@ -90,7 +91,7 @@ export function choose(step) {
   state.said = scene ? `${scene.at}: ${scene.reason}` : '';
 }
 
-/** The browser's way back leads to the run as it was. */
+/** Adds a history entry, so that the browser's Back button restores the current run. */
 export function keep() {
   history.pushState(null, '', location.hash);
 }
@@ -106,7 +107,7 @@ export function go(at) {
   state.said = scene ? `Step ${at} of ${state.place.steps.length}: ${scene.reason || scene.title}` : 'The beginning';
 }
 
-/** Begins the exercise, or the free play, once more. */
+/** Restarts the exercise or the free play. */
 export function restart() {
   const { place } = state;
   const exercise = exerciseOf(place);
@@ -118,7 +119,7 @@ export function restart() {
   state.said = 'Started again';
 }
 
-/** Takes steps that the page has found. @param {string[]} steps */
+/** Takes the steps that a search has found. @param {string[]} steps */
 export function walk(steps) {
   keep();
   moment();
@@ -126,7 +127,7 @@ export function walk(steps) {
   arrive();
 }
 
-/** The reader's own steps with all rules in force. */
+/** Replays the reader's steps with all rules and repairs enabled, and reports the result. */
 export function replay() {
   const { place, seen } = state;
   const steps = place.steps;
@@ -146,7 +147,7 @@ export function replay() {
 }
 
 /**
- * Free play under other conditions: the reader's steps are taken again as far as they can be.
+ * Changes the settings of free play, and replays as many of the reader's steps as are still possible.
  * @param {Partial<Setting>} other
  */
 export function change(other) {

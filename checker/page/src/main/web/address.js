@@ -1,5 +1,5 @@
 /**
- * The address holds all that is shown:
+ * Converts a `Place` to and from the URL fragment, which determines everything that the page shows:
  * `#lesson=crash&part=break&model=cancel&repairs=all+-X&rules=order&steps=ExportDir(r0,/a,r1);...&at=3`.
  * @import {Part, Place} from 'tern/types.js'
  */
@@ -8,10 +8,10 @@ import { tight } from 'tern/words.js';
 /** @type {Place} */
 export const START = { view: 'start', id: '', part: 'try', model: '', set: '', repairs: '', rules: '', steps: [], at: 0, loop: -1, expect: '' };
 
-/** @type {Map<string, Part>} Old addresses call one of them `ask`. */
+/** @type {Map<string, Part>} The parts of a lesson by their names in addresses. Old addresses use `ask` for `predict`. */
 const PARTS = new Map([['ask', 'predict'], ['predict', 'predict'], ['break', 'break']]);
 
-/** What has no meaning in an address stays readable. @param {string} text */
+/** Percent-encodes a text, but keeps `/`, `,` and `=` readable. @param {string} text */
 const coded = text => encodeURIComponent(text).replace(/%(2F|2C|3D)/g, decodeURIComponent).replace(/%20/g, '+');
 
 /** @param {Place} place */
@@ -35,7 +35,7 @@ export function write(place) {
 
 /**
  * @param {string} hash
- * @param {string[]} lessons their ids, for addresses that give a lesson's number
+ * @param {string[]} lessons the ids of the lessons, for addresses that give a lesson's number
  * @returns {Place}
  */
 export function read(hash, lessons) {
@@ -62,7 +62,7 @@ export function read(hash, lessons) {
   return place;
 }
 
-/** Mail programs cut a closing bracket off the end of a link. @param {string} step */
+/** Restores a step's closing bracket, which mail programs cut off the end of a link. @param {string} step */
 const closed = step => (step.includes('(') && !step.includes(')') ? step + ')' : step);
 
 /** @param {string} text */

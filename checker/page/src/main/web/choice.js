@@ -1,5 +1,5 @@
 /**
- * Choosing a step: at once, or after the class has said what it expects.
+ * Handles the choice of a step, which is taken immediately or after the class has voted on its outcome.
  * @import {Offer} from 'tern/types.js'
  */
 import { choose } from 'tern/actions.js';
@@ -12,7 +12,7 @@ import { tight } from 'tern/words.js';
 export const hinted = offer => state.place.expect === offer.title || hintFor() === tight(offer.title);
 
 /**
- * The second click of a double click meets another step where the first was, so it does nothing.
+ * Handles a click on a step. The second click of a double click is ignored, since it would hit a different step.
  * @param {Offer} offer
  * @param {MouseEvent} event
  */

@@ -1,5 +1,5 @@
 /**
- * A deadlock, drawn: everyone in the circle waits for the next.
+ * Draws a deadlock as a cycle in which each server waits for the next.
  * @import {Wait} from 'tern/types.js'
  */
 import { html, nothing, svg } from 'lit-html';
@@ -9,7 +9,7 @@ const WIDTH = 160;
 const HEIGHT = 120;
 const MIDDLE = { x: WIDTH / 2, y: HEIGHT / 2, across: 57, down: 39 };
 
-/** A place on the ellipse. @param {number} angle */
+/** Returns the point on the ellipse at an angle. @param {number} angle */
 const at = angle => ({ x: MIDDLE.x + MIDDLE.across * Math.cos(angle), y: MIDDLE.y + MIDDLE.down * Math.sin(angle) });
 
 /** @param {Wait[]} waits */

@@ -1,10 +1,10 @@
-/** What a teacher has switched on. It lasts as long as the page is open. */
+/** The teacher's settings and the current vote. They last until the page is closed. */
 export const classroom = {
-  /** Whether the class says what it expects before each step. */
+  /** Whether the class votes on the outcome before each step. */
   asks: false,
-  /** @type {number[]} how many expect what */
+  /** @type {number[]} the number of votes for each outcome */
   votes: [],
-  /** @type {{at: number, text: string} | null} how the last vote has ended, and after which step */
+  /** @type {{at: number, text: string} | null} the result of the last vote, and the number of its step */
   outcome: null,
   large: false,
   /** @type {string} the link that was copied, or is to be copied by hand */

@@ -3,10 +3,10 @@
 /** @type {Data} */
 const none = { lessons: [], models: [], findings: [], actions: [], glossary: [] };
 
-/** The lessons, models, findings and words that the page was built with. */
+/** The lessons, models, findings and glossary that the page was built with. */
 export const data = { ...none, .../** @type {Data} */ (JSON.parse(text('data') || '{}')) };
 
-/** @type {Given | null} A trace that the page was made for. */
+/** @type {Given | null} The trace that a command has embedded in the page, if any. */
 export const given = JSON.parse(text('trace') || 'null');
 
 /** @param {string} id */
@@ -20,5 +20,5 @@ function text(id) {
  */
 export const model = name => data.models.find(m => m.name === name);
 
-/** The constants of a model, with those that are changed. @param {Setting} setting */
+/** Returns the constants of a setting's model, followed by the setting's overrides. @param {Setting} setting */
 export const configOf = ({ model: name, set }) => `${model(name)?.config ?? ''}\n${set}`;

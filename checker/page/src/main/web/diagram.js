@@ -13,7 +13,7 @@ const HEAD = 30;
  * @param {string[]} nodes
  * @param {Scene[]} scenes
  * @param {number} at the step shown
- * @param {Letter[]} open messages under way at the end
+ * @param {Letter[]} open the messages still in flight at the end
  * @param {(at: number) => void} go
  */
 export function diagram(nodes, scenes, at, open, go) {
@@ -59,10 +59,10 @@ const colour = (name, i) => (/^r\d$/.test(name) ? name : name === 'monitor' || /
 const short = name => (name.length > 4 ? name.slice(0, 3) : name);
 
 /**
- * Where an arrow bends: it crosses the lanes of those whom it does not concern between two rows, away from their dots.
+ * Returns the bends of an arrow. The arrow crosses each intermediate lane between two rows, so that it avoids that lane's dots.
  * @param {number} from @param {number} to lanes
  * @param {number} sent @param {number} end rows
- * @returns {[number, number][]} a lane, and after which row
+ * @returns {[number, number][]} for each bend, its lane and the row above it
  */
 export function route(from, to, sent, end) {
   /** @type {[number, number][]} */

@@ -1,5 +1,5 @@
 /**
- * What the reader is to do: a part of a lesson, or a finding.
+ * Looks up the current exercise, which is a part of a lesson or a finding.
  * @import {Exercise, Part, Place, Setting} from 'tern/types.js'
  */
 import { data } from 'tern/data.js';
@@ -22,10 +22,10 @@ export function exerciseOf(place) {
   return task ? { ...task, part: place.part } : null;
 }
 
-/** Whether a run is still under the rules of the exercise. @param {Setting} a @param {Setting} b */
+/** Whether two settings have the same model, constants, repairs and rules. @param {Setting} a @param {Setting} b */
 export const sameRules = (a, b) => a.model === b.model && a.set === b.set && a.repairs === b.repairs && a.rules === b.rules;
 
-/** What comes after this place. @param {Place} place @returns {{text: string, href: string}} */
+/** Returns the link to the exercise that follows this place. @param {Place} place @returns {{text: string, href: string}} */
 export function after(place) {
   const { lessons, findings } = data;
   if (place.view === 'lesson' && place.part !== 'break') {

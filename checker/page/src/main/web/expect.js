@@ -1,5 +1,5 @@
 /**
- * "What do you expect?", before a step is taken: the class votes, then the kernel answers.
+ * The vote "What do you expect?": the class predicts the outcome of a step, and then the kernel takes the step.
  * @import {Look, Offer, Scene} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -9,7 +9,7 @@ import { line } from 'tern/prose.js';
 import { changed, state } from 'tern/state.js';
 import { capital, node, tight } from 'tern/words.js';
 
-/** What can come of a step: exactly one of these. */
+/** The possible outcomes of a step. Exactly one applies. */
 const OUTCOMES = [
   (/** @type {string} */ who) => `${who} sends a message`,
   (/** @type {string} */ who) => `${who} changes its state but sends nothing`,
@@ -68,5 +68,5 @@ function dismiss() {
   changed();
 }
 
-/** How the last vote has ended, as long as its step is shown. */
+/** Renders the result of the last vote while its step is shown. */
 const told = () => (classroom.outcome?.at === state.place.at ? html`<p class="verdict" role="status"><b>${classroom.outcome.text}</b></p>` : nothing);

@@ -1,4 +1,4 @@
-/** The shortest way to a situation, in the language of `tern find`, with completion. */
+/** The search form: finds a shortest path to a situation in the language of `tern find`, and completes words as they are typed. */
 import { html, nothing } from 'lit-html';
 import { restart, walk } from 'tern/actions.js';
 import { ask } from 'tern/kernel.js';
@@ -14,7 +14,7 @@ const query = {
   /** @type {string[]} */
   words: [],
   from: 0,
-  /** Which of the words is chosen. */
+  /** The index of the highlighted completion, or -1. */
   chosen: -1,
   states: 0,
   /** @type {ReturnType<typeof search> | null} */
@@ -74,7 +74,7 @@ function submit(event) {
   find(false);
 }
 
-/** The run stays as it is until a way is found. @param {boolean} here from the state shown, or from the beginning */
+/** Runs the search; the run changes only if a path is found. @param {boolean} here whether to start from the state shown, not the initial state */
 async function find(here) {
   const { place } = state;
   const steps = here ? place.steps.slice(0, place.at) : [];

@@ -1,4 +1,4 @@
-/** Free play: any model, any repairs, any rules of the network, and a search. */
+/** The panel for free play, with the choice of model, repairs and rules, and the search form. */
 import { html, nothing } from 'lit-html';
 import { change } from 'tern/actions.js';
 import { data, model } from 'tern/data.js';
@@ -7,7 +7,7 @@ import { catalogue } from 'tern/kernel.js';
 import { line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
 
-/** The rules that can be taken away. */
+/** The rules that can be switched off, with their labels. */
 const RULES = {
   order: 'Messages arrive in order',
   loss: 'No message is lost',
@@ -17,7 +17,7 @@ const RULES = {
   journal: 'Imports are journalled before they are acknowledged',
 };
 
-/** The models for a newcomer. */
+/** The models recommended to a newcomer, with their labels. */
 const FIRST = new Map([
   ['handover', 'Two servers, one directory'],
   ['cancel', 'Either server may give up'],

@@ -6,7 +6,7 @@ const kernel = () => /** @type {any} */ (globalThis).ternKernel;
 export const isThere = () => kernel() !== undefined;
 
 /**
- * Asks the kernel. `problem` says in one sentence what is wrong, if anything is.
+ * Calls a function of the compiled kernel and parses its result. If the call fails, `problem` holds a one-sentence message.
  * @template {keyof Answers} F
  * @param {F} name
  * @param {Parameters<Answers[F]>} args
@@ -20,5 +20,5 @@ export function ask(name, ...args) {
 /** @type {ReturnType<Answers['catalogue']> | undefined} */
 let known;
 
-/** The repairs and properties that there are. */
+/** Returns all repairs and properties. */
 export const catalogue = () => (known ??= ask('catalogue'));

@@ -1,5 +1,5 @@
 /**
- * What the lesson is about, and its parts; or a finding as an exercise.
+ * Renders the left panel: a lesson's introduction with links to its parts, or the description of a finding.
  * @import {Lesson, Part} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';

@@ -1,5 +1,5 @@
 /**
- * The messages in flight: one pipe for each direction between two servers, the next message at the receiver's end.
+ * Renders the messages in flight: one pipe for each channel between two servers, with the next message at the receiver's end.
  * @import {Letter, Look, Offer, Rank} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -17,7 +17,7 @@ export function mail(seen) {
     ${some ? html`<div class="wires n${seen.ranks.length}">${pipes}</div>` : html`<p class="quiet">No messages.</p>`}</section>`;
 }
 
-/** Attempts are told apart where there can be a second. */
+/** Whether the model allows more than one export attempt, so that messages must show their attempt number. */
 const manyAttempts = () => Number([...configOf(state.place).matchAll(/^MaxExports=(\d+)/gm)].pop()?.[1]) > 1;
 
 /** @param {Look} seen @param {Rank} from @param {Rank} to @param {number} i @param {number} j */
@@ -49,11 +49,11 @@ function letter(seen, l, first) {
 /** @type {Record<string, string>} */
 const MISHAPS = { lost: 'lose it', again: 'deliver it twice', ignored: 'ignore it' };
 
-/** What else can become of a message. @param {Offer} offer */
+/** Renders a button that loses, duplicates or ignores a message. @param {Offer} offer */
 const mishap = offer => html`<button type="button" class="mishap ${hinted(offer) ? 'hint' : ''}" data-take=${offer.title} data-key=${'o' + offer.title} title=${offer.reason}
   @click=${(/** @type {MouseEvent} */ e) => pick(offer, e)}>${MISHAPS[offer.title.split('~')[1]] ?? offer.label}</button>`;
 
-/** Why the next message of a pipe has to wait. @param {Letter} l */
+/** Returns the reason why the first message of a channel cannot be delivered yet. @param {Letter} l */
 function held(l) {
   const refusals = ask('whyNot', l.to, state.place.at);
   const one = Array.isArray(refusals) ? refusals.find(r => r.title.startsWith('Handle') && r.title.endsWith(`(${l.to}, ${l.from})`) && /epoch/.test(r.guard)) : undefined;

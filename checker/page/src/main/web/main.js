@@ -1,4 +1,4 @@
-/** Starts the page, and draws it whenever something has changed. */
+/** Starts the page, and redraws it after each change of its state. */
 import { render } from 'lit-html';
 import { go, open } from 'tern/actions.js';
 import { read, write } from 'tern/address.js';
@@ -36,14 +36,14 @@ function draw() {
 /** @returns {string | undefined} */
 const focused = () => /** @type {HTMLElement | null} */ (document.activeElement)?.dataset.key;
 
-/** The focus stays with what it was on, or goes to what can be done next. @param {string | undefined} key */
+/** Restores the focus after a redraw, or moves it to the next available control if its element is gone. @param {string | undefined} key */
 function refocus(key) {
   if (key === undefined || focused() === key) return;
   const next = root.querySelector(`[data-key="${CSS.escape(key)}"]:not(:disabled)`) ?? root.querySelector('#task .go, #stage [data-take], #stage .icon:enabled, h2');
   /** @type {HTMLElement | null} */ (next)?.focus({ preventScroll: true });
 }
 
-/** Something else is shown. @param {boolean} near another part of the same lesson */
+/** Updates the title, scroll position and focus after navigation. @param {boolean} near whether the new view is another part of the same lesson */
 function arrived(near) {
   const first = shown === '';
   const heading = /** @type {HTMLElement | null} */ (root.querySelector(near ? '#task' : 'main h2'));
@@ -68,13 +68,13 @@ function openAddress() {
   else open(place);
 }
 
-/** The link that skips the header must not change the address. @param {Event} event */
+/** Handles the "Skip to the content" link without changing the address. @param {Event} event */
 function skip(event) {
   event.preventDefault();
   /** @type {HTMLElement | null} */ (root.querySelector('#stage') ?? root.querySelector('main h2'))?.focus();
 }
 
-/** The history scrolls with the step shown, where it has a column of its own. */
+/** Scrolls the history to the step shown, if the history has its own scrolling column. */
 function follow() {
   const column = root.querySelector('#history');
   const row = column?.querySelector('[aria-current]');

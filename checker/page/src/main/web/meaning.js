@@ -1,4 +1,4 @@
-/** What a word means, beside the word, as long as the mouse or the focus is on it. */
+/** Shows the definition of a glossary term as a tooltip while the pointer or the focus is on the term. */
 
 const tip = document.createElement('div');
 tip.id = 'meaning';

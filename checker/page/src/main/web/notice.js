@@ -1,5 +1,5 @@
 /**
- * One sentence that says what is wrong, and ways on.
+ * Renders a notice: one sentence about a problem, with links for continuing.
  * @import {Notice} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';

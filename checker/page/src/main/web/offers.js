@@ -1,5 +1,5 @@
 /**
- * The steps that can be taken, as buttons.
+ * Renders the possible steps as buttons.
  * @import {Look, Offer} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -7,7 +7,7 @@ import { hinted, pick } from 'tern/choice.js';
 import { line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
 
-/** News and what clients say are in no pipe, so the button tells them. @param {Offer} offer */
+/** Returns a button's subtitle. Messages of the monitor and of clients are drawn in no pipe, so the subtitle quotes them. @param {Offer} offer */
 function about(offer) {
   const letters = state.seen?.letters ?? [];
   const letter = letters[offer.letter ?? -1];
@@ -16,12 +16,12 @@ function about(offer) {
   return `“${letter.says}”${skips ? ' (skips older updates)' : ''}`;
 }
 
-/** A step of the protocol: what a server does next. @param {Offer} offer */
+/** Renders the button for a step of the protocol itself. @param {Offer} offer */
 const own = offer => html`<button type="button" class="offer ${hinted(offer) ? 'hint' : ''}" data-take=${offer.title} data-key=${'o' + offer.title}
   @click=${(/** @type {MouseEvent} */ e) => pick(offer, e)}>
   <strong>${offer.label}</strong><small>${line(about(offer), false)}</small></button>`;
 
-/** What need never happen: a request, a crash, a decision of the monitor. @param {Offer} offer */
+/** Renders the button for an optional step of the environment, such as a request, a crash or a decision of the monitor. @param {Offer} offer */
 const outer = offer => html`<button type="button" class="out ${offer.kind} ${hinted(offer) ? 'hint' : ''}" data-take=${offer.title} data-key=${'o' + offer.title}
   title=${offer.reason} @click=${(/** @type {MouseEvent} */ e) => pick(offer, e)}>${offer.label}</button>`;
 
@@ -33,7 +33,7 @@ export function offers(all) {
     ${outside.length ? html`<div class="outside"><p>May happen</p>${outside.map(outer)}</div>` : nothing}`;
 }
 
-/** Whether a step takes a message from one server to another; such a step is shown with the message. @param {Look} seen @param {Offer} offer */
+/** Whether a step delivers a message from one server to another; such a step is shown with the message. @param {Look} seen @param {Offer} offer */
 export function travels(seen, offer) {
   const letter = seen.letters[offer.letter ?? -1];
   return letter !== undefined && [letter.from, letter.to].every(name => seen.ranks.some(r => r.name === name));

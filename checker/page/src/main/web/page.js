@@ -1,4 +1,4 @@
-/** The whole page: on the left what it is about, in the middle the servers, on the right what has happened. */
+/** Renders the whole page: the lesson on the left, the servers in the middle, and the history on the right. */
 import { html, nothing } from 'lit-html';
 import { go } from 'tern/actions.js';
 import { data } from 'tern/data.js';

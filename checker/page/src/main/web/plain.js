@@ -1,4 +1,4 @@
-/** A trace of any other protocol: who did what, and which message led to it. */
+/** Renders a trace that the kernel cannot replay, such as one of another protocol: its steps, their messages and their changes. */
 import { html, nothing } from 'lit-html';
 import { go } from 'tern/actions.js';
 import { diagram } from 'tern/diagram.js';

@@ -1,5 +1,5 @@
 /**
- * A question that the reader answers first, and the search afterwards.
+ * The "Predict" part of a lesson: the reader guesses whether a situation is reachable, and then a search decides.
  * @import {Exercise} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';

@@ -1,4 +1,4 @@
-/** Which exercises the reader has done, as far as the browser remembers. */
+/** Records the completed exercises in the browser's local storage. */
 const KEY = 'tern.done';
 
 /** @type {Set<string>} */
@@ -6,7 +6,7 @@ let done = new Set();
 try {
   done = new Set(JSON.parse(localStorage.getItem(KEY) ?? '[]'));
 } catch {
-  // A browser may refuse storage to a file; then it lasts as long as the page.
+  // A browser may deny storage to a local file; the progress is then lost when the page closes.
 }
 
 /** @param {string} id @param {string} part */
@@ -18,6 +18,6 @@ export function finish(id, part) {
   try {
     localStorage.setItem(KEY, JSON.stringify([...done]));
   } catch {
-    // See above.
+    // Without storage, the progress is kept only in memory.
   }
 }

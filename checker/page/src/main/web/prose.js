@@ -1,5 +1,5 @@
 /**
- * Texts with `code`, **strong**, servers in their colour, and the words of the glossary explained.
+ * Renders text with `code` and **strong** markup, server names in their colours, and tooltips for glossary terms.
  * @import {TemplateResult} from 'lit-html'
  */
 import { html } from 'lit-html';
@@ -13,7 +13,7 @@ const escaped = [...words.keys()].sort((a, b) => b.length - a.length).map(w => w
 const TOKENS = new RegExp(`\`([^\`]+)\`|\\*\\*([^*]+)\\*\\*|\\b(r\\d)\\b${escaped.length ? `|\\b(${escaped.join('|')})(?:e?s)?\\b` : ''}`, 'gi');
 
 /**
- * One line of text. In buttons the words of the glossary are not explained.
+ * Renders one line of text. Pass false for `explained` to omit the tooltips, as inside a button.
  * @param {string} text
  * @param {boolean} [explained]
  */
@@ -39,6 +39,6 @@ export function line(text, explained = true) {
   return [...parts, text.slice(end)];
 }
 
-/** Paragraphs, with empty lines between them; one between fences is a terminal's output. @param {string} text */
+/** Renders paragraphs that are separated by empty lines. A fenced paragraph is shown as terminal output. @param {string} text */
 export const prose = text => text.split(/\n\s*\n/).filter(Boolean)
   .map(paragraph => paragraph.startsWith('```') ? html`<pre class="output">${paragraph.slice(4, -4)}</pre>` : html`<p>${line(paragraph)}</p>`);

@@ -1,5 +1,5 @@
 /**
- * What must hold; one level deeper, what an engineer wants to know of the state.
+ * Renders the collapsible section on invariants and waits, with a nested section on guards and the raw state.
  * @import {Look, Rule} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -9,7 +9,7 @@ import { line } from 'tern/prose.js';
 import { changed, state } from 'tern/state.js';
 import { capital } from 'tern/words.js';
 
-/** Which folds are open; what is in them is asked for only then. */
+/** Whether each collapsible section is open. Its contents are requested from the kernel only while it is open. */
 const open = { rules: false, code: false };
 
 /** @param {'rules' | 'code'} name */

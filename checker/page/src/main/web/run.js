@@ -7,9 +7,9 @@ import { ask } from 'tern/kernel.js';
 import { state } from 'tern/state.js';
 
 /**
- * Begins anew.
+ * Starts a new run with these settings.
  * @param {Setting} setting
- * @returns {string} what is wrong, or nothing
+ * @returns {string} an error message, or an empty string on success
  */
 export function begin(setting) {
   const { model: name, repairs, rules, set } = setting;
@@ -20,9 +20,9 @@ export function begin(setting) {
 }
 
 /**
- * Takes a step from the state shown; the steps behind it are gone.
+ * Takes a step from the state shown, and discards any later steps of the run.
  * @param {string} title
- * @returns {string} what is wrong, or nothing
+ * @returns {string} an error message, or an empty string on success
  */
 export function take(title) {
   const { place } = state;
@@ -40,9 +40,9 @@ export function take(title) {
 }
 
 /**
- * Takes as many of these steps as it can.
+ * Takes these steps in order, and stops at the first that is not possible.
  * @param {string[]} steps
- * @returns {string} what is wrong with the first that cannot be taken, or nothing
+ * @returns {string} the error message for that step, or an empty string if all were taken
  */
 export function follow(steps) {
   for (const step of steps) {

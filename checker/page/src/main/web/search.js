@@ -1,5 +1,5 @@
 /**
- * Searches in a worker, one after the other. The worker is kept: a new one is slow at first.
+ * Runs searches in a web worker, one at a time. The worker is reused, because a new one is slow until it has warmed up.
  * @import {Found, Question} from 'tern/types.js'
  */
 
@@ -10,18 +10,18 @@ import { configOf } from 'tern/data.js';
  * @property {Question} question
  * @property {(answer: Found | null) => void} done
  * @property {(states: number) => void} progress
- * @property {number} [since] when it began
+ * @property {number} [since] the time at which the search started
  */
 
 /** @type {Worker | null} */
 let worker = null;
-/** @type {Job[]} the first is the one that runs */
+/** @type {Job[]} the queue of searches; the first one is running */
 let jobs = [];
 
 /**
  * @param {Question} question
- * @param {(states: number) => void} [progress] hears how many states have been found
- * @returns {{answer: Promise<Found | null>, stop: (patience?: number) => void}} null if it was stopped
+ * @param {(states: number) => void} [progress] receives the number of states found so far
+ * @returns {{answer: Promise<Found | null>, stop: (patience?: number) => void}} the answer is null if the search was stopped
  */
 export function search(question, progress = () => {}) {
   /** @type {Job} */
@@ -35,9 +35,9 @@ export function search(question, progress = () => {}) {
 }
 
 /**
- * A search that runs can only be ended with its worker.
+ * Cancels a search. A running search can be stopped only by terminating its worker.
  * @param {Job} job
- * @param {number} patience a search that is younger, in milliseconds, may end by itself
+ * @param {number} patience a running search that started less than this many milliseconds ago is left to finish
  */
 function stop(job, patience) {
   const place = jobs.indexOf(job);
@@ -88,7 +88,7 @@ function start() {
   return started;
 }
 
-/** A page from a server has the worker beside it; in a single file, the scripts are in the page. */
+/** Returns the URL of the worker's script: a separate file for a served page, or a blob of the inline scripts for the single file. */
 function source() {
   const own = document.getElementById('worker')?.textContent;
   if (!own) return 'worker.js';

@@ -1,5 +1,5 @@
 /**
- * A server: what it believes of each directory, what it is at, what is in its journal, and what it can do next.
+ * Renders a server: its view of each directory, its migrations in progress, its journal, and its possible steps.
  * @import {Dir, Look, Rank} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -7,7 +7,7 @@ import { offers, travels } from 'tern/offers.js';
 import { chip } from 'tern/prose.js';
 import { doing, owners, plural, standing } from 'tern/words.js';
 
-/** @param {Look} seen @param {Rank} rank @param {Rank | undefined} old the same before the last step */
+/** @param {Look} seen @param {Rank} rank @param {Rank | undefined} old the server's state before the last step */
 export function server(seen, rank, old) {
   const gone = rank.state === 'halted';
   const dead = Boolean(rank.died) || gone;
@@ -36,5 +36,5 @@ const owner = d => html`<span class="owner">${owners(d.owner ?? '').map((name, i
   <small>${d.auth ? (owners(d.owner ?? '').length > 1 ? 'owns it; the other server may also own it' : 'owns it') : 'owns it; this is a copy'}${d.freeze ? html`, <b class="ice">${d.freeze}</b>` : nothing}${d.pins ? pins(d.pins) : nothing}${d.copies?.length ? `; lists a copy at ${d.copies.join(', ')}` : ''}
     ${d.request ? html`<b class="request">a request is working in it</b>` : nothing}</small>`;
 
-/** A directory with pins cannot freeze. @param {number} count */
+/** Renders a directory's auth pins, which prevent it from becoming frozen. @param {number} count */
 const pins = count => html` <span class="pins" title="${plural(count, 'pin')}: a pinned directory cannot be frozen"><span aria-hidden="true">${'●'.repeat(Math.min(count, 6))}</span><span class="unseen">, ${plural(count, 'pin')}</span></span>`;

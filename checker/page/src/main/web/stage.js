@@ -1,5 +1,5 @@
 /**
- * The servers now.
+ * Renders the current state: the servers, the messages in flight, the monitor and the clients.
  * @import {Look} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -20,7 +20,7 @@ export const stage = seen => html`
   ${seen.offers.length || seen.ending ? nothing : html`<p class="quiet">Nothing more can happen here.</p>`}
   ${more(seen)}${rules(seen)}`;
 
-/** Who may change a directory: the one that owns it, unless it is frozen. Never two, or all is lost. @param {Look} seen */
+/** Renders the servers that may change each directory: its live owners, unless it is frozen there. Two such servers are a safety violation. @param {Look} seen */
 function truth(seen) {
   return html`<p class="truth"><span>Who may change it now</span>${seen.ranks[0]?.dirs.map(({ dir }) => {
     const alive = seen.ranks.filter(r => !r.died && r.state !== 'halted');

@@ -1,4 +1,4 @@
-/** The first screen: why anybody should care, and the ways in. */
+/** The start screen: an introduction, and links to the lessons, the exercises, free play and the trace viewer. */
 import { html, nothing, svg } from 'lit-html';
 import { data } from 'tern/data.js';
 import { PARTS } from 'tern/exercise.js';
@@ -25,7 +25,7 @@ export function start() {
       <div><h3>Open a trace</h3><p>Step through a counterexample, from Tern or from any other protocol.</p>${opener()}</div></section></div>`;
 }
 
-/** Two messages that cross, and a server that does not survive it. */
+/** Draws the start screen's picture: two messages cross, and a server crashes. */
 const crossing = () => html`<svg class="crossing" viewBox="0 0 260 210" role="img" aria-label="Two servers. Their messages cross, and one server crashes.">
   <defs><marker id="tip" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0L8 4L0 8z" /></marker></defs>
   ${svg`<line class="lane" x1="40" x2="40" y1="30" y2="200" /><line class="lane" x1="220" x2="220" y1="30" y2="200" />

@@ -1,5 +1,5 @@
 /**
- * The state of the page. `place` is in the address; the rest lasts until the next step.
+ * The state of the page. `place` is stored in the address; the other fields are transient.
  * @import {Found, Look, Notice, Place, Plain} from 'tern/types.js'
  */
 import { START } from 'tern/address.js';
@@ -11,29 +11,29 @@ let due = false;
 export const state = {
   /** @type {Place} */
   place: START,
-  /** @type {Look | null} what the kernel shows after `place.at` steps */
+  /** @type {Look | null} the kernel's view of the state after `place.at` steps */
   seen: null,
-  /** @type {Look | null} what it showed before the last step, to mark what has changed */
+  /** @type {Look | null} the view before the last step, for highlighting changes */
   before: null,
   /** Whether the goal of the exercise is reached at the end of the run. */
   solved: false,
   /** Whether the reader has asked for a hint here. */
   hint: false,
-  /** @type {boolean | null} what the reader predicts */
+  /** @type {boolean | null} the reader's prediction of whether the goal is reachable */
   guess: null,
   /** @type {Found | null} */
   answer: null,
-  /** @type {Notice | null} what came of a replay with all rules in force */
+  /** @type {Notice | null} the result of a replay with all rules and repairs enabled */
   replayed: null,
   /** @type {Notice | null} */
   notice: null,
   /** @type {Plain | null} */
   plain: null,
-  /** What a screen reader is to say. */
+  /** The text for screen readers to announce. */
   said: '',
 };
 
-/** Draws the page anew, once for all that changes in one go. */
+/** Schedules a redraw. Several calls in the same task cause only one. */
 export function changed() {
   if (due) return;
   due = true;

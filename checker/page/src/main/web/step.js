@@ -1,5 +1,5 @@
 /**
- * What has just happened, and the way through time.
+ * Renders the latest step, the buttons that move through the run, and any violation.
  * @import {Look, Scene} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -12,7 +12,7 @@ import { line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
 import { capital, node } from 'tern/words.js';
 
-/** The step shown, with the buttons that move in time. @param {unknown} text */
+/** Renders the description of the step shown, with the buttons for one step back and forward. @param {unknown} text */
 export function bar(text) {
   const { at, steps } = state.place;
   return html`<div class="bar">
@@ -33,7 +33,7 @@ export function step(seen) {
   return bar(scene ? told(scene, seen.scenes.length) : html`<p>The beginning. You choose what happens next.</p>`);
 }
 
-/** What the last step has changed, and where it is in the code. @param {Look} seen */
+/** Renders the details of the latest step: its changes, and its location in the code. @param {Look} seen */
 export function more(seen) {
   const scene = seen.scenes[state.place.at - 1];
   if (!scene) return nothing;
@@ -46,7 +46,7 @@ const told = (scene, count) => html`<p><span class="quiet">Step ${scene.n}${scen
     ${line(capital(scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : `at ${node(scene.at)}`))}: ${line(scene.label, false)}${scene.label.endsWith('”') ? '' : '.'}
     <span class="reason">${line(scene.reason)}</span></p>`;
 
-/** Where the step is in the spec, in Tern's kernel and in Ceph. @param {Scene} scene */
+/** Renders the location of a step's action in the spec, in Tern's kernel and in Ceph. @param {Scene} scene */
 function code(scene) {
   const name = /^\w+/.exec(scene.title)?.[0];
   const action = data.actions.find(a => a.name === name);
@@ -56,8 +56,8 @@ function code(scene) {
 }
 
 /**
- * What is wrong in the state shown. While an exercise can go on it is left out: a rule that is taken away shows in the
- * bookkeeping some steps before it does harm.
+ * Renders the violation in the state shown, if any. It is hidden while an unsolved exercise can continue, because a
+ * switched-off rule violates bookkeeping invariants several steps before it does visible harm.
  * @param {Look} seen
  */
 export function ending(seen) {

@@ -1,5 +1,5 @@
 /**
- * The question above the stage: what the reader is to do, and how it stands.
+ * Renders the task above the servers, with the reader's progress, hints and the conclusion.
  * @import {Exercise} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -51,7 +51,7 @@ function hint(exercise) {
   return html`<p class="verdict" role="status">${capital(plural(far.way.length, 'step'))} to go. ${next ? html`Next: <b>${says ? `“${says}”` : next.label}</b>, at ${line(node(next.at), false)}; it is outlined below.` : nothing}</p>`;
 }
 
-/** The goal cannot be reached any more: which step is to blame, and the way back. @param {Exercise} exercise */
+/** Renders the notice that the goal is unreachable, with the step that caused this and a button to go back before it. @param {Exercise} exercise */
 function closed(exercise) {
   const { place, seen } = state;
   const by = closedBy(exercise, soFar());
@@ -79,7 +79,7 @@ function solved(exercise) {
     <a class="go" data-key="next" href=${next.href}>${next.text}</a></div></div>`;
 }
 
-/** A long way may begin nearer to its end. @param {Exercise} exercise */
+/** Renders a button that takes all but the last three steps of a long path to the goal. @param {Exercise} exercise */
 function skip(exercise) {
   const far = distance(exercise, soFar());
   if (!far || !('way' in far) || far.way.length < 8 || state.place.at < exercise.begin.length + 3) return nothing;

@@ -1,4 +1,4 @@
-/** The teacher's tools: a prepared moment as a link, a vote before each step, large type, full screen, print. */
+/** The teacher's menu: a link to the current state, a vote before each step, large type, full screen, and printing. */
 import { html, nothing } from 'lit-html';
 import { classroom } from 'tern/classroom.js';
 import { changed, state } from 'tern/state.js';

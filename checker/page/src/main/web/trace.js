@@ -1,5 +1,5 @@
 /**
- * A trace that is dropped onto the page, pasted, chosen as a file, or that the page was made for.
+ * Opens a trace that was dropped, pasted, chosen as a file, or embedded in the page by a command.
  * @import {Trace} from 'tern/types.js'
  */
 import { html } from 'lit-html';
@@ -11,7 +11,7 @@ import { changed, state } from 'tern/state.js';
 
 const LARGEST = 20e6;
 
-/** @type {{name: string, trace: Trace} | null} The last plain trace: no address can hold it. */
+/** @type {{name: string, trace: Trace} | null} The last trace that the kernel could not replay. It is kept here because an address cannot hold it. */
 let last = null;
 
 /** @param {string} name @param {string} text @param {string} [constants] */
@@ -41,7 +41,7 @@ function show(name, trace, more = []) {
   return changed();
 }
 
-/** Goes back to a plain trace. @param {number} at */
+/** Shows the last plain trace again, after `at` steps. @param {number} at */
 export function reopen(at) {
   state.place = { ...START };
   if (last) show(last.name, last.trace);
@@ -49,7 +49,7 @@ export function reopen(at) {
   go(at);
 }
 
-/** The page goes on as it was. @param {string} text @param {string} detail */
+/** Shows an error notice, and leaves the current run unchanged. @param {string} text @param {string} detail */
 function refuse(text, detail) {
   state.notice = { text, detail };
   changed();
@@ -66,7 +66,7 @@ async function openFile(file) {
   }
 }
 
-/** UTF-8, or UTF-16 where a byte order mark says so. @param {Uint8Array} bytes */
+/** Decodes bytes as UTF-16 if they begin with its byte order mark, or else as UTF-8. @param {Uint8Array} bytes */
 function decoded(bytes) {
   const mark = (bytes[0] << 8) | bytes[1];
   return new TextDecoder(mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8').decode(bytes);
@@ -81,7 +81,7 @@ function chosen(event) {
   openFile(input.files?.[0]).finally(() => (input.value = ''));
 }
 
-/** Whether an event is in a field that takes text itself. @param {Event} event */
+/** Whether an event's target is a form field, which handles pasted text itself. @param {Event} event */
 const inField = event => event.target instanceof Element && event.target.closest('input, textarea, select') !== null;
 
 export function listen() {
@@ -97,7 +97,7 @@ export function listen() {
   });
 }
 
-/** @returns {boolean} whether the page was made for a trace */
+/** Opens the trace that a command has embedded in the page. @returns {boolean} whether there is one */
 export function openGiven() {
   if (!given) return false;
   const trace = given.trace ?? readTrace(given.name, given.text ?? '', given.constants);

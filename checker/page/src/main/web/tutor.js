@@ -1,6 +1,6 @@
 /**
- * Knows how far the goal of an exercise is from each state of the run. It asks the search in the background, one
- * question at a time, and remembers every answer.
+ * Computes the distance from each state of the run to the goal of the exercise. It runs one background search at a
+ * time, and caches every result.
  * @import {Exercise, Found} from 'tern/types.js'
  */
 import { search } from 'tern/search.js';
@@ -20,7 +20,7 @@ let asked = null;
 const key = ({ model, set, repairs, rules, goal }, steps) => [model, set, repairs, rules, goal, ...steps].join('|').replace(/\s/g, '');
 
 /**
- * How far the goal is after these steps, if that is known.
+ * Returns the distance to the goal after these steps, if it is known.
  * @param {Exercise} exercise
  * @param {string[]} steps
  * @returns {Distance | undefined}
@@ -41,7 +41,7 @@ export function distance(exercise, steps) {
 const same = (a, b) => tight(a) === tight(b);
 
 /**
- * After which step the goal was out of reach, if that is known: 1 is the first step.
+ * Returns the number, from 1, of the step that made the goal unreachable, if it is known.
  * @param {Exercise} exercise
  * @param {string[]} steps
  */
@@ -50,7 +50,7 @@ export function closedBy(exercise, steps) {
   return closed - open === 1 ? closed : undefined;
 }
 
-/** The last state from which the goal is known to be in reach, and the first from which it is not. @param {Exercise} exercise @param {string[]} steps */
+/** Returns the last step after which the goal is known to be reachable, and the first after which it is known not to be. @param {Exercise} exercise @param {string[]} steps */
 function border(exercise, steps) {
   const answers = steps.map((_, i) => distance(exercise, steps.slice(0, i + 1)));
   const found = answers.findIndex(a => a && 'never' in a);
@@ -61,10 +61,10 @@ function border(exercise, steps) {
 }
 
 /**
- * Finds out what is not known yet: how far it is from here, how far it was from the beginning, and which step has put the
- * goal out of reach.
+ * Starts the next search that is needed: for the distance to the goal from the state shown, then from the start of the
+ * exercise, and then, by bisection, for the step that made the goal unreachable.
  * @param {Exercise} exercise
- * @param {string[]} steps those up to the state shown
+ * @param {string[]} steps the steps up to the state shown
  */
 export function watch(exercise, steps) {
   const here = distance(exercise, steps);
@@ -102,5 +102,5 @@ function meaning(answer) {
   return { problem: answer.problem ?? 'The search reached its limit without finding a path from here. Go back a few steps, or start again.' };
 }
 
-/** How many states the search has found that runs, if one runs. */
+/** Returns the number of states that the running search has found, if a search is running. */
 export const looking = () => asked?.states;

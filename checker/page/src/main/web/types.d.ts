@@ -1,13 +1,13 @@
-/** What the kernel answers, what the page's data holds, and what the page shows. */
+/** The types of the kernel's results, of the page's static data, and of the page's state. */
 
 export interface Arrival { from: string; name: string; says: string; about: string; sentIn: number }
 
 /** A step that was taken. */
 export interface Scene {
   n: number; title: string; label: string; reason: string; at: string;
-  /** The reason in Ceph's terms, as the terminal has it. */
+  /** The explanation in Ceph's terms, as the command line prints it. */
   exactly?: string;
-  /** In a plain trace: the state after it. */
+  /** The state after this step; present only in a plain trace. */
   state?: unknown;
   arrival?: Arrival; changes: string[]; sent: string[]; fate?: string;
 }
@@ -41,16 +41,16 @@ export interface Look {
 export interface Repair { name: string; sentence: string; ceph: string }
 export interface Rule { name: string; sentence: string; holds?: boolean }
 
-/** Somebody cannot go on with a task. */
+/** A condition that a rank is waiting for before it can continue a task. */
 export interface Wait {
   who: string; task: string; what: string;
-  /** How it ends, and whether it does. */
+  /** A description of how the wait ends, and whether it can end. */
   ending: string; ends: boolean;
-  /** A deadlock: each of them waits for the next, and the last for the first. */
+  /** The ranks in a deadlock cycle: each waits for the next, and the last for the first. */
   circle: string[];
 }
 
-/** What might happen, and the guard because of which it cannot. */
+/** A disabled action, and the guard that fails. */
 export interface Refusal { title: string; guard: string }
 
 export interface Found { found: boolean; way: string[]; states: number; complete?: boolean; ms: number; problem?: string }
@@ -62,13 +62,13 @@ export interface Trace {
   model?: string; set?: string; repairs?: string; steps?: string[]; loop?: number; headline?: string; plain?: Plain;
 }
 
-/** What a command has put into the page: the text of a trace, or the trace itself, and how it ends. */
+/** A trace that a command has embedded in the page, as text or already parsed, with a description of its ending. */
 export interface Given { name: string; headline: string; lines: string[]; text?: string; constants?: string; trace?: Trace }
 
 /** The functions of the kernel, with the answers parsed. */
 export interface Answers {
   catalogue(): { repairs: Repair[]; properties: Rule[] };
-  /** `remedies`: which repair removes which violation, `PROPERTY=REPAIR` with blanks between them. */
+  /** Starts a run. `remedies` holds space-separated pairs `PROPERTY=REPAIR`, each naming the repair that removes a violation. */
   begin(config: string, repairs: string, rules: string, remedies: string): object;
   take(title: string): object;
   back(steps: number): object;
@@ -83,25 +83,25 @@ export interface Answers {
   read(name: string, text: string, config: string): Trace;
 }
 
-/** A model, the constants that differ from it (`NAME=VALUE` on a line each), the repairs in force, and the rules taken away. */
+/** A model, the constants that differ from it (`NAME=VALUE` on a line each), the enabled repairs, and the rules that are switched off. */
 export interface Setting { model: string; set: string; repairs: string; rules: string }
 
-/** As `tern.page.build.Task` has it. */
+/** A task of a lesson or an exercise; see `tern.page.build.Task`. */
 export interface Task extends Setting { rule: string; begin: string[]; goal: string; steps: number; text: string; done: string }
 export interface Lesson { id: string; title: string; idea: string; parts: Record<Part, Task> }
 export interface Model {
   name: string; purpose: string; config: string;
-  /** Which repair removes which violation. */
+  /** The repair that removes each violation, by the name of the property. */
   repairs: Record<string, string>;
 }
 export interface Finding {
   id: string; title: string; task: Task;
-  /** Whether Ceph still has it. */
+  /** Whether the source of current Ceph still has the defect. */
   today: string;
-  /** What an operator sees of it. */
+  /** The symptoms that an operator would see. */
   seen: string;
 }
-/** Where an action is: in the spec, in the kernel, and in Ceph. */
+/** The location of an action in the spec, in the kernel, and in Ceph. */
 export interface Source { name: string; module: string; method: string; ceph: string }
 export interface Term { word: string; meaning: string }
 export interface Data { lessons: Lesson[]; models: Model[]; findings: Finding[]; actions: Source[]; glossary: Term[] }
@@ -109,22 +109,22 @@ export interface Data { lessons: Lesson[]; models: Model[]; findings: Finding[];
 export type Part = 'try' | 'predict' | 'break';
 export type View = 'start' | 'lesson' | 'finding' | 'free' | 'plain';
 
-/** All that the address holds. */
+/** The part of the page's state that is stored in its address. */
 export interface Place extends Setting {
   view: View;
-  /** The lesson or the finding. */
+  /** The id of the lesson or the finding. */
   id: string;
   part: Part;
   steps: string[];
-  /** How many of the steps are shown. */
+  /** The number of steps that lead to the state shown. */
   at: number;
-  /** How many of the last steps are repeated for ever; less than 0 if the run ends. */
+  /** The number of final steps that repeat forever; negative if the run is finite. */
   loop: number;
-  /** A step that the class is asked about. */
+  /** The step on whose outcome the class is voting, or an empty string. */
   expect: string;
 }
 
-/** What the reader is to do. */
+/** A task, with the part of the lesson that it belongs to. */
 export interface Exercise extends Task { part: Part }
 
 export interface Notice { text: string; detail?: string; more?: string[]; links?: { text: string; href: string }[] }

@@ -1,12 +1,12 @@
-/** Words for what the kernel names in short. */
+/** Text helpers, and plain descriptions of the kernel's states and phases. */
 
 /** @param {number} n @param {string} word */
 export const plural = (n, word) => `${n.toLocaleString('en')} ${word}${n === 1 ? '' : 's'}`;
 
-/** Names such as r0 stay as they are. @param {string} text */
+/** Capitalises a text, unless it begins with a name such as r0. @param {string} text */
 export const capital = text => text.replace(/^.(?!\d)/, first => first.toUpperCase());
 
-/** A step without its blanks, as addresses have it. @param {string} [step] */
+/** Returns a step's title without spaces, as it appears in addresses. @param {string} [step] */
 export const tight = (step = '') => step.replace(/\s/g, '');
 
 /** @type {Record<string, string>} */
@@ -23,7 +23,7 @@ const STATES = {
   failed: 'is down',
 };
 
-/** What a server is doing. @param {string} state */
+/** Returns a plain description of a server's state. @param {string} state */
 export const standing = state => STATES[state] ?? state;
 
 /** @type {Record<string, string>} */
@@ -54,8 +54,8 @@ const IMPORT = {
 /** @param {'export' | 'import'} kind @param {string} phase */
 export const doing = (kind, phase) => (kind === 'export' ? EXPORT : IMPORT)[phase] ?? phase.toLowerCase();
 
-/** Whose a directory is, as a server believes: `(0,1)` is r0 or r1. @param {string} owner @returns {string[]} */
+/** Parses a server's view of a directory's authority into server names: `(0,1)` gives r0 and r1. @param {string} owner @returns {string[]} */
 export const owners = owner => [...new Set(owner.replace(/[()\s]/g, '').split(','))].map(r => (/^\d+$/.test(r) ? 'r' + r : r));
 
-/** @param {string} name of a server, a client or the monitor */
+/** @param {string} name the name of a server, a client or the monitor */
 export const node = name => (name === 'monitor' ? 'the monitor' : name);

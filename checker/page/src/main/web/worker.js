@@ -1,4 +1,4 @@
-/* Searches beside the page, so that the page goes on. */
+/* The web worker that runs searches, so that the page stays responsive. */
 'use strict';
 if (typeof ternKernel === 'undefined') importScripts('kernel-classes.js');
 

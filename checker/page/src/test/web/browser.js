@@ -1,4 +1,4 @@
-/** A browser that fails a test when the page throws, logs an error, or asks anybody for anything. */
+/** Browser helpers. A test fails if the page throws, logs an error, or requests an external resource. */
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
 import { chromium } from 'playwright-core';
@@ -7,7 +7,7 @@ export const launch = () => chromium.launch({
   executablePath: process.env.CHROMIUM ?? execSync('command -v chromium || command -v chromium-browser || command -v google-chrome').toString().trim(),
 });
 
-/** Opens an address, and hands the tab to `use`. */
+/** Opens an address in a new tab, and passes the tab to `use`. */
 export async function visit(browser, address, use, options = {}) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
   const own = ['data:', 'blob:', address.split(/#|live\.html$/)[0]];
@@ -28,7 +28,7 @@ export async function visit(browser, address, use, options = {}) {
 export const key = name => `[data-key="${name}"]`;
 export const step = title => `[data-take="${title}"]`;
 
-/** Waits until a text is to be seen. */
+/** Waits until an element with this text is visible. */
 export const says = (page, selector, words) => page.locator(selector, { hasText: words }).first().waitFor();
 
 export const click = (page, selector) => page.locator(selector).first().click();

@@ -1,4 +1,4 @@
-/** The page that the build has made, and the clone around it. */
+/** Locates the built page and the repository's files. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 

@@ -1,4 +1,4 @@
-/** From the command line to the page. */
+/** Tests the pages that commands create or serve. */
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +14,7 @@ const cwd = mkdtempSync(join(tmpdir(), 'tern-'));
 after(() => browser.close());
 after(() => rmSync(cwd, { recursive: true }));
 
-/** As on a terminal, with a browser that does nothing. */
+/** An environment in which Tern prints as on a terminal and does not open a real browser. */
 const env = { TERN: home('checker/tern'), ...process.env, TERN_OPTS: '-Dtern.paper=100', BROWSER: 'true' };
 
 function tern(words, expected) {

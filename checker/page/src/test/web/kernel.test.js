@@ -1,4 +1,4 @@
-/** The compiled kernel is the kernel. */
+/** Checks that the kernel compiled to JavaScript behaves as it does on a JVM. */
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { data, text } from './built.js';

@@ -1,4 +1,4 @@
-/** The whole course, with the mouse and with the keyboard, wrongly and rightly. */
+/** Plays every lesson with the mouse and with the keyboard, making both wrong and right choices. */
 import assert from 'node:assert/strict';
 import test, { after } from 'node:test';
 import { click, key, launch, says, step, type, visit } from './browser.js';
@@ -7,7 +7,7 @@ import { FILE, data } from './built.js';
 const browser = await launch();
 after(() => browser.close());
 
-/** Follows the hints to the goal; once, where there is a choice, it takes another step and goes back. */
+/** Follows the hints to the goal. At the first choice, it takes a wrong step and then goes back. */
 async function solve(page, use, task) {
   let strayed = false;
   for (let left = task.steps; left > 0; left--) {

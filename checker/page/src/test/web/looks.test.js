@@ -1,4 +1,4 @@
-/** Accessibility and layout, from a phone to a projector. */
+/** Tests accessibility and layout at screen widths from a phone to a projector. */
 import assert from 'node:assert/strict';
 import test, { after } from 'node:test';
 import axe from 'axe-core';

@@ -1,4 +1,4 @@
-/** Prints the figures of docs/page.md. With a file name, it takes the screenshot of the README instead. */
+/** Measures the page's speed and size for the manual. Given a file name, it saves the README's screenshot there instead. */
 import { gzipSync } from 'node:zlib';
 import { click, key, launch, says, step, visit } from './browser.js';
 import { FILE, text } from './built.js';
@@ -6,7 +6,7 @@ import { FILE, text } from './built.js';
 const CRASH = ['ExportDir(r0, /a, r1)', 'PublishStopping(r1)', 'HandleMdsMap(r1, 1)', 'RemoteWaiter(r0, /a)', 'FindStaleExportFreeze(r0, /a)', 'HandleExportDiscover(r1, r0)', 'HandleExportCancel(r1, r0)'];
 const RUNS = 7;
 
-/** Runs in the page: milliseconds from a click until the new layout is known. */
+/** Runs in the page, and returns the milliseconds from a click until the new layout is known. */
 async function timeClick(button) {
   const begin = performance.now();
   button.click();
@@ -15,7 +15,7 @@ async function timeClick(button) {
   return performance.now() - begin;
 }
 
-/** Runs in the page: milliseconds for all states of `cancel`, by the clock of the worker. */
+/** Runs in the page, and returns the milliseconds that the worker needs to search all states of `cancel`. */
 async function timeSearch() {
   const { search } = await import('tern/search.js');
   return (await search({ model: 'cancel', set: '', repairs: '', rules: '', steps: [], situation: 'not r0 owns /a and not r1 owns /a', limit: 1e4 }).answer).ms;

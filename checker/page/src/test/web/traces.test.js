@@ -1,4 +1,4 @@
-/** Free play, addresses and dropped traces. */
+/** Tests free play, addresses and dropped traces. */
 import assert from 'node:assert/strict';
 import test, { after } from 'node:test';
 import { click, key, launch, says, step, visit } from './browser.js';

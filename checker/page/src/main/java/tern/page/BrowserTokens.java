@@ -12,8 +12,9 @@ import tern.tla.config.Excerpt;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
-/// JSON in a browser. `JSON.parse` tells no lines and takes only one value, so the text is cut into
-/// tokens here; `JSON.parse` judges each outermost value and decodes the strings.
+/// A JSON tokeniser for the browser. `JSON.parse` reports no line numbers and accepts only one
+/// value, so this class splits the text into tokens. It uses `JSON.parse` to validate each
+/// top-level value and to decode strings.
 public final class BrowserTokens implements JsonTokens {
   private static final int MAX_DEPTH = 500;
   private static final String MARKS = "{}[]:,";
@@ -23,7 +24,7 @@ public final class BrowserTokens implements JsonTokens {
   private final String source;
   private final Deque<Piece> ahead = new ArrayDeque<>();
 
-  /// The names in each object that is open.
+  /// The keys seen so far in each open object, for detecting duplicates.
   private final Deque<Set<String>> names = new ArrayDeque<>();
 
   private int position;
@@ -74,7 +75,8 @@ public final class BrowserTokens implements JsonTokens {
     };
   }
 
-  /// Reads the next outermost value, without commas after last elements; false at the end.
+  /// Queues the tokens of the next top-level value, without trailing commas. Returns false at the
+  /// end of the text.
   private boolean readValue() {
     int depth = 0;
     for (var next = cut(); next != null; next = depth > 0 ? cut() : null) {

@@ -11,8 +11,8 @@ import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 import tern.words.codec.Names;
 
-/// Every event at a rank that names somebody and something of the model, whether it can happen or
-/// not.
+/// Enumerates the events at a rank over the model's ranks, dirfrags and clients, whether they are
+/// enabled or not.
 final class CandidateEvents {
   private static final EventCodec EVENTS = new EventCodec();
 
@@ -22,7 +22,7 @@ final class CandidateEvents {
     names = Names.of(model.shape());
   }
 
-  /// All of a rank.
+  /// Returns all candidate events at a rank.
   List<Event> at(int rank) {
     var events = new ArrayList<Event>();
     for (var name : EVENTS.names().keySet()) {
@@ -62,7 +62,8 @@ final class CandidateEvents {
     };
   }
 
-  /// Not every combination is an event: nobody sends to itself.
+  /// Adds the event for `call`, unless its parameters are invalid, as when a rank would send to
+  /// itself.
   private static void decode(ActionCall call, List<Event> events) {
     try {
       events.add(EVENTS.decode(call));

@@ -11,13 +11,13 @@ import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 
-/// Writes JSON. A library for it would be larger than all else that the page needs.
+/// A minimal JSON writer. A JSON library would be larger than all the rest of the page's code.
 final class Json {
   private final StringBuilder out = new StringBuilder();
 
   private Json() {}
 
-  /// An object from names and values in turn; what is null is left out.
+  /// Returns an object from alternating names and values, omitting the null values.
   static Map<String, Object> object(@Nullable Object... parts) {
     var object = new LinkedHashMap<String, Object>();
     for (int i = 0; i < parts.length; i += 2) {
@@ -29,8 +29,8 @@ final class Json {
     return object;
   }
 
-  /// The text of maps, lists, strings, numbers, truth values, and values of TLA+: a function is an
-  /// object, a set or a sequence an array.
+  /// Returns the JSON text of a map, list, string, number, boolean or TLA+ value. A TLA+ function
+  /// becomes an object, and a set or sequence an array.
   static String text(Object value) {
     var json = new Json();
     json.write(value);

@@ -14,8 +14,8 @@ import tern.kernel.invariant.Invariants;
 import tern.words.situation.Completion;
 import tern.words.situation.Vocabulary;
 
-/// The functions that JavaScript can call. Each answers with JSON; `{"problem": ...}` says in one
-/// sentence what is wrong.
+/// The functions that the page's JavaScript can call. Each returns JSON; a failure returns
+/// `{"problem": ...}` with a one-sentence message.
 public final class Main {
   private static @Nullable Session session;
 
@@ -23,10 +23,10 @@ public final class Main {
 
   private Main() {}
 
-  /// Nothing happens until the page asks.
+  /// Does nothing. TeaVM needs a main method, but the page calls only the exported functions.
   public static void main(String[] args) {}
 
-  /// The repairs and the properties that there are.
+  /// Returns all repairs and properties, each with its description.
   @JSExport
   public static String catalogue() {
     return answer(() ->
@@ -42,13 +42,13 @@ public final class Main {
                     .toJavaList()));
   }
 
-  /// Begins a run anew.
+  /// Starts a new run in the initial state.
   ///
-  /// @param config the constants of the model, `NAME=VALUE` on a line each
-  /// @param repairs those in force: names with blanks between them, `all`, or `all -NAME ...`
-  /// @param rules those that are taken away, such as `order loss`
-  /// @param remedies which repair removes which violation, `PROPERTY=REPAIR` with blanks between
-  ///   them
+  /// @param config the constants of the model, one `NAME=VALUE` on each line
+  /// @param repairs the enabled repairs: space-separated names, `all`, or `all -NAME ...`
+  /// @param rules the [Rule]s that are switched off, such as `order loss`
+  /// @param remedies space-separated pairs `PROPERTY=REPAIR`, each naming the repair that removes a
+  ///   violation
   @JSExport
   public static String begin(String config, String repairs, String rules, String remedies) {
     return answer(() -> {
@@ -68,7 +68,7 @@ public final class Main {
     return pairs;
   }
 
-  /// Makes a model known, so that traces of it can be read.
+  /// Registers a model's constants under its name, so that its traces can be read.
   @JSExport
   public static String know(String name, String config) {
     OPENER.know(name, config);
@@ -77,13 +77,14 @@ public final class Main {
 
   /// Reads a trace in any of Tern's formats.
   ///
-  /// @param config the constants of its model, if they come with it
+  /// @param config the constants of the trace's model, or an empty string to look among the
+  ///   registered models
   @JSExport
   public static String read(String file, String text, String config) {
     return answer(() -> OPENER.open(file, text, config));
   }
 
-  /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`; blanks do not matter.
+  /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`. Spaces are ignored.
   @JSExport
   public static String take(String title) {
     return answer(() -> {
@@ -94,7 +95,7 @@ public final class Main {
     });
   }
 
-  /// Goes back to the state after so many steps.
+  /// Truncates the run to its first `steps` steps.
   @JSExport
   public static String back(int steps) {
     return answer(() -> {
@@ -103,37 +104,38 @@ public final class Main {
     });
   }
 
-  /// All that the page shows of the state after `at` steps.
+  /// Returns everything that the page shows for the state after `at` steps.
   @JSExport
   public static String look(int at) {
     return answer(() -> current().look(at));
   }
 
-  /// Each invariant, and whether it holds then.
+  /// Returns each invariant, and whether it holds after `at` steps.
   @JSExport
   public static String invariants(int at) {
     return answer(() -> current().invariants(at));
   }
 
-  /// Why what a rank, `r0`, might do cannot happen then.
+  /// Returns the events that are disabled at a rank, such as `r0`, after `at` steps, each with the
+  /// guard that fails.
   @JSExport
   public static String whyNot(String rank, int at) {
     return answer(() -> current().whyNot(Integer.parseInt(rank.substring(1)), at));
   }
 
-  /// What everyone waits for then.
+  /// Returns the conditions that the ranks are waiting for after `at` steps.
   @JSExport
   public static String waits(int at) {
     return answer(() -> current().waits(at));
   }
 
-  /// The state as the spec writes it.
+  /// Returns the state after `at` steps, with the spec's variables and fields.
   @JSExport
   public static String state(int at) {
     return answer(() -> current().state(at));
   }
 
-  /// Whether a situation is the case at the end of the run, in the language of `tern find`.
+  /// Returns whether a situation, in the language of `tern find`, holds at the end of the run.
   @JSExport
   public static String holds(String situation) {
     return answer(() -> {
@@ -142,7 +144,7 @@ public final class Main {
     });
   }
 
-  /// What may follow in a text in that language.
+  /// Returns the words that can complete a partial situation in the language of `tern find`.
   @JSExport
   public static String complete(String text) {
     return answer(() -> {
@@ -151,9 +153,9 @@ public final class Main {
     });
   }
 
-  /// A shortest way from the end of the run to a situation.
+  /// Searches for a shortest path from the end of the run to a situation.
   ///
-  /// @param limit how many states are looked at before the search gives up
+  /// @param limit the maximum number of states to expand
   @JSExport
   public static String search(String situation, int limit) {
     return answer(() -> {
@@ -171,7 +173,7 @@ public final class Main {
     });
   }
 
-  /// In a worker, tells the page how far it is.
+  /// Reports the progress of a search to the page, if this code runs in a web worker.
   @JSBody(
       params = {"done", "found"},
       script = "if (typeof ternProgress === 'function') ternProgress(done, found);")

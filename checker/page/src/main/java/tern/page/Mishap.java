@@ -2,14 +2,15 @@ package tern.page;
 
 import java.util.Locale;
 
-/// How a step breaks a [Rule].
+/// The way in which a step breaks a [Rule], if it breaks one.
 ///
-/// @param place which message of its channel the step takes, from 1
+/// @param place the position, from 1, of the step's message in its channel
 record Mishap(Kind kind, int place) {
-  /// It breaks none.
+  /// The value for a step that breaks no rule.
   static final Mishap NONE = new Mishap(Kind.NONE, 1);
 
-  /// The ways to do that, with what is said of the step; `@` is what is said of it otherwise.
+  /// The kinds of rule violation, each with templates for the step's label and explanation. In a
+  /// template, `@` stands for the step's normal text.
   enum Kind {
     NONE("@", "@"),
     OVERTAKES("@, out of order", "This message has overtaken an earlier one. @"),
@@ -38,7 +39,8 @@ record Mishap(Kind kind, int place) {
     return kind.sentence.replace("@", usual);
   }
 
-  /// What stands behind the title of the event: `~2`, `~lost`, ..., or nothing.
+  /// Returns the suffix that marks this violation in a step's title, such as `~2` or `~lost`. It is
+  /// empty for a normal step.
   String suffix() {
     return switch (kind) {
       case NONE -> "";

@@ -6,14 +6,15 @@ import tern.tla.trace.Call;
 import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
 
-/// A step that can be taken, or was.
+/// A step of a run, either taken or on offer.
 ///
-/// @param from the state that the event happens in: what the network does comes first
-/// @param next what it leads to
+/// @param from the state in which the event happens, after the network has reordered or duplicated
+///   any message
+/// @param next the resulting state
 record Move(Event event, Mishap mishap, Cluster from, Cluster next) {
   private static final EventCodec EVENTS = new EventCodec();
 
-  /// The action of the spec.
+  /// Returns the spec's action for this step's event.
   Call call() {
     return call(event);
   }
@@ -23,7 +24,8 @@ record Move(Event event, Mishap mishap, Cluster from, Cluster next) {
     return Actions.call(call.name(), call.parameters());
   }
 
-  /// `HandleExportCancel(r1, r0)`, and what the network does.
+  /// Returns the step's title, such as `HandleExportCancel(r1, r0)`, with a suffix if the step
+  /// breaks a rule.
   String title() {
     return call() + mishap.suffix();
   }

@@ -12,12 +12,13 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 
-/// What can happen when the network breaks some of its promises to the ranks. The kernel knows of
-/// no such network: what it does comes before an event, which is then taken as ever.
+/// Generates the steps of an unreliable network, which reorders, loses or duplicates messages
+/// between ranks. The kernel assumes a reliable network, so this class first edits the channel and
+/// then applies an ordinary event.
 ///
-/// @param broken the promises that it breaks
+/// @param broken the rules that are switched off
 record Network(Set<Rule> broken) {
-  /// What can happen only because of that.
+  /// Returns the steps that are possible only because a network rule is switched off.
   List<Move> moves(Model model, Cluster cluster) {
     var moves = new ArrayList<Move>();
     for (var row : cluster.net()) {
@@ -28,10 +29,10 @@ record Network(Set<Rule> broken) {
     return moves;
   }
 
-  /// The messages from one rank to another, the next one first.
+  /// The messages in flight from one rank to another, in delivery order.
   private record Channel(Rank from, Rank to, Vector<Message> messages) {
 
-    /// The cluster with other messages here.
+    /// Returns `cluster` with this channel's messages replaced by `others`.
     Cluster with(Cluster cluster, Vector<Message> others) {
       var row = cluster.net().get(from).get().put(to, others);
       return new Cluster(

@@ -15,11 +15,12 @@ import tern.words.story.Node;
 import tern.words.story.Story;
 import tern.words.why.Endings;
 
-/// A trace that the kernel cannot run, as a list of steps with what each has changed.
+/// Presents a trace that the kernel cannot replay as a list of steps, each with the changes that it
+/// made.
 final class PlainTrace {
   private PlainTrace() {}
 
-  /// One with the kernel's states.
+  /// Presents a trace whose states are states of Ceph's protocol, with the usual explanations.
   static Map<String, Object> ofKernel(Trace trace, @Nullable String problem) {
     var behaviour = Behaviour.of(trace);
     var story = Story.of(behaviour);
@@ -35,7 +36,8 @@ final class PlainTrace {
         "headline", problem != null ? problem : Endings.of(behaviour, "").headline());
   }
 
-  /// One of which nothing is known but what it says.
+  /// Presents a trace of an unknown protocol, using only its actions and the differences between
+  /// its states.
   static Map<String, Object> ofAnyProtocol(Trace trace) {
     var all = trace.steps();
     var steps = new ArrayList<Map<String, Object>>();

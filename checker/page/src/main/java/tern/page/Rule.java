@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What the protocol relies on, and a reader may take away. The kernel knows nothing of that.
+/// An assumption of the protocol that the reader can switch off on the page. The kernel itself has
+/// no such switches.
 enum Rule {
   /// Messages between two ranks arrive in the order in which they were sent.
   ORDER,
@@ -19,8 +20,9 @@ enum Rule {
   /// An import is durable when the journal says so.
   JOURNAL;
 
-  /// Names with blanks between them, `order loss`; an [IllegalArgumentException] names what is
-  /// none.
+  /// Parses space-separated rule names, such as `order loss`.
+  ///
+  /// @throws IllegalArgumentException if a name is unknown
   static Set<Rule> named(String names) {
     var rules = EnumSet.noneOf(Rule.class);
     for (var name : names.split(" ", -1)) {

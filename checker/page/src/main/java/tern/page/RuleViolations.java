@@ -14,10 +14,12 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// What can happen when ranks break some rules of the protocol. The kernel cannot break them: each
-/// such step is one of the kernel's, with one rank's value changed around it.
+/// Generates the steps in which a rank breaks a switched-off rule of the protocol. The kernel
+/// always keeps the rules, so each such step is a normal step with the rank's state edited before
+/// or after it.
 record RuleViolations(Set<Rule> broken) {
-  /// What can happen only because of that, beside the `proper` steps.
+  /// Returns the steps that are possible only because a rule is switched off. `proper` holds the
+  /// normal steps from `cluster`.
   List<Move> moves(Model model, Cluster cluster, List<Move> proper) {
     var moves = new ArrayList<Move>();
     for (var move : proper) {
@@ -49,7 +51,8 @@ record RuleViolations(Set<Rule> broken) {
         && !notify.newAuth().equals(DirAuth.sole(notify.newAuth().first()));
   }
 
-  /// A request begins as if the directory were not frozen.
+  /// Returns the step in which a request takes an auth pin on `dir` although it is frozen, if there
+  /// is such a step.
   private static Optional<Move> pinWhileFrozen(Model model, Cluster cluster, Mds mds, Dir dir) {
     var frozen = mds.dirfrag(dir);
     if (!frozen.frozen()) {

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import tern.kernel.cluster.Cluster;
 
-/// The steps that somebody has taken, and the states that they led to.
+/// The steps that the reader has taken, and the states that they led to.
 final class Run {
   private final Setting setting;
   private final List<Cluster> states = new ArrayList<>();
@@ -20,12 +20,12 @@ final class Run {
     return setting;
   }
 
-  /// The steps, in their order.
+  /// Returns the steps taken, in order.
   List<Move> moves() {
     return Collections.unmodifiableList(moves);
   }
 
-  /// The state after so many steps.
+  /// Returns the state after the given number of steps.
   Cluster state(int steps) {
     return states.get(steps);
   }
@@ -34,14 +34,14 @@ final class Run {
     return states.getLast();
   }
 
-  /// What can happen after so many steps.
+  /// Returns the steps that are possible after the given number of steps.
   List<Move> next(int steps) {
     return setting.moves(state(steps));
   }
 
-  /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`; blanks do not matter.
+  /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`. Spaces are ignored.
   ///
-  /// @return whether it can happen
+  /// @return whether the step was possible
   boolean take(String title) {
     var wanted = withoutSpaces(title);
     for (var move : next(moves.size())) {
@@ -58,7 +58,7 @@ final class Run {
     return title.replace(" ", "");
   }
 
-  /// Goes back to the state after so many steps.
+  /// Truncates the run to its first `steps` steps.
   void back(int steps) {
     while (moves.size() > steps) {
       moves.removeLast();

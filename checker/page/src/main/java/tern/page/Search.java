@@ -8,37 +8,39 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.cluster.Cluster;
 
-/// Looks breadth first for a shortest way from a state to one where something holds.
+/// A breadth-first search for a shortest path from a state to any state that satisfies a goal.
 final class Search {
-  /// After how many states the caller hears how far it is.
+  /// The number of states between two progress reports.
   private static final int INTERVAL = 250;
 
-  /// What came of it.
+  /// The result of a search.
   ///
-  /// @param found whether there is a way
-  /// @param way its steps, none if there is none
-  /// @param states how many states were found
-  /// @param complete whether these are all that can be reached
+  /// @param found whether a goal state was found
+  /// @param path the steps that lead to the goal state; empty if none was found
+  /// @param states the number of states found
+  /// @param complete whether the search has expanded every reachable state
   record Result(boolean found, List<Move> path, int states, boolean complete) {
     Result {
       path = List.copyOf(path);
     }
   }
 
-  /// Hears how far a search is.
+  /// Receives the numbers of states that a search has expanded and found so far.
   @FunctionalInterface
   interface Progress {
     void update(int done, int found);
   }
 
-  /// A state, and how it was reached.
+  /// A state that was found, with the index of its predecessor and the step from there.
   private record Reached(Cluster cluster, int before, @Nullable Move by) {}
 
   private final List<Reached> states = new ArrayList<>();
 
   private Search() {}
 
-  /// @param limit how many states are looked at before the search gives up
+  /// Searches from `start` for a state that satisfies `goal`.
+  ///
+  /// @param limit the maximum number of states to expand
   static Result find(
       Setting setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
     return new Search().run(setting, start, goal, limit, progress);

@@ -23,7 +23,7 @@ import tern.words.story.InFlight;
 import tern.words.waiting.WaitingReport;
 import tern.words.why.Endings;
 
-/// A run that the page shows: every question that it can ask of it, answered as maps and lists for
+/// The run that the page shows. Answers the page's queries about it with maps and lists, ready for
 /// [Json].
 final class Session {
   private final Model model;
@@ -32,7 +32,10 @@ final class Session {
   private final Names names;
   private final Map<String, String> repairs;
 
-  /// @param repairs which repair removes a violation, by the name of its assertion or property
+  /// Starts a session in the initial state.
+  ///
+  /// @param repairs the repair that removes each violation, by the name of the assertion or
+  ///   property
   Session(Setting setting, Map<String, String> repairs) {
     this.model = setting.model();
     this.run = new Run(setting);
@@ -56,7 +59,8 @@ final class Session {
     told.back(steps);
   }
 
-  /// All that the page shows: the whole story, and the state after `at` of its steps.
+  /// Returns everything that the page shows: all steps of the run, and the state after `at` of
+  /// them.
   Map<String, Object> look(int at) {
     var state = told.state(at);
     return object(
@@ -141,8 +145,9 @@ final class Session {
     return letters;
   }
 
-  /// What is wrong, if anything is. Why is told only of a run that breaks no [Rule]: causes are
-  /// followed through the kernel's own steps.
+  /// Describes the violation after `at` steps, or returns null if there is none. The cause is
+  /// explained only if the run breaks no [Rule], because the analysis follows the kernel's own
+  /// steps.
   private @Nullable Map<String, Object> ending(int at) {
     var breaches = Breach.in(model, run.state(Math.max(0, at - 1)), run.state(at));
     if (breaches.isEmpty()) {
@@ -184,7 +189,7 @@ final class Session {
     return new Behaviour(told.state(0), moves);
   }
 
-  /// Each invariant, and whether it holds after so many steps.
+  /// Returns each invariant, and whether it holds after `at` steps.
   List<Map<String, Object>> invariants(int at) {
     return Invariants.mustHold()
         .filter(property -> property.kind() == Property.Kind.INV)
@@ -196,7 +201,8 @@ final class Session {
         .toJavaList();
   }
 
-  /// What a rank might do, and the guard because of which it cannot.
+  /// Returns the events that are disabled at a rank after `at` steps, each with the guard that
+  /// fails.
   List<Map<String, Object>> whyNot(int rank, int at) {
     var all = new ArrayList<Map<String, Object>>();
     for (var event : new CandidateEvents(model).at(rank)) {
@@ -208,8 +214,8 @@ final class Session {
     return all;
   }
 
-  /// What everyone waits for after so many steps. Since when is not known of a run in which the
-  /// network has broken a promise.
+  /// Returns the conditions that the ranks are waiting for after `at` steps. If the run has broken
+  /// a [Rule], its history is not used, so the start of each wait is unknown.
   List<Map<String, Object>> waits(int at) {
     var all = new ArrayList<Map<String, Object>>();
     var path = isReliable(at) ? path(at) : new Path<Cluster, Event>(run.state(at), List.of());
@@ -237,7 +243,7 @@ final class Session {
     return new Path<>(run.state(0), steps);
   }
 
-  /// The state as the spec writes it.
+  /// Returns the state after `at` steps, with the spec's variables and fields.
   Object state(int at) {
     return told.state(at);
   }

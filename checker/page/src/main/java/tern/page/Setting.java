@@ -16,16 +16,16 @@ import tern.words.codec.ModelCodec;
 import tern.words.situation.Situation;
 import tern.words.situation.Vocabulary;
 
-/// What a run is a run of: a model with some repairs in force, and some rules taken away.
+/// The conditions of a run: a model with its enabled repairs, and the rules that are switched off.
 record Setting(Model model, Set<Rule> broken) {
   private static final String ALL = "all";
 
-  /// Reads one; an exception says what is wrong.
+  /// Parses a setting. Invalid input causes an exception with a message for the reader.
   ///
-  /// @param config the constants, as [ConstantLines]
-  /// @param repairs names with blanks between them, `all`, or `all -NAME ...`; none: as in the
-  ///   configuration
-  /// @param rules those that are taken away, with blanks between them
+  /// @param config the constants, in the format of [ConstantLines]
+  /// @param repairs space-separated names, `all`, or `all -NAME ...`; if blank, the repairs in
+  ///   `config` apply
+  /// @param rules the space-separated rules that are switched off
   static Setting of(String config, String repairs, String rules) {
     var constants = ConstantLines.read(config);
     if (!repairs.isBlank()) {
@@ -55,7 +55,8 @@ record Setting(Model model, Set<Rule> broken) {
     return name;
   }
 
-  /// All that can happen.
+  /// Returns all steps that are possible in `cluster`, including those that break a switched-off
+  /// rule.
   List<Move> moves(Cluster cluster) {
     var moves = new ArrayList<Move>();
     for (var step : cluster.steps(model)) {
@@ -68,8 +69,8 @@ record Setting(Model model, Set<Rule> broken) {
     return moves;
   }
 
-  /// Where a situation is the case, in the language of `tern find`; the empty one: where anything
-  /// is wrong.
+  /// Parses a situation in the language of `tern find`. An empty text matches any state with a
+  /// violation.
   Predicate<Cluster> situation(String text) {
     return text.isBlank()
         ? cluster -> !Breach.in(model, cluster, cluster).isEmpty()

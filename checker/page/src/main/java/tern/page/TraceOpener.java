@@ -21,17 +21,18 @@ import tern.words.story.Actions;
 import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 
-/// Turns the text of a trace into what the page shows: a run of the kernel where the model can be
-/// found, else a plain list of steps.
+/// Converts the text of a trace into data for the page: a run of the kernel if the trace's model is
+/// known, or else a plain list of steps.
 final class TraceOpener {
-  /// Every step is a row of the diagram and a part of the address.
+  /// The maximum length of a trace. Each step adds a row to the diagram and lengthens the page's
+  /// address.
   private static final int MAX_STEPS = 2_000;
 
   private static final String REPAIRS = "Repairs";
 
   private final Map<String, String> models = new LinkedHashMap<>();
 
-  /// A trace, replayed under a model that it may be of.
+  /// The result of replaying a trace on one candidate model.
   private record Attempt(String name, String config, Model model, Replay.Outcome outcome) {
     int reach() {
       return outcome instanceof Replay.Divergence divergence
@@ -44,7 +45,10 @@ final class TraceOpener {
     models.put(name, config);
   }
 
-  /// @param config the constants of its model; empty if the trace has to tell
+  /// Parses a trace and returns the data that the page shows for it.
+  ///
+  /// @param config the constants of the trace's model, or an empty string to look among the
+  ///   registered models
   Map<String, Object> open(String file, String text, String config) {
     var any = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
     if (any.steps().size() > MAX_STEPS + (any.hasStates() ? 1 : 0)) {
@@ -81,7 +85,9 @@ final class TraceOpener {
             .anyMatch(it -> it.call() != null && Actions.find(it.call().action()).isPresent());
   }
 
-  /// TLC's traces name neither model nor protocol: the first that they agree with is taken.
+  /// Returns the first registered model that replays the whole trace, or else the one that gets
+  /// furthest, or null if none fits. Several are tried because TLC's traces name neither a model
+  /// nor a protocol.
   private @Nullable Attempt best(Trace trace) {
     var head = trace.head();
     var changes = head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
@@ -105,7 +111,8 @@ final class TraceOpener {
     return best != null && named.equals("all") ? asWritten(trace, best) : best;
   }
 
-  /// An earlier Tern may have written the trace, when `sound` had fewer repairs.
+  /// Retries a failed replay with each earlier set of repairs of `sound`, since an earlier release
+  /// of Tern may have written the trace.
   private static Attempt asWritten(Trace trace, Attempt failed) {
     for (var fewer : InForce.formerlySound()) {
       var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
@@ -136,7 +143,8 @@ final class TraceOpener {
         "headline", problem);
   }
 
-  /// `sound-X` is `all -X` on the page, and `seed+X` is `X`.
+  /// Returns the model's repairs in the page's notation: `sound-X` becomes `all -X`, and `seed+X`
+  /// becomes `X`.
   private static String repairs(Model model) {
     return InForce.of(model.repairs())
         .word()

@@ -1,9 +1,10 @@
-/// What the page asks of the kernel. All of it is compiled to JavaScript, and runs on a JVM, too.
+/// The Java side of the browser page, which runs the kernel for the page's scripts. This package is
+/// compiled to JavaScript, and also runs on a JVM for the tests.
 ///
 /// ```text
 /// page ──Main──▶ Run ──▶ Told ──▶ Json ──▶ page
 ///                 │  Network, RuleViolations: the steps that break a rule
-///                 └──▶ Search: the shortest way from here to a situation
+///                 └──▶ Search: a shortest path from the current state to a situation
 /// ```
 ///
 /// Internal: this package may change with any release.

@@ -14,7 +14,7 @@ import tern.kernel.cluster.Shape;
 import tern.words.codec.Anatomy;
 import tern.words.codec.JavaType;
 
-/// The generated source says of every type what reflection says.
+/// Checks that the generated substitute for `Anatomy` describes every type as reflection does.
 final class AnatomyTest {
   private final Set<Class<?>> seen = new HashSet<>();
 

@@ -5,13 +5,13 @@ import tern.checker.model.ModelFile;
 import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
 
-/// The clone that the tests run in.
+/// Locates the files of the repository in which the tests run.
 final class Clone {
   static final Path HOME = Path.of(System.getProperty("tern.home", "../.."));
 
   private Clone() {}
 
-  /// The constants of a model, as the page has them.
+  /// Returns the constants of a model in the page's format.
   static String config(String model) {
     return ConstantLines.write(
         ModelFile.find(HOME.resolve("spec/models"), model).config().constants(),

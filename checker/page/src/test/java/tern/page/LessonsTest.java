@@ -22,7 +22,7 @@ import tern.page.build.Lesson;
 import tern.page.build.Task;
 import tern.tla.UserError;
 
-/// The kernel decides every goal, answer and number of the lessons and the exercises.
+/// Checks every goal, answer and step count of the lessons and exercises by a search on the kernel.
 final class LessonsTest {
   private static Session begun(Task task, String repairs, String rules) {
     var session =
@@ -38,7 +38,8 @@ final class LessonsTest {
         setting, session.run().last(), setting.situation(goal), 20_000, (_, _) -> {});
   }
 
-  /// How many steps the goal takes. The page can show each of them.
+  /// Returns the length of a shortest path to the task's goal, and checks that the page can show
+  /// each step of it.
   private static int distance(Task task, String repairs, String rules) {
     var session = begun(task, repairs, rules);
     var result = search(session, task.goal());
@@ -79,7 +80,8 @@ final class LessonsTest {
                 }));
   }
 
-  /// So the page can always tell a dead end, wherever the reader goes.
+  /// Checks that the search can exhaust the states of each "Break it" task, so that the page can
+  /// always detect a dead end.
   @TestFactory
   Stream<DynamicTest> everyStateOfABrokenProtocolCanBeSearched() {
     return Lesson.all(Clone.HOME).stream()

@@ -17,8 +17,9 @@ import tern.checker.model.Manifest;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What the page is told equals what the kernel has and the terminal prints. Every question is
-/// recorded with its answer, and `kernel.test.js` asks the compiled kernel the same.
+/// Checks that the page's states and texts equal the kernel's states and the terminal's output.
+/// Every call is recorded with its result, and `kernel.test.js` repeats the calls on the kernel
+/// compiled to JavaScript.
 final class SameWordsTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path SPEC = Clone.HOME.resolve("spec");
@@ -53,7 +54,8 @@ final class SameWordsTest {
     JSON.writeValue(Clone.HOME.resolve("checker/page/target/answers.json"), ASKED);
   }
 
-  /// Without lanes and line breaks.
+  /// Removes whitespace and box-drawing characters, so that the diagram's layout does not affect a
+  /// comparison.
   private static String bare(String text) {
     return text.replaceAll("[\\s\\p{InBox_Drawing}]", "");
   }

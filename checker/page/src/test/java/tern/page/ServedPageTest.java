@@ -15,7 +15,7 @@ import tern.checker.page.PageFile;
 import tern.checker.page.PageServer;
 import tern.tla.UserError;
 
-/// The page that the build has made, as a file and from its server.
+/// Tests the built page, both as a single file and through its HTTP server.
 final class ServedPageTest {
   private static String answer(PageServer server, String request, String headers)
       throws IOException {

@@ -14,15 +14,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What must not outlive the run, however it ends: child processes, temporary directories and
-/// files.
+/// Tracks the child processes and the temporary files and directories that must not outlive this
+/// JVM, and removes them in a shutdown hook.
 ///
-/// What makes one, and what ends them all, exclude each other, and nothing is made after the end.
+/// Creating a resource and the final clean-up hold the same lock, and no resource is created after
+/// the clean-up.
 public final class Cleanup {
-  /// An environment variable: set where another Tern has started this one, and tells of a signal.
+  /// The environment variable that is set if another Tern process has started this one. The parent
+  /// then reports an interrupt, and this process stays silent.
   public static final String CHILD = "TERN_CHILD";
 
-  /// The exit code of a run that a signal has ended.
+  /// The exit code after an interrupt by a signal.
   private static final int INTERRUPTED = 2;
 
   private static final Set<Process> CHILDREN = ConcurrentHashMap.newKeySet();
@@ -30,20 +32,20 @@ public final class Cleanup {
   private static volatile boolean exiting;
   private static volatile boolean interrupted;
 
-  /// Guarded by this class.
+  /// Whether the final clean-up has begun. Guarded by this class's lock.
   private static boolean shutDown;
 
   private static volatile Supplier<String> interruptHandler = () -> "";
 
   private Cleanup() {}
 
-  /// What is to be done first when a signal ends the run, as long as it is not called again. The
-  /// words that it returns are added to the line that tells of the signal.
+  /// Sets the handler that runs first when a signal interrupts the process, replacing any earlier
+  /// handler. The text that it returns is appended to the message `tern: interrupted`.
   public static void onInterrupt(Supplier<String> act) {
     interruptHandler = act;
   }
 
-  /// Starts a child, to be killed with us.
+  /// Starts a child process that is killed when this JVM exits.
   public static synchronized Process start(ProcessBuilder builder) throws IOException {
     requireRunning();
     var process = builder.start();
@@ -52,7 +54,7 @@ public final class Cleanup {
     return process;
   }
 
-  /// A new directory, to be deleted with all that is in it.
+  /// Creates a temporary directory that is deleted, with its contents, when this JVM exits.
   public static synchronized Path temporaryDirectory() {
     requireRunning();
     try {
@@ -67,21 +69,22 @@ public final class Cleanup {
     }
   }
 
-  /// What is done whole or not at all.
+  /// An action that may throw an [IOException].
   @FunctionalInterface
   public interface IoAction {
     void run() throws IOException;
   }
 
-  /// Does something that no signal comes between.
+  /// Runs an action so that a signal cannot end the process halfway through it.
   public static synchronized void uninterrupted(IoAction action) throws IOException {
     action.run();
   }
 
-  /// A new file in a directory, to be deleted if it is still there.
+  /// Creates a temporary file in `directory`. The file is deleted when this JVM exits, if it still
+  /// exists.
   public static synchronized Path temporaryFile(Path directory) throws IOException {
     requireRunning();
-    // Not a file of the JDK's making, which nobody else may read.
+    // Files.createTempFile would make the file readable only by its owner.
     var file = Files.createFile(directory.resolve(".tern-" + UUID.randomUUID()));
     TEMPORARY.add(file);
     return file;
@@ -93,17 +96,18 @@ public final class Cleanup {
     }
   }
 
-  /// Deletes such a directory or file before the end of the run.
+  /// Deletes a temporary file or directory without waiting for this JVM to exit.
   public static void delete(Path temporary) {
     try {
       deleteTree(temporary);
       TEMPORARY.remove(temporary);
     } catch (IOException _) {
-      // The end of the run tries once more, and tells.
+      // The final clean-up tries again, and reports a failure.
     }
   }
 
-  /// Whether a signal is ending the run: what fails from now on is of no interest.
+  /// Whether a signal is ending the process. Later failures are side effects of that, and need not
+  /// be reported.
   public static boolean interrupted() {
     return interrupted;
   }
@@ -112,7 +116,7 @@ public final class Cleanup {
     Runtime.getRuntime().addShutdownHook(new Thread(Cleanup::run, "cleanup"));
   }
 
-  /// The orderly end of the run; any other way out is an interrupt.
+  /// Exits normally with this status. Any other way of exiting counts as an interrupt.
   public static void exit(int status) {
     exiting = true;
     System.exit(status);
@@ -137,7 +141,8 @@ public final class Cleanup {
     }
   }
 
-  /// Whoever was about to write into it may need a moment to see that it is gone.
+  /// Deletes a directory, with several attempts, since another thread or process may still be
+  /// creating files in it.
   private static void deleteWithRetries(Path directory) {
     for (int left = 9; ; left--) {
       try {
@@ -162,7 +167,8 @@ public final class Cleanup {
     }
   }
 
-  /// TLC, and the other who deletes when a signal comes in between, may be faster.
+  /// Deletes a file or a directory tree. Ignores missing files, since TLC or a concurrent clean-up
+  /// may delete them first.
   private static void deleteTree(Path root) throws IOException {
     Files.walkFileTree(
         root,

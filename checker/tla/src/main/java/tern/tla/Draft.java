@@ -11,12 +11,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/// The new text of a file, beside it until all of it is on the disk. Whatever happens before it is
-/// published, the file stays as it was; the draft itself goes when it is closed or a signal ends
-/// the run.
+/// The new contents of a file, held in a temporary file in the same directory until [#publish]
+/// replaces the original atomically. Until then the original is unchanged. The temporary file is
+/// deleted on [#close], or when a signal ends the process.
 public record Draft(Path file, Path draft) implements AutoCloseable {
 
-  /// Writes a draft for a regular file or one that is not there yet.
+  /// Writes a draft for `file`, which must be a regular file or not exist yet.
   public static Draft of(Path file, String text) throws IOException {
     var draft = new Draft(file, Cleanup.temporaryFile(OutputFile.directory(file)));
     try {
@@ -33,7 +33,7 @@ public record Draft(Path file, Path draft) implements AutoCloseable {
       keepPermissions();
     }
     try (var channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-      // Not a writer, which would refuse half a character.
+      // A Writer would reject an unpaired surrogate; getBytes replaces it.
       var bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
       while (bytes.hasRemaining()) {
         channel.write(bytes);
@@ -46,11 +46,11 @@ public record Draft(Path file, Path draft) implements AutoCloseable {
     try {
       Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(file));
     } catch (UnsupportedOperationException _) {
-      // a file system without them
+      // The file system has no POSIX permissions.
     }
   }
 
-  /// Puts each draft in the place of its file; no signal comes between them.
+  /// Replaces each file with its draft. A signal cannot end the process between two replacements.
   public static void publish(List<Draft> drafts) throws IOException {
     Cleanup.uninterrupted(() -> {
       for (var it : drafts) {

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The files that one command reads and those that its options name to be written. No file is both,
-/// and none is written for two options: whichever use comes second is a [UserError], before
-/// anything is lost.
+/// Tracks the input and output files of one command, so that it overwrites no input and writes no
+/// file for two options. The second of two conflicting uses throws a [UserError], before any data
+/// is lost.
 ///
-/// They are known on the thread that the command runs on. What is no regular file, such as a pipe,
-/// has nothing to lose and is in nobody's way.
+/// Files are tracked only on the command's thread. Pipes and other non-regular files never
+/// conflict.
 public final class FilesInUse {
   private static final ScopedValue<FilesInUse> CURRENT = ScopedValue.newInstance();
 
@@ -21,35 +21,35 @@ public final class FilesInUse {
 
   private FilesInUse() {}
 
-  /// Runs a command, which begins with no file in use.
+  /// Runs a command with an empty record of files in use, and returns its result.
   public static <T> T during(Supplier<T> command) {
     return ScopedValue.where(CURRENT, new FilesInUse()).call(command::get);
   }
 
-  /// Notes a file that the command reads.
+  /// Records a file that the command reads.
   public static void reading(Path file) {
     if (CURRENT.isBound()) {
       CURRENT.get().addRead(file);
     }
   }
 
-  /// Notes every file of a directory whose name ends so.
+  /// Records as read every file in `directory` whose name ends in `suffix`.
   public static void reading(Path directory, String suffix) {
     try (var files = Files.newDirectoryStream(directory, "*" + suffix)) {
       files.forEach(FilesInUse::reading);
     } catch (IOException _) {
-      // who reads them will tell
+      // The code that reads the files will report the error.
     }
   }
 
-  /// Notes a file that an option names to be written.
+  /// Records a file that an option names as an output.
   public static void writing(Path file) {
     if (CURRENT.isBound()) {
       CURRENT.get().addWritten(file);
     }
   }
 
-  /// Requires that the command has not read a file.
+  /// Throws a [UserError] if the command has read `file`.
   public static void requireUnread(Path file) {
     if (CURRENT.isBound()) {
       CURRENT.get().read.forEach(input -> requireOther(input, file));
@@ -83,7 +83,7 @@ public final class FilesInUse {
     return one.equals(other) ? one.toString() : one + between + other;
   }
 
-  /// Whether two paths lead to one file, or would where the case of letters does not count.
+  /// Whether two paths refer to the same file, or would on a case-insensitive file system.
   private static boolean isSame(Path one, Path other) {
     try {
       if (OutputFile.isStream(one) || OutputFile.isStream(other)) {
@@ -95,7 +95,7 @@ public final class FilesInUse {
           || (OutputFile.name(first).equalsIgnoreCase(OutputFile.name(second))
               && Files.isSameFile(OutputFile.directory(first), OutputFile.directory(second)));
     } catch (IOException _) {
-      return false; // one of them is nowhere
+      return false; // one of the paths cannot be resolved
     }
   }
 }

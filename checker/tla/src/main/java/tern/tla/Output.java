@@ -8,8 +8,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
-/// The standard output as it is until something cannot be written, which a [PrintStream] would keep
-/// to itself.
+/// A wrapper for standard output that remembers a write error, which a [PrintStream] would swallow.
 public final class Output extends FilterOutputStream {
   private static final String NO_READER = "Broken pipe";
 
@@ -19,7 +18,7 @@ public final class Output extends FilterOutputStream {
     super(out);
   }
 
-  /// Makes it the standard output.
+  /// Wraps standard output, installs the wrapper as `System.out`, and returns it.
   public static Output install() {
     var output = new Output(new FileOutputStream(FileDescriptor.out));
     System.setOut(new PrintStream(output, false, System.out.charset()));
@@ -41,12 +40,13 @@ public final class Output extends FilterOutputStream {
     }
   }
 
-  /// Why not all was written; null if it was, or if the reader had read enough, as `head` has.
+  /// Returns the reason why a write failed, or null if none did. A pipe that the reader has closed,
+  /// as `head` does, is not a failure.
   public @Nullable String failure() {
     return NO_READER.equals(failure) ? null : failure;
   }
 
-  /// Whether writing failed since the reader had read enough.
+  /// Whether a write failed because the reader has closed the pipe.
   public static boolean isReaderGone(IOException e) {
     return NO_READER.equals(e.getMessage());
   }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Files that a command writes.
+/// Writes the output files of commands. A regular file is replaced atomically.
 public final class OutputFile {
   private static final Set<String> STANDARD_OUTPUT =
       Set.of("/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
@@ -24,14 +24,16 @@ public final class OutputFile {
 
   private OutputFile() {}
 
-  /// Puts a text in the place of what a file holds, unless the command has read it; a [UserError]
-  /// says why that is not possible, and then the file is as it was.
+  /// Replaces the contents of a file.
+  ///
+  /// @throws UserError if the command has read the file, or if it cannot be written; the file is
+  ///   then unchanged
   public static void write(Path file, String text) {
     FilesInUse.requireUnread(file);
     renew(file, text);
   }
 
-  /// The same for a file that the command has read in order to write it anew.
+  /// Replaces the contents of a file, even if the command has read it.
   public static void renew(Path file, String text) {
     write(Map.of(file, text));
   }
@@ -59,7 +61,8 @@ public final class OutputFile {
     }
   }
 
-  /// Renames a file to the first free one of `FILE.old`, `FILE.old2`, ...; returns that.
+  /// Renames a file to the first unused name among `FILE.old`, `FILE.old2`, ..., and returns the
+  /// new path.
   public static Path setAside(Path file) {
     var old = file.resolveSibling(name(file) + ".old");
     for (int number = 2; Files.exists(old); number++) {
@@ -84,7 +87,7 @@ public final class OutputFile {
     return new UserError("cannot write " + file + ": " + TextFiles.reason(e), e);
   }
 
-  /// Writes to a device, a pipe or a file that is open already, behind what is there.
+  /// Appends to a device, a pipe or an open file descriptor.
   private static void append(Path file, String text) throws IOException {
     if (STANDARD_OUTPUT.contains(place(file))) {
       System.out.print(text);
@@ -100,14 +103,14 @@ public final class OutputFile {
     }
   }
 
-  /// Takes a file for an option, and says at once if it cannot be written, when what is to be in it
-  /// takes a while.
+  /// Registers the output file of an option, and throws a [UserError] if it cannot be written. Call
+  /// this before long work, so that the command fails early.
   public static void check(Path file) {
     requireWritable(file);
     FilesInUse.writing(file);
   }
 
-  /// The same for an option that need not be there.
+  /// Calls [#check] unless `file` is null.
   public static void checkAny(@Nullable Path file) {
     if (file != null) {
       check(file);
@@ -142,8 +145,8 @@ public final class OutputFile {
     }
   }
 
-  /// Whether a path leads to no regular file, or to what this process has open: there is nothing to
-  /// replace.
+  /// Whether a path names a device, a pipe or an open file descriptor of a process. Such a file is
+  /// appended to, not replaced.
   public static boolean isStream(Path file) {
     return OPEN_FILE.matcher(place(file)).matches()
         || (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file));
@@ -153,7 +156,7 @@ public final class OutputFile {
     return file.toAbsolutePath().normalize().toString();
   }
 
-  /// Where a file is once every symbolic link is followed, whether or not something is there.
+  /// Returns the path that results from following all symbolic links, even if no file exists there.
   public static Path target(Path file) throws IOException {
     if (Files.exists(file)) {
       return file.toRealPath();
@@ -168,14 +171,14 @@ public final class OutputFile {
     return at;
   }
 
-  /// The directory that a file is in.
+  /// Returns the absolute path of the directory that contains a file.
   public static Path directory(Path file) {
     var absolute = file.toAbsolutePath();
     var parent = absolute.getParent();
     return parent == null ? absolute : parent;
   }
 
-  /// Its name without directories; empty for the root of all.
+  /// Returns a file's name without its directories, or an empty string for the root directory.
   public static String name(Path file) {
     var name = file.getFileName();
     return name == null ? "" : name.toString();

@@ -4,13 +4,15 @@ import java.io.PrintStream;
 import java.util.function.Supplier;
 import tern.harness.Plain;
 
-/// One line on the terminal that is overwritten while something runs; nothing when stderr is not a
-/// terminal. `checker/tern` tells by the property `tern.columns`, which Java cannot find out.
+/// A progress line on standard error that is overwritten in place. Nothing is shown if standard
+/// error is not a terminal. Java cannot detect the terminal's width, so the launcher `checker/tern`
+/// passes it in the system property `tern.columns`.
 public final class Progress implements AutoCloseable {
   private static final int COLUMNS = Integer.getInteger("tern.columns", 0);
   private static final long INTERVAL_NANOS = 200_000_000;
 
-  /// Wipes the line out; to be printed before anything else on stderr.
+  /// The control sequence that erases the progress line. Print it before any other text on standard
+  /// error.
   public static final String CLEAR = clear(COLUMNS);
 
   private final PrintStream terminal;
@@ -28,7 +30,7 @@ public final class Progress implements AutoCloseable {
     this.next = System.nanoTime();
   }
 
-  /// Shows `line`, which is only computed when it is time for a new one.
+  /// Shows `line`, unless the last update was too recent; in that case `line` is not computed.
   public synchronized void show(Supplier<String> line) {
     if (columns > 0 && System.nanoTime() - next >= 0) {
       var text = Plain.of(line.get());
@@ -39,7 +41,7 @@ public final class Progress implements AutoCloseable {
     }
   }
 
-  /// Makes way for output; the line comes back with the next [#show].
+  /// Erases the line, so that other output can be printed. The next [#show] draws it again.
   public synchronized void clear() {
     if (shown) {
       terminal.print(clear(columns));

@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 
-/// Views that nobody can change, of the kinds of maps of which a browser's class library has none:
-/// there the maps themselves stand in for them.
+/// Unmodifiable views of sorted and sequenced maps. The class library of the browser page lacks
+/// these views, so the page substitutes a class that returns the maps themselves.
 public final class ReadOnly {
   private ReadOnly() {}
 

@@ -15,14 +15,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 
-/// Reads text in UTF-8, and in UTF-16 where a byte order mark says so, as PowerShell writes it; a
-/// [UserError] names the file and says why that is not possible.
+/// Reads text files in UTF-8, or in UTF-16 if they begin with its byte order mark, as files from
+/// PowerShell do. A failure is a [UserError] that names the file and the reason.
 public final class TextFiles {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   private TextFiles() {}
 
-  /// All of a file, without the byte order mark that some editors put first.
+  /// Returns the contents of a file, without a leading byte order mark.
   public static String read(Path file) {
     try {
       FilesInUse.reading(file);
@@ -40,8 +40,8 @@ public final class TextFiles {
     }
   }
 
-  /// What bytes say in the encoding that they begin with, without its mark; what does not fit it is
-  /// replaced.
+  /// Decodes bytes in the encoding that their byte order mark indicates, or else in UTF-8. Drops
+  /// the mark and replaces malformed input.
   public static String decode(byte[] bytes) {
     return unmarked(new String(bytes, charset(bytes)));
   }
@@ -67,13 +67,14 @@ public final class TextFiles {
     }
   }
 
-  /// What the byte order mark says.
+  /// Returns the encoding that the byte order mark indicates, or UTF-8 if there is no mark.
   private static Charset charset(byte[] bytes) {
     int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
     return mark == 0xfffe ? UTF_16LE : mark == 0xfeff ? UTF_16BE : UTF_8;
   }
 
-  /// What a file holds as far as it is text; empty if it cannot be read.
+  /// Returns the contents of a file as UTF-8 with malformed input replaced, or an empty string if
+  /// the file cannot be read.
   public static String peek(Path file) {
     try {
       return new String(Files.readAllBytes(file), UTF_8);
@@ -82,7 +83,7 @@ public final class TextFiles {
     }
   }
 
-  /// Why something failed, without Java's names and without the file, which the message names.
+  /// Returns the reason for an I/O error, for use in a message that already names the file.
   public static String reason(IOException e) {
     return switch (e) {
       case NoSuchFileException _ -> "it does not exist";

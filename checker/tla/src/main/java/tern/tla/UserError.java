@@ -1,7 +1,7 @@
 package tern.tla;
 
-/// What the user can put right: bad input or a broken environment. Its message is one line that
-/// says what to do; the command line prints it and exits with 2.
+/// An error that the user can correct, such as bad input or a broken environment. Its message is
+/// one line that says what to do. The command line prints the message and exits with code 2.
 public final class UserError extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -1,5 +1,5 @@
-/// What all that reads specs and runs TLC needs of its surroundings: files, child processes, the
-/// terminal, and [UserError] for what the user can put right.
+/// Support code for reading specs and running TLC: files, child processes, the terminal, and
+/// [UserError] for errors that the user can correct.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class CleanupTest {
-  /// A run with a child and a directory; it ends by itself or waits for a signal.
+  /// A process with a child and a temporary directory, which either exits or waits for a signal.
   static final class Run {
     public static void main(String[] args) throws IOException, InterruptedException {
       Cleanup.install();
@@ -39,7 +39,7 @@ final class CleanupTest {
     endOf("wait", 2, "", Cleanup.CHILD);
   }
 
-  /// A run that makes one directory with a file after the other.
+  /// A process that keeps creating temporary directories, each with a file in it.
   static final class Busy {
     public static void main(String[] args) throws IOException {
       Cleanup.install();
@@ -76,7 +76,9 @@ final class CleanupTest {
     endOf("go", 1, "");
   }
 
-  /// @param variables of the environment, to be set
+  /// Runs [Run], and checks its exit status, its error output and its clean-up.
+  ///
+  /// @param variables the environment variables to set
   private static void endOf(String how, int status, String message, String... variables)
       throws Exception {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -129,7 +129,7 @@ final class OutputFileTest {
     }
   }
 
-  /// A run that writes one file again and again.
+  /// A process that keeps rewriting one file.
   static final class Busy {
     public static void main(String[] args) {
       Cleanup.install();

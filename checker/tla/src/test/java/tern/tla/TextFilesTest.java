@@ -27,7 +27,7 @@ final class TextFilesTest {
     return String.valueOf(error.getMessage()).replace(directory + "/", "");
   }
 
-  /// As editors, and PowerShell's `>`, save them.
+  /// Covers the encodings that editors and PowerShell's `>` produce.
   @Test
   void aTextIsTheSameInEachEncodingThatMarksItself() throws IOException {
     assertEquals(TEXT, read(TEXT.getBytes(UTF_8)));

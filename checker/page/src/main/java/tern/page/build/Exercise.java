@@ -10,18 +10,18 @@ import tern.checker.findings.Witness;
 import tern.checker.model.Manifest.Protocol;
 import tern.kernel.Repair;
 
-/// A finding as an exercise: the reader takes the last steps of its trace.
+/// An exercise made from a finding: the reader takes the last steps of its counterexample.
 ///
-/// @param id the name of its repair
-/// @param title what goes wrong
-/// @param seen what an operator sees
-/// @param today whether today's Ceph has it
+/// @param id the name of the finding's repair
+/// @param title a description of the failure
+/// @param seen the symptoms that an operator would see
+/// @param today whether the source of current Ceph still has the defect
 public record Exercise(String id, String title, String seen, String today, Task task) {
-  /// How many steps are left to the reader.
+  /// The maximum number of steps that are left to the reader.
   private static final int LEFT = 5;
 
-  /// One for each repair, from its first finding, which the others refer to; the short ones come
-  /// first.
+  /// Returns one exercise for each repair, shortest first. Each uses the repair's first finding, to
+  /// which any others refer.
   public static List<Exercise> all(Path home) {
     var spec = home.resolve("spec");
     var exercises = new LinkedHashMap<Repair, Exercise>();
@@ -33,7 +33,8 @@ public record Exercise(String id, String title, String seen, String today, Task 
         .toList();
   }
 
-  /// The page does not name findings: one that is referred to is told first.
+  /// Returns a finding's description as a title. The page does not show the names of findings, so a
+  /// reference to another finding is replaced by that finding's description.
   private static String title(Finding finding, Findings findings) {
     var title = finding.consequence();
     for (var other : findings.all()) {

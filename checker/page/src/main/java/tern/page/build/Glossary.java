@@ -6,19 +6,19 @@ import tern.tla.TextFiles;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// Ceph's words for the page, from `docs/glossary.md`. Tern's own are left out: most of them are
-/// everyday words, such as step.
+/// Reads the definitions of Ceph's terms from `docs/glossary.md`, for the page's tooltips. Tern's
+/// own terms are omitted, because most are everyday words, such as "step".
 final class Glossary {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| (?<terms>.+?) \\| (?<meaning>.+) \\|$");
   private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)\\]\\([^)]*\\)");
 
-  /// What follows is about Tern.
+  /// The heading at which Tern's own terms begin.
   private static final String END = "\n## Tern\n";
 
   private Glossary() {}
 
-  /// A row for each term: several in one cell have the same meaning.
+  /// Returns one entry for each term. Terms that share a table cell share their definition.
   static ArrayNode read(Path file) {
     var glossary = JsonNodeFactory.instance.arrayNode();
     ROW.matcher(TextFiles.read(file).split(END, 2)[0])

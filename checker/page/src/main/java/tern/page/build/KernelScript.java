@@ -26,7 +26,8 @@ final class KernelScript {
 
   private KernelScript() {}
 
-  /// A script that defines `ternKernel`; the compiler works in `directory`.
+  /// Returns a script that defines the global `ternKernel`. The compiler writes its output to
+  /// `directory`.
   static String compile(Path directory) throws IOException, TeaVMToolException {
     var tool = new TeaVMTool();
     tool.setMainClass(Main.class.getName());
@@ -52,7 +53,7 @@ final class KernelScript {
         "var ternKernel=(function(){var exports={};%s%nreturn exports;})();%n".formatted(script));
   }
 
-  /// Only by changes that need no knowledge of the script's callers: no property is renamed.
+  /// Minifies a script without renaming any property, so that its callers keep working.
   private static String minify(String script) throws TeaVMToolException {
     var options = new CompilerOptions();
     CompilationLevel.SIMPLE_OPTIMIZATIONS.setOptionsForCompilationLevel(options);

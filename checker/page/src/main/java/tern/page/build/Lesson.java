@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// A lesson, from a file in `src/main/lessons`: `docs/page.md` has the format.
+/// A lesson, read from a Markdown file in `src/main/lessons`. The manual describes the format.
 ///
-/// @param id the name of its file without the number, as addresses have it
-/// @param parts by `try`, `predict` and `break`
+/// @param id the file's name without its number and suffix, as used in the page's addresses
+/// @param parts the three tasks, under the keys `try`, `predict` and `break`
 public record Lesson(String id, String title, String idea, Map<String, Task> parts) {
   private static final List<String> HEADINGS = List.of("Try it", "Predict", "Break it");
   private static final List<String> PARTS = List.of("try", "predict", "break");
   private static final Pattern SETTING =
       Pattern.compile("(?m)^- (model|set|repairs|rules|rule|begin|goal|steps): (.*)\n");
 
-  /// All lessons of a clone, in their order.
+  /// Returns all lessons of the repository at `home`, in order.
   public static List<Lesson> all(Path home) {
     try (var files = Files.list(home.resolve("checker/page/src/main/lessons"))) {
       return files
@@ -37,7 +37,9 @@ public record Lesson(String id, String title, String idea, Map<String, Task> par
     }
   }
 
-  /// Reads one; a [UserError] says what is missing.
+  /// Reads a lesson.
+  ///
+  /// @throws UserError if a section or a setting is missing or unknown
   public static Lesson read(Path file) {
     var sections = TextFiles.read(file).replace("\r\n", "\n").split("(?m)^##? ", -1);
     var headings = Arrays.stream(sections).skip(2).map(Lesson::heading).toList();

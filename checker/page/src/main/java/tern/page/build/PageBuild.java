@@ -17,14 +17,14 @@ import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
 
-/// Puts the page together: once as a single file, which works offline, and once as files for a
-/// server, which can forbid the page all that it does not need.
+/// Builds the page in two forms: a single HTML file that works offline, and separate files that a
+/// server can deliver under a strict content security policy.
 public final class PageBuild {
   private static final String LIT = "META-INF/resources/webjars/lit-html/3.3.2/lit-html.js";
 
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}%#\"\\\\<]");
 
-  /// Type comments and indentation.
+  /// Matches JSDoc comments and indentation, which the single file omits.
   private static final Pattern UNNEEDED = Pattern.compile("(?ms)/\\*\\*\\s.*?\\*/\\s*|^ +");
 
   private final Path web;
@@ -37,7 +37,8 @@ public final class PageBuild {
     this.index = Files.readString(web.resolve("index.html"));
   }
 
-  /// Takes the top of the clone and the directory of the build, where the page goes to `page`.
+  /// Builds the page. The arguments are the repository's root and the build directory; the output
+  /// goes to the subdirectory `page`.
   public static void main(String[] args) throws IOException, TeaVMToolException {
     var home = Path.of(args[0]);
     var data = CompletableFuture.supplyAsync(() -> PageData.of(home).toString());
@@ -45,7 +46,8 @@ public final class PageBuild {
     write(home, kernel, Jobs.await(data), Path.of(args[1], "page"));
   }
 
-  /// The single file comes last: the launcher takes it as the sign of a whole build.
+  /// Writes both forms of the page. The single file is written last, because the launcher takes it
+  /// as proof of a complete build.
   private static void write(Path home, String kernel, String data, Path out) throws IOException {
     var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel);
     build.site(Files.createDirectories(out.resolve(BuiltPage.SITE)), data);
@@ -61,7 +63,7 @@ public final class PageBuild {
     }
   }
 
-  /// All scripts by the names under which they are imported.
+  /// Returns the source of each JavaScript module, by the name under which it is imported.
   private Map<String, String> modules() throws IOException {
     var modules = new TreeMap<String, String>();
     modules.put("lit-html", lit());
@@ -71,8 +73,8 @@ public final class PageBuild {
             "tern/" + file.getFileName(), UNNEEDED.matcher(Files.readString(file)).replaceAll(""));
       }
     }
-    modules.remove("tern/worker.js"); // it is no module
-    modules.remove("tern/live.js"); // it needs the server of a run
+    modules.remove("tern/worker.js"); // a classic script, not a module
+    modules.remove("tern/live.js"); // works only with the server of `tern run --page`
     return modules;
   }
 
@@ -111,14 +113,16 @@ public final class PageBuild {
         "</script>\n<script type=\"module\">import 'tern/main.js';</script>");
   }
 
-  /// Puts text in the place of an element. What would end a script early is written in another way.
+  /// Replaces the first match of `pattern` with an inline element. Sequences in `text` that would
+  /// end a script element early are escaped.
   private static String element(
       String page, String pattern, String open, String text, String close) {
     var safe = text.replace("</script", "<\\/script").replace("<!--", "<\\!--");
     return page.replaceFirst("(?s)" + pattern, Matcher.quoteReplacement(open + safe + close));
   }
 
-  /// Only what would end the URL, its string or its element is escaped: Base64 compresses badly.
+  /// Returns a script as a `data:` URL. Only the characters that would end the URL, its string or
+  /// its element are escaped, because Base64 compresses badly.
   private static String url(String script) {
     return "data:text/javascript;charset=utf-8,"
         + UNSAFE.matcher(script).replaceAll(it -> "%%%02X".formatted((int) it.group().charAt(0)));

@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// All that the page shows and the kernel does not know: lessons, models, findings, words.
+/// Collects the page's static data: lessons, models, findings, the source locations of actions, and
+/// the glossary.
 final class PageData {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
@@ -29,9 +30,9 @@ final class PageData {
     this.manifest = Manifest.read(home.resolve("spec/models/manifest.json"));
   }
 
-  /// The data as the page reads it.
+  /// Returns the data as the JSON object that the page reads.
   ///
-  /// @param home the top of a clone
+  /// @param home the root of the repository
   static ObjectNode of(Path home) {
     var data = new PageData(home);
     return JSON.objectNode()
@@ -63,7 +64,7 @@ final class PageData {
         .flatMap(expected -> expected.violations().stream());
   }
 
-  /// Where each action is in the spec, in the kernel and in Ceph.
+  /// Returns the location of each action in the spec, in the kernel and in Ceph.
   private ArrayNode actions() {
     var sources = ActionSources.read(home);
     var actions = JSON.arrayNode();

@@ -2,17 +2,18 @@ package tern.page.build;
 
 import java.util.List;
 
-/// A situation that the reader is to reach, or to say of whether it can be reached.
+/// A task in a lesson or exercise: the reader must reach a situation, or predict whether it is
+/// reachable.
 ///
-/// @param set the constants that differ from the model's, `NAME=VALUE` on a line each
-/// @param repairs those in force: names, `all`, or `all -NAME`
-/// @param rules those that are taken away, such as `order`
-/// @param rule what is taken away, as a sentence
-/// @param begin the steps that have been taken before
+/// @param set the constants that differ from the model's, one `NAME=VALUE` on each line
+/// @param repairs the enabled repairs: names, `all`, or `all -NAME`
+/// @param rules the rules that are switched off, such as `order`
+/// @param rule the switched-off rule, as a sentence for the reader
+/// @param begin the steps that are taken before the reader starts
 /// @param goal the situation, in the language of `tern find`
-/// @param steps how many more a shortest trace there takes, or [#NEVER]
-/// @param text what is asked
-/// @param done what is said afterwards
+/// @param steps the length of a shortest path from the end of `begin` to the goal, or [#NEVER]
+/// @param text the instruction or question
+/// @param done the conclusion that is shown afterwards
 public record Task(
     String model,
     String set,
@@ -24,6 +25,6 @@ public record Task(
     int steps,
     String text,
     String done) {
-  /// No trace leads to the goal.
+  /// The value of `steps` if the goal is unreachable.
   public static final int NEVER = -1;
 }

@@ -1,4 +1,5 @@
-/// What makes the page, on a JVM: it compiles the kernel, gathers the data and writes the files.
+/// Builds the page, on a JVM: compiles the kernel to JavaScript, collects the data and writes the
+/// files.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

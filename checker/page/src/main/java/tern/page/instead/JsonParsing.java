@@ -5,9 +5,11 @@ import tern.page.BrowserTokens;
 import tern.tla.json.JsonTokens;
 import tern.tla.trace.BadTrace;
 
-/// Parses a text with the browser's parser, and says what is no JSON.
+/// The browser's substitute for the Jackson-based JSON parser. Reports an error as a [BadTrace]
+/// with its line number.
 public record JsonParsing(String file, String text) {
-  /// What `reader` makes of it; an [IllegalArgumentException] is about the current token.
+  /// Applies `reader` to the tokens and returns its result. An [IllegalArgumentException] is
+  /// reported at the line of the current token.
   public <T> T read(Function<JsonTokens, T> reader) {
     var json = new BrowserTokens(text);
     try {

@@ -3,16 +3,17 @@ package tern.page.instead;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 
-/// Maps that nobody changes: a browser's class library has no views that forbid it.
+/// The browser's substitute for `tern.tla.ReadOnly`. TeaVM's class library has no unmodifiable
+/// views of these maps, so the maps are returned unprotected.
 public final class ReadOnly {
   private ReadOnly() {}
 
-  /// The map itself.
+  /// Returns the map itself.
   public static <K, V> SortedMap<K, V> sorted(SortedMap<K, V> map) {
     return map;
   }
 
-  /// The map itself.
+  /// Returns the map itself.
   public static <K, V> SequencedMap<K, V> sequenced(SequencedMap<K, V> map) {
     return map;
   }

@@ -1,10 +1,11 @@
 package tern.page.instead;
 
-/// A lock where there is one thread.
+/// The browser's substitute for the JDK's lock. It does nothing, since JavaScript has only one
+/// thread.
 public final class ReentrantLock {
-  /// Nobody else is there to wait for.
+  /// Does nothing, since no other thread can hold the lock.
   public void lock() {}
 
-  /// Nobody waits.
+  /// Does nothing, since no other thread can wait for the lock.
   public void unlock() {}
 }

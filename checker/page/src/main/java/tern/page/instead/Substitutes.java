@@ -3,8 +3,8 @@ package tern.page.instead;
 import org.teavm.extension.spi.substitution.SubstitutionPolicy;
 import org.teavm.extension.spi.substitution.SubstitutionSink;
 
-/// Tells the compiler which classes have another version in a browser: those of this package stand
-/// in for the classes with their names.
+/// Lists for the TeaVM compiler the classes that are replaced in the browser, each by the class of
+/// the same simple name in this package.
 public final class Substitutes implements SubstitutionPolicy {
   @Override
   public void contribute(SubstitutionSink sink) {

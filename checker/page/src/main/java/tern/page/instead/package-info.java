@@ -1,4 +1,4 @@
-/// Classes that stand in for others in a browser: [Substitutes] lists them.
+/// Classes that replace others when the page is compiled for the browser. [Substitutes] lists them.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -9,15 +9,19 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// A module where TLC can read it. TLC takes a class beside a module of the same name for operators
-/// written in Java; a protocol is none, so where there is one, all modules are copied elsewhere.
+/// A TLA+ module in a directory where TLC can read it safely.
 ///
-/// @param module the module or its copy
-/// @param copies the directory of the copies, deleted in the end
+/// TLC treats `Name.class` beside `Name.tla` as Java overrides of the module's operators. A
+/// protocol's class is not such an override, so if the directory holds such a pair, all its modules
+/// are copied to a temporary directory.
+///
+/// @param module the module, or its copy
+/// @param copies the directory of the copies, which [#close] deletes; null if nothing was copied
 public record ApartFromClasses(Path module, @Nullable Path copies) implements AutoCloseable {
   private static final String SUFFIX = ".tla";
 
-  /// The module at `path`, copied if need be.
+  /// Returns the module at `path`, or a copy of it if a module in its directory has a class file of
+  /// the same name.
   public static ApartFromClasses of(Path path) {
     var place = path.toAbsolutePath().getParent();
     if (place == null || !Files.isRegularFile(path)) {

@@ -19,18 +19,19 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 
-/// The translation of a protocol whose names are the spec's.
+/// A [Translation] for a protocol whose Java names equal the names in its spec.
 ///
 /// | Java | TLA+ |
 /// |---|---|
 /// | record | record with the same fields |
-/// | record that a sealed interface permits | the same, with its name as the field `type` |
+/// | record that a sealed interface permits | record with an extra field `type`, its class name |
 /// | enum constant, string | string |
 /// | int, boolean | integer, boolean |
-/// | map, set, list (of the JDK and of vavr) | function, set, sequence |
+/// | map, set, list (of the JDK or of vavr) | function, set, sequence |
 ///
-/// A state is a record with a component for each variable. An event is a record with the action's
-/// name and parameters, or an enum constant for an action without parameters.
+/// A state must be a record with one component for each variable of the spec. An event must be a
+/// record with the name and the parameters of an action, or an enum constant for an action without
+/// parameters.
 public final class ByName<S, E> implements Translation<S, E> {
   private final Map<Class<?>, List<Method>> accessors = new ConcurrentHashMap<>();
 
@@ -98,7 +99,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return Value.record(fields);
   }
 
-  /// The components of a record, in their order.
+  /// Returns the components of a record as TLA+ values, by name, in declaration order.
   public Map<String, Value> fields(Record record) {
     var fields = new LinkedHashMap<String, Value>();
     for (var accessor : accessors.computeIfAbsent(record.getClass(), ByName::accessors)) {
@@ -115,7 +116,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     var accessors = new ArrayList<Method>();
     for (RecordComponent component : Objects.requireNonNull(type.getRecordComponents())) {
       var accessor = component.getAccessor();
-      accessor.setAccessible(true); // records of tests are seldom public
+      accessor.setAccessible(true); // records in tests are often not public
       accessors.add(accessor);
     }
     return accessors;

@@ -4,15 +4,15 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What was compared and found equal.
+/// A summary of a comparison that found the state graphs of the spec and the kernel equal.
 ///
-/// @param states how many states
-/// @param transitions how many steps
-/// @param repeated how often the spec allows one of them once more, by another branch of its
-///   action; TLC counts those, too
-/// @param specActions how many of the spec's steps are instances of each action
-/// @param kernelActions the same of the kernel's
-/// @param graphHash 128 bits in hexadecimal that stand for the graph, see [GraphHash]
+/// @param states the number of states compared
+/// @param transitions the number of distinct transitions compared
+/// @param repeated the number of duplicate transitions in the spec, where another branch of the
+///   same action leads to the same state; TLC includes these in its own count
+/// @param specActions the number of the spec's transitions for each action name
+/// @param kernelActions the number of the kernel's transitions for each action name
+/// @param graphHash a 128-bit hash of the graph, in hexadecimal; see [GraphHash]
 public record Certificate(
     long states,
     long transitions,

@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 
-/// Finds out how the steps of one state differ.
+/// Finds the differences between the spec's and the kernel's steps from one state.
 final class Comparison {
   private Comparison() {}
 
-  /// The steps that only one side has, each beside the nearest of the other's. A step that merely
-  /// has another outcome on the other side is told once, as the spec's.
+  /// Returns the steps that only one side has, each paired with the closest step of the other side.
+  /// If both sides have the same action call but different successors, the difference is reported
+  /// once, as a step of the spec.
   static List<ExtraStep> extraSteps(Collection<TraceStep> spec, Collection<TraceStep> kernel) {
     var extra = new ArrayList<ExtraStep>();
     var onlySpec = spec.stream().filter(step -> !kernel.contains(step)).toList();
@@ -41,8 +42,9 @@ final class Comparison {
                 : Diff.between(nearest.state(), step.state()));
   }
 
-  /// The other side's step with the same action that comes nearest: one that is extra there too, if
-  /// there is one, then one with the same parameters, then one with few differences.
+  /// Returns the other side's step of the same action that is closest to `step`, or null if it has
+  /// none. Prefers a step with the same parameters, then a step that is also unmatched, then the
+  /// step whose successor has the fewest differences.
   private static @Nullable TraceStep nearest(
       TraceStep step, Collection<TraceStep> extraThere, Collection<TraceStep> allThere) {
     return allThere.stream()

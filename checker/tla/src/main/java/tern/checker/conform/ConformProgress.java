@@ -1,13 +1,15 @@
 package tern.checker.conform;
 
-/// Is told after every state how far a comparison has come, and says whether it may go on.
+/// A callback that receives the progress of a comparison after each state, and can cancel the
+/// comparison.
 @FunctionalInterface
 public interface ConformProgress {
+  /// A callback that ignores the progress and never cancels.
   ConformProgress NONE = (_, _) -> true;
 
-  /// Whether to go on.
+  /// Reports progress, and returns whether the comparison should continue.
   ///
-  /// @param done states compared
-  /// @param all states to compare
+  /// @param done the number of states compared so far
+  /// @param all the total number of states to compare
   boolean at(int done, int all);
 }

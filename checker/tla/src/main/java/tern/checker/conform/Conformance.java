@@ -24,13 +24,12 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 
-/// Compares a graph of the kernel with the one that TLC's search tells, state by state, up to the
-/// first difference.
+/// Compares the kernel's state graph with the graph that TLC reports, state by state, and stops at
+/// the first difference.
 ///
-/// TLC takes states up in the order in which it finds them. What it finds from a state that is
-/// equal is known from the kernel's steps, which are equal then, too: so it is known which state
-/// comes next. It is compared as a value all the same; should TLC take two states for one, that is
-/// told.
+/// TLC expands states in the order in which it finds them. As long as both sides agree, the
+/// kernel's steps therefore determine which state TLC reports next. Each state is still compared by
+/// value, so a fingerprint collision in TLC is detected.
 public final class Conformance<S, E> implements GraphListener {
   private final KernelSide<S, E> kernel;
   private final StateGraph<S, E> graph;
@@ -42,10 +41,10 @@ public final class Conformance<S, E> implements GraphListener {
   private long repeated;
   private @Nullable Mismatch mismatch;
 
-  /// A comparison that nothing was told yet.
+  /// Creates a comparison, to be passed to TLC as its [GraphListener].
   ///
-  /// @param graph all that the kernel reaches
-  /// @param progress is asked after each state whether to go on
+  /// @param graph the kernel's complete state graph
+  /// @param progress is asked after each state whether to continue
   public Conformance(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
     this.graph = graph;
@@ -53,7 +52,7 @@ public final class Conformance<S, E> implements GraphListener {
     this.progress = progress;
   }
 
-  /// The questions about states that the kernel was asked.
+  /// Returns the names of the state predicates that were evaluated on the kernel's graph.
   @Override
   public List<String> predicates() {
     return kernel.predicates();
@@ -73,7 +72,8 @@ public final class Conformance<S, E> implements GraphListener {
     return true;
   }
 
-  /// Compares states that only one side begins in, as far as there are any.
+  /// Describes a mismatch of the initial states. On each side it picks a state that the other side
+  /// lacks, if there is one.
   private static Mismatch beginning(List<Value> theirs, Set<Value> ours) {
     var our = firstNotIn(ours, theirs);
     return new Mismatch.Beginning(
@@ -139,7 +139,7 @@ public final class Conformance<S, E> implements GraphListener {
     return null;
   }
 
-  /// Each step once, in TLC's order.
+  /// Returns the steps without duplicates, in TLC's order, and counts them for the certificate.
   private Set<TraceStep> distinct(List<TraceStep> steps) {
     var distinct = new LinkedHashSet<TraceStep>();
     for (var step : steps) {
@@ -152,8 +152,10 @@ public final class Conformance<S, E> implements GraphListener {
     return distinct;
   }
 
-  /// How the comparison ends, when TLC has ended with this verdict. A [TlcException] says why the
-  /// spec cannot be read.
+  /// Returns the outcome of the comparison, given the verdict with which TLC ended.
+  ///
+  /// @throws TlcException if TLC failed before it reached a state, for example because it cannot
+  ///   read the spec
   public Outcome outcome(Verdict verdict) {
     if (mismatch != null) {
       return new Outcome.Different(mismatch, done);
@@ -181,13 +183,14 @@ public final class Conformance<S, E> implements GraphListener {
         digest().graphHash());
   }
 
-  /// The hashes of the states compared so far. After an [Outcome.Equal] they describe TLC's graph
-  /// as well as the kernel's.
+  /// Returns the hashes of the states compared so far. After an [Outcome.Equal] they describe both
+  /// TLC's graph and the kernel's.
   public GraphDigest digest() {
     return kernel.digest();
   }
 
-  /// Up to the last state of the behaviour, both sides are equal.
+  /// Converts an evaluation error of TLC into a mismatch at the last state of `behaviour`. Both
+  /// sides agree up to that state.
   private static Mismatch unevaluated(Fault fault, Behaviour behaviour) {
     if (behaviour.steps().isEmpty()) {
       throw new TlcException(fault, null);

@@ -17,7 +17,7 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 
-/// The configuration that TLC reads a module with.
+/// Builds the TLC configuration for the spec of a protocol written in Java.
 public final class Constants {
   private static final Pattern DECLARATION =
       Pattern.compile("\\bCONSTANTS?\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
@@ -27,8 +27,9 @@ public final class Constants {
 
   private Constants() {}
 
-  /// The file beside the module, if there is one; else the formula `Spec` with the constants that
-  /// the module declares, each as the component of that name of `protocol`.
+  /// Returns the text of the `.cfg` file beside `module`, if there is one. Otherwise generates a
+  /// configuration for the formula `Spec`, in which each constant that the module declares has the
+  /// value of the record component of `protocol` with the same name.
   public static String config(Path module, Object protocol) {
     var name = String.valueOf(module.getFileName());
     var file = module.resolveSibling(name.replaceFirst("\\.tla$", ".cfg"));
@@ -50,7 +51,8 @@ public final class Constants {
     return config.toString();
   }
 
-  /// A constant that is a component of the protocol, too, has the same value on both sides.
+  /// Checks that each constant that is also a record component of `protocol` has the same value in
+  /// both.
   private static void requireSame(Path file, String text, Object protocol) {
     if (!(protocol instanceof Record record)) {
       return;
@@ -59,7 +61,7 @@ public final class Constants {
     try {
       constants = Config.parse(file.toString(), text).constants();
     } catch (UserError _) {
-      return; // TLC knows more of configurations, and says what is wrong with one
+      return; // TLC accepts more syntax than Tern's parser, and reports errors itself
     }
     new ByName<>()
         .fields(record)
@@ -82,7 +84,7 @@ public final class Constants {
     return names;
   }
 
-  /// A module without its strings and its comments, which nest.
+  /// Returns the text of a module without its strings and comments. Block comments may nest.
   private static String code(String text) {
     var code = new StringBuilder();
     var mark = OUTSIDE_COMMENT.matcher(text);
@@ -103,8 +105,8 @@ public final class Constants {
     return code.append(text, start, text.length()).toString();
   }
 
-  /// Whether TLC reads a value in a configuration as it does in a module. It refuses a minus sign
-  /// there, and keeps the backslashes of a string.
+  /// Whether TLC reads a value in a configuration as it does in a module. In a configuration it
+  /// rejects a minus sign, and does not decode the backslash escapes of a string.
   private static boolean isLiteral(Value value) {
     return switch (value) {
       case Bool _ -> true;

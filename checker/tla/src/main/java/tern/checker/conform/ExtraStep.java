@@ -5,14 +5,13 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Difference;
 
-/// A step that only one side takes.
+/// A step that only one side of a comparison allows.
 ///
-/// @param side which one
-/// @param action what happens in it
-/// @param nearest the other side's step with the same action that comes nearest; null if there is
-///   none
-/// @param differences where the states after the two steps differ: the spec's on the left, the
-///   kernel's on the right; empty if there is no other step
+/// @param side the side that allows the step
+/// @param action the step's action and parameters
+/// @param nearest the other side's closest step of the same action; null if it has none
+/// @param differences the differences between the successors of the two steps, with the spec's
+///   values on the left and the kernel's on the right; empty if `nearest` is null
 public record ExtraStep(
     Side side, ActionCall action, @Nullable ActionCall nearest, List<Difference> differences) {
   public ExtraStep {

@@ -9,15 +9,15 @@ import java.util.List;
 import tern.checker.value.Value;
 import tern.checker.value.ValueEncoder;
 
-/// A hash of a labelled graph: the sum, in two lanes of 64 bits, of a SHA-256 for the initial state
-/// and one for every step. It depends neither on the order in which they come nor on the JVM. A
-/// second sum covers the values of the predicates in every state.
+/// A hash of a labelled state graph: the sum, in two 64-bit halves, of one SHA-256 hash for each
+/// initial state and one for each step. The result depends neither on the order of the steps nor on
+/// the JVM. A second sum covers the values of the predicates in every state.
 final class GraphHash {
   private final MessageDigest sha = sha256();
   private final Sum steps = new Sum();
   private final Sum truths = new Sum();
 
-  /// The hash of a state: of the one encoding that its value has.
+  /// Returns the hash of a state's canonical encoding.
   Digest state(Value state) {
     return digest(sha.digest(ValueEncoder.encode(state)));
   }
@@ -62,7 +62,7 @@ final class GraphHash {
     }
   }
 
-  /// The first 128 bits of a SHA-256.
+  /// The first 128 bits of a SHA-256 hash.
   record Digest(long high, long low) {
     private byte[] bytes() {
       return ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();

@@ -11,8 +11,10 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 
-/// The kernel's graph as the spec would write it. Each state is kept from when a step leads to it
-/// until its own steps are taken, so it is translated once and for each step that goes back to it.
+/// The kernel's state graph, translated to TLA+ values on demand.
+///
+/// A translated state is cached from the first step that reaches it until its own steps are taken.
+/// So a state is translated once, and again for each later step that leads back to it.
 final class KernelSide<S, E> {
   private final StateGraph<S, E> graph;
   private final Translation<S, E> translation;
@@ -42,12 +44,12 @@ final class KernelSide<S, E> {
     hash.addPredicates(predicates);
   }
 
-  /// The names of the questions about states.
+  /// Returns the names of the state predicates that were evaluated on the graph.
   List<String> predicates() {
     return predicates;
   }
 
-  /// The values of the [#predicates] in a state.
+  /// Returns the values of the [#predicates] in the state with this number.
   BitSet truths(int number) {
     var truths = new BitSet();
     for (int i = 0; i < questions.size(); i++) {
@@ -56,15 +58,15 @@ final class KernelSide<S, E> {
     return truths;
   }
 
-  /// The state with this number.
+  /// Returns the state with this number as a TLA+ value.
   Value value(int number) {
     return taken.get(number)
         ? translate(number)
         : frontier.computeIfAbsent(number, this::translate);
   }
 
-  /// The steps from a state, each with the number of the state after it. They are taken once, and
-  /// go into the hash.
+  /// Returns the steps from a state, each mapped to the number of its successor, and adds the state
+  /// and its steps to the hash. Must be called at most once for each state.
   Map<TraceStep, Integer> takeSteps(int number) {
     var steps = new LinkedHashMap<TraceStep, Integer>();
     take(number, (event, next) -> steps.put(new TraceStep(action(event), value(next)), next));
@@ -100,17 +102,17 @@ final class KernelSide<S, E> {
     return digests[number];
   }
 
-  /// The hashes of the states and steps that were taken.
+  /// Returns the hashes of the states and steps taken so far.
   GraphDigest digest() {
     return hash.result();
   }
 
-  /// How many steps were taken.
+  /// Returns the number of steps taken so far.
   long transitions() {
     return transitions;
   }
 
-  /// What leads to a state.
+  /// Returns the actions on a shortest path from an initial state to the state with this number.
   List<ActionCall> path(int number) {
     return graph.path(number).steps().stream().map(step -> action(step.event())).toList();
   }

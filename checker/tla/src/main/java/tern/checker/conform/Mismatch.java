@@ -5,24 +5,26 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.value.Difference;
 import tern.checker.value.Value;
 
-/// Where the two differ: the first place that breadth first comes by.
+/// The first difference between the spec and the kernel, in breadth-first order.
 public sealed interface Mismatch {
 
-  /// They begin differently.
+  /// The two sides have different initial states.
   ///
   /// @param spec the spec's initial states
-  /// @param kernel one of the kernel's, which the spec does not begin in if there is such a one
-  /// @param differences between one of the spec's and that of the kernel
+  /// @param kernel an initial state of the kernel; one that the spec lacks, if there is any
+  /// @param differences the differences between an initial state of the spec (left) and `kernel`
+  ///   (right)
   record Beginning(List<Value> spec, Value kernel, List<Difference> differences)
       implements Mismatch {}
 
-  /// From the state at the end of `path` they take different steps.
+  /// The two sides allow different steps from `state`, which `path` leads to.
   record Steps(List<ActionCall> path, Value state, List<ExtraStep> extra) implements Mismatch {}
 
-  /// In the state at the end of `path` a predicate has two values.
+  /// A predicate is true on one side and false on the other in `state`, which `path` leads to.
   record Truth(List<ActionCall> path, Value state, String predicate, boolean spec, boolean kernel)
       implements Mismatch {}
 
-  /// The spec has no value at the state at the end of `path`.
+  /// TLC cannot evaluate the spec in `state`, which `path` leads to; `problem` is its error
+  /// message.
   record Unevaluated(List<ActionCall> path, Value state, String problem) implements Mismatch {}
 }

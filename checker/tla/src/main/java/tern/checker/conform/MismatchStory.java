@@ -8,7 +8,8 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.value.Difference;
 import tern.checker.value.Value;
 
-/// A mismatch for a reader: how to get there, who does what, and where that differs.
+/// Formats a [Mismatch] as text: the steps that lead to it, then what differs between the two
+/// sides.
 public final class MismatchStory {
   private static final int MAX_DIFFERENCES = 20;
 
@@ -22,15 +23,15 @@ public final class MismatchStory {
     this.names = names;
   }
 
-  /// The story, line by line, with actions as TLA+ writes them.
+  /// Returns the lines that describe a mismatch, with actions in TLA+ notation.
   public static List<String> tell(Mismatch mismatch) {
     return tell(mismatch, "kernel", ActionCall::toString);
   }
 
-  /// The story, line by line.
+  /// Returns the lines that describe a mismatch.
   ///
-  /// @param java what the side is called that is not the spec
-  /// @param names how an action is written
+  /// @param java the name for the Java side in the text, such as `kernel`
+  /// @param names formats an action
   public static List<String> tell(
       Mismatch mismatch, String java, Function<ActionCall, String> names) {
     var story = new MismatchStory(java, names);

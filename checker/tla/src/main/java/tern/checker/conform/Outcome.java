@@ -1,21 +1,22 @@
 package tern.checker.conform;
 
-/// How a comparison ends.
+/// The result of comparing the state graphs of the spec and the kernel.
 public sealed interface Outcome {
 
-  /// Both sides are equal.
+  /// The two graphs are equal.
   record Equal(Certificate certificate) implements Outcome {}
 
-  /// They are not.
+  /// The two graphs differ.
   ///
-  /// @param states how many states were equal before
+  /// @param states the number of states that were equal before the mismatch
   record Different(Mismatch mismatch, int states) implements Outcome {}
 
-  /// Nobody asked for it: the model is too large for the spec.
+  /// Only the kernel was explored and no comparison was attempted, for example because the model is
+  /// too large for TLC.
   record Alone() implements Outcome {}
 
-  /// Somebody lost interest.
+  /// The comparison stopped before it was complete, for example because it was cancelled.
   ///
-  /// @param states how many states were equal until then
+  /// @param states the number of states that were compared, all of them equal
   record Unfinished(int states) implements Outcome {}
 }

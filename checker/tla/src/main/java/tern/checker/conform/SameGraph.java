@@ -15,8 +15,9 @@ import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.harness.Property;
 
-/// Proves that a protocol in Java and its TLA+ spec have the same state graph: in every reachable
-/// state the same steps, and the same truth of each property.
+/// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
+/// constants: every reachable state has the same steps on both sides, and each property has the
+/// same value.
 ///
 /// ```java
 /// SameGraph.require(new Commit(3), Path.of("Commit.tla"), CONSISTENT);
@@ -24,13 +25,16 @@ import tern.harness.Property;
 public final class SameGraph {
   private SameGraph() {}
 
-  /// Explores both; an [AssertionError] tells the first difference and the steps that lead to it.
+  /// Explores the protocol and its spec, and asserts that their state graphs are equal. States and
+  /// events are translated with [ByName].
   ///
-  /// @param module the spec; its constants are the protocol's record components of the same names,
-  ///   unless there is a `.cfg` beside it
-  /// @param properties that are in the spec, too, by the same names
+  /// @param module the spec's root module; unless a `.cfg` file is beside it, its constants take
+  ///   the values of the protocol's record components of the same names
+  /// @param properties state predicates that the spec defines under the same names
+  /// @throws AssertionError if the graphs differ; the message shows the first difference and the
+  ///   steps that lead to it
   @SafeVarargs
-  @SuppressWarnings("varargs") // they are only read
+  @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Certificate require(
       NodeSystem<S, N, M, E> protocol, Path module, Property<S>... properties) {
     return switch (of(protocol, module, new ByName<>(), List.of(properties))) {
@@ -49,9 +53,9 @@ public final class SameGraph {
     };
   }
 
-  /// Explores both and compares them.
+  /// Explores the protocol and its spec, and returns the result of comparing their state graphs.
   ///
-  /// @param translation how the spec writes states and events
+  /// @param translation converts the protocol's states and events to those of the spec
   public static <S, N, M, E> Outcome of(
       NodeSystem<S, N, M, E> protocol,
       Path module,

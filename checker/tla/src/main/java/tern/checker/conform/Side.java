@@ -2,7 +2,7 @@ package tern.checker.conform;
 
 import java.util.Locale;
 
-/// Which of the two.
+/// One side of a comparison: the TLA+ spec, or the Java implementation (the kernel).
 public enum Side {
   SPEC,
   KERNEL;

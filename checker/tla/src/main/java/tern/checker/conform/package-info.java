@@ -1,10 +1,11 @@
-/// The proof that the kernel and the spec are one machine, for one model.
+/// Checks that a TLA+ spec and its Java implementation (here called the kernel) have the same state
+/// graph on one bounded model.
 ///
-/// TLC searches the spec, and tells every state with its steps and the truth of every predicate as
-/// it comes by; each is compared with what the kernel has there. When the initial states and all of
-/// that are equal, both have the same graph: whatever one side reaches the other reaches too, by
-/// induction on the length of the path. [Conformance] ends in a [Certificate], or in the first
-/// [Mismatch] with the shortest path to it.
+/// TLC searches the spec and reports each state with its steps and the values of the predicates.
+/// [Conformance] compares these with the kernel's. If the initial states and all these reports
+/// agree, the graphs are equal: by induction on the length of a path, each side reaches every state
+/// that the other reaches. The result is a [Certificate], or the first [Mismatch] with a shortest
+/// path to it. For a test, start with [SameGraph].
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

@@ -7,20 +7,20 @@ import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
 
-/// An action of the spec with its parameters, in the order of their declaration:
+/// An action of the spec with the values of its parameters, in declaration order, such as
 /// `HandleExportDiscover(1, 2)`.
 public record ActionCall(String name, List<Value> parameters) {
-  /// What leads to an initial state.
+  /// The pseudo-action that leads to an initial state.
   public static final ActionCall INIT = new ActionCall("Init", List.of());
 
-  /// What leads from a state to itself without an action.
+  /// The pseudo-action of a stuttering step, which leaves the state unchanged.
   public static final ActionCall STUTTER = new ActionCall("Stutter", List.of());
 
   public ActionCall {
     parameters = List.copyOf(parameters);
   }
 
-  /// An action as the child writes it.
+  /// Reads an action in the encoding that the child JVM sends.
   static ActionCall read(ByteReader in, ValueDecoder values) {
     String name = in.readString();
     List<Value> parameters = new ArrayList<>();

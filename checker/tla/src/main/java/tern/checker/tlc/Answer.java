@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import tern.checker.value.ByteReader;
 
-/// An answer that is on its way. It is decoded by the thread that waits for it.
+/// The pending result of a request to a [SpecService]. The thread that calls [#await] decodes it.
 public final class Answer<T> {
   private final CompletableFuture<ByteReader> bytes;
   private final Function<ByteReader, T> decoder;
@@ -15,7 +15,9 @@ public final class Answer<T> {
     this.decoder = decoder;
   }
 
-  /// Waits for the answer; a [TlcException] says why there is none.
+  /// Waits for the result and returns it.
+  ///
+  /// @throws TlcException if TLC cannot evaluate the request, or has exited
   public T await() {
     try {
       return decoder.apply(bytes.join());

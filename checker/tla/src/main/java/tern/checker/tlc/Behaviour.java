@@ -3,17 +3,18 @@ package tern.checker.tlc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A counterexample: a behaviour of the spec.
+/// A behaviour of the spec that TLC reports as a counterexample.
 ///
-/// @param steps the first leads to an initial state
-/// @param loop where the behaviour goes on for ever, null if it just ends
+/// @param steps the steps in order; the first is [ActionCall#INIT] with an initial state
+/// @param loop the loop that an infinite behaviour repeats forever; null if the behaviour is finite
 public record Behaviour(List<TraceStep> steps, @Nullable Loop loop) {
+  /// The empty behaviour, for a failure that has no counterexample.
   public static final Behaviour NONE = new Behaviour(List.of(), null);
 
-  /// How a behaviour goes on after its last state.
+  /// The step from the last state of an infinite behaviour back to an earlier state.
   ///
-  /// @param backTo the index, from 0, of the step whose state comes next
-  /// @param action what leads there; [ActionCall#STUTTER] if it is the last state itself
+  /// @param backTo the zero-based index of the step whose state follows the last state
+  /// @param action the action that leads back; [ActionCall#STUTTER] if the last state repeats
   public record Loop(int backTo, ActionCall action) {}
 
   public Behaviour {

@@ -20,8 +20,8 @@ import tern.checker.tlc.wire.Frames;
 import tern.tla.Cleanup;
 import tern.tla.UserError;
 
-/// A JVM that runs TLC, and the directory that it works in. Both go when it is closed, and when
-/// this JVM ends.
+/// A child JVM that runs TLC, with its temporary working directory. The child is killed and the
+/// directory deleted on [#close], or when this JVM exits.
 final class ChildProcess implements AutoCloseable {
   private final Process process;
   private final Path directory;
@@ -40,7 +40,7 @@ final class ChildProcess implements AutoCloseable {
     this.stderrReader = Thread.ofVirtual().unstarted(this::readStderr);
   }
 
-  /// Starts a JVM whose working directory holds the configuration.
+  /// Starts a child JVM, after writing the TLC configuration `config` to its working directory.
   static ChildProcess start(TlcJar jar, String config, JvmOptions options) {
     Path directory = Cleanup.temporaryDirectory();
     try {
@@ -60,7 +60,7 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /// Puts another configuration in place, for the next job.
+  /// Replaces the TLC configuration, for the child's next job.
   void configure(String config) {
     configure(directory, config);
   }
@@ -95,7 +95,8 @@ final class ChildProcess implements AutoCloseable {
     return frames;
   }
 
-  /// Why the child ended without an answer.
+  /// Waits for the child to exit, and returns a fault with its exit status and the last lines of
+  /// its standard error.
   Fault exitFault() {
     try {
       process.waitFor();
@@ -125,7 +126,7 @@ final class ChildProcess implements AutoCloseable {
         }
       }
     } catch (IOException _) {
-      // The child was killed: what it said before is enough.
+      // The child was killed; the lines read so far are enough.
     }
   }
 

@@ -13,16 +13,16 @@ import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Value;
 
-/// Questions to a child that answers in any order.
+/// Sends numbered requests to a child JVM and matches its replies, which arrive in any order.
 final class Connection {
   private final ChildProcess child;
   private final Map<Long, Question> open = new ConcurrentHashMap<>();
   private final AtomicLong lastNumber = new AtomicLong();
   private volatile @Nullable TlcException end;
 
-  /// A question without an answer.
+  /// A request that has not been answered yet.
   ///
-  /// @param states the states that an error may name by their number
+  /// @param states the states in the request; an error reply refers to one by its index
   private record Question(CompletableFuture<ByteReader> answer, List<Value> states) {}
 
   Connection(ChildProcess child) {
@@ -40,7 +40,7 @@ final class Connection {
     try {
       child.frames().send(head, body);
     } catch (IOException _) {
-      // The child has ended; its answers end too, and say why.
+      // The child has exited. The receiving thread then fails all open requests with the reason.
     }
     TlcException ended = end;
     if (ended != null) {
@@ -71,7 +71,7 @@ final class Connection {
         }
       }
     } catch (IOException _) {
-      // The child was ended in the middle of a frame.
+      // The child was killed in the middle of a frame.
     }
     TlcException ended = new TlcException(child.exitFault(), null);
     end = ended;

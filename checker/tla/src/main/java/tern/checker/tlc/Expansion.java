@@ -3,12 +3,12 @@ package tern.checker.tlc;
 import java.util.List;
 import tern.checker.value.Value;
 
-/// What the spec says about one state.
+/// A state of the spec with its successors and the values of some predicates.
 ///
-/// @param state the state
-/// @param truths the values of the listener's predicates there, in their order
-/// @param successors every step that the spec allows from there, in TLC's order. A step that occurs
-///   twice is one that two branches of an action allow; TLC counts it twice.
+/// @param state the state, as a record of all variables
+/// @param truths the values of [GraphListener#predicates] in the state, in the same order
+/// @param successors every step that the spec allows from the state, in TLC's order. A step occurs
+///   twice if two branches of an action allow it; TLC also counts it twice.
 public record Expansion(Value state, List<Boolean> truths, List<TraceStep> successors) {
   public Expansion {
     truths = List.copyOf(truths);

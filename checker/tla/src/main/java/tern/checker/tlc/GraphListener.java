@@ -4,21 +4,24 @@ import java.util.List;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 
-/// Is told the graph that TLC's search goes through, while it does, by one thread.
+/// Receives the state graph while TLC searches it. All states are delivered on one thread.
 public interface GraphListener {
 
-  /// The state predicates, operators of the root module, whose truth is told of every state.
+  /// Returns the names of the state predicates to evaluate in every state. Each must be an operator
+  /// of the root module.
   List<String> predicates();
 
-  /// Takes all initial states, before anything else; says whether TLC is to go on.
+  /// Receives all initial states, before any other state. Returns whether TLC should continue.
   boolean begin(List<Value> initial);
 
-  /// Takes the next state that TLC has taken up, with all its steps; says whether TLC is to go on.
+  /// Receives the next state that TLC has expanded, with all its steps. Returns whether TLC should
+  /// continue.
   ///
-  /// States come in the order in which they were found: first the initial ones, then what the steps
-  /// told so far lead to.
+  /// States arrive in the order in which TLC found them: first the initial states, then the
+  /// successors of the states delivered so far.
   boolean next(Expansion expansion);
 
-  /// Takes the state that would be next, where a predicate has no value. TLC does not go on.
+  /// Called instead of [#next] for a state in which a predicate cannot be evaluated. TLC then
+  /// stops.
   void fail(Value state, Fault fault);
 }

@@ -8,7 +8,7 @@ import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
 
-/// Reads the graph that a child tells, for a listener.
+/// Decodes the graph frames that a child JVM sends, and passes their states to a [GraphListener].
 final class GraphReader {
   private static final int BITS = 7;
 
@@ -21,7 +21,7 @@ final class GraphReader {
     this.predicates = listener.predicates().size();
   }
 
-  /// Reads a frame of this kind; whether TLC is to go on.
+  /// Reads one frame of the given [Reply] kind, and returns whether TLC should continue.
   boolean read(int kind, ByteReader in) {
     return switch (kind) {
       case Reply.BEGINNING -> begin(in);

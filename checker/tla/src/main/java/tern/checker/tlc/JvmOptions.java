@@ -17,7 +17,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
   /// The system property with more options, separated by spaces.
   private static final String MORE = "tern.tlc.options";
 
-  /// Up to this many states in all, a JVM is faster without the optimising compiler.
+  /// Up to this total number of states, a JVM is faster without the optimising compiler.
   private static final long SHORT_RUN_STATES = 20_000;
 
   /// The heap for a model of up to `HEAP_STATES` states. It doubles with the model.
@@ -26,12 +26,13 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
   private static final long HEAP_STATES = 64_000;
   private static final int LARGEST_HEAP_MEGABYTES = 4096;
 
-  /// Whether a JVM that searches this many states in all is a short run.
+  /// Whether a JVM that searches this total number of states counts as a short run.
   static boolean isShortRun(long states) {
     return states <= SHORT_RUN_STATES;
   }
 
-  /// The heap in megabytes for a model of this many states; 0, Java's default, for a large one.
+  /// Returns the heap in megabytes for a model of this many states, or 0 (Java's default) for a
+  /// large model.
   static int heapFor(long states) {
     int megabytes = HEAP_MEGABYTES;
     for (long fits = HEAP_STATES; fits < states; fits *= 2) {
@@ -47,7 +48,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     List<String> arguments = new ArrayList<>();
     // The JVM's warnings would otherwise go to the standard output, which carries the results.
     arguments.addAll(List.of("-Xlog:disable", "-Xlog:all=warning:stderr"));
-    // The other cores have children of their own.
+    // Collect garbage on one thread, since the other cores run other child JVMs.
     arguments.add("-XX:+UseSerialGC");
     arguments.add("-Xss16m");
     // TLC's fingerprint set closes its files again when it is finalized. That puts their buffers
@@ -60,7 +61,8 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
       arguments.add("-XX:CompileThresholdScaling=4");
       arguments.add("-XX:InlineSmallCode=1000");
     }
-    // Objects that survive a collection belong to the spec or to a state, so promote them at once.
+    // Objects that survive a collection belong to the spec or to a state, so promote them
+    // immediately.
     arguments.add("-XX:MaxTenuringThreshold=0");
     arguments.add("--sun-misc-unsafe-memory-access=allow");
     if (megabytes > 0) {
@@ -68,7 +70,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
       arguments.add("-Xms" + Math.min(megabytes, HEAP_MEGABYTES) + "m");
       arguments.add("-Xmx" + megabytes + "m");
     }
-    // Nearly every value is garbage at once. For one thread, a young generation that fits into the
+    // Nearly every value is short-lived. For one thread, a young generation that fits into the
     // processor's cache works well. Several threads need fewer pauses.
     if (threads == 1) {
       arguments.addAll(List.of("-Xmn16m", "-XX:SurvivorRatio=64"));
@@ -84,7 +86,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     return arguments;
   }
 
-  /// Whether Linux gives huge pages on request. Elsewhere Java refuses the option or warns.
+  /// Whether Linux provides huge pages on request. Elsewhere Java rejects the option or warns.
   private static boolean hasHugePages() {
     try {
       return Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"))

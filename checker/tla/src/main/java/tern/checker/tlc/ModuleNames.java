@@ -15,19 +15,19 @@ import tla2sany.parser.TLAplusParserConstants;
 import tla2sany.parser.TLAplusParserTokenManager;
 import tla2sany.parser.TokenMgrError;
 
-/// Which names a new TLA+ module can have.
+/// Checks which names are available for a new TLA+ module.
 public final class ModuleNames {
   private static final Pattern STANDARD = Pattern.compile("tla2sany/StandardModules/(\\w+)\\.tla");
   private static final String SUFFIX = ".tla";
 
-  /// To the parser these are names like any other.
+  /// Built-in constants, which the lexer reports as ordinary identifiers.
   private static final Set<String> BUILT_IN = Set.of("BOOLEAN", "FALSE", "STRING", "TRUE");
 
   private ModuleNames() {}
 
-  /// Whether a word is a name in TLA+, and not a word of the language.
+  /// Whether a word is a valid TLA+ identifier and not a reserved word.
   public static boolean isName(String word) {
-    // The parser takes words for words only after a module has begun.
+    // The lexer recognises keywords and identifiers only after the start of a module.
     var text = new StringReader("---- MODULE " + word + " ----");
     var words = new TLAplusParserTokenManager(new SimpleCharStream(text, 1, 1));
     try {
@@ -41,8 +41,8 @@ public final class ModuleNames {
     }
   }
 
-  /// The modules that TLC finds by their names: its own, and those of a directory. The case of
-  /// letters does not count, as on some file systems it does not.
+  /// Returns the names of TLC's standard modules and of the modules in `directory`. The set ignores
+  /// case, as some file systems do.
   public static Set<String> taken(Path directory) {
     var names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     try (var jar = new ZipFile(TlcJar.bundled().path().toFile());

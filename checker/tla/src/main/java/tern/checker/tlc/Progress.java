@@ -1,10 +1,10 @@
 package tern.checker.tlc;
 
-/// How far TLC is.
+/// A progress report of a running TLC search.
 ///
-/// @param distinct states found
-/// @param generated steps taken and initial states
-/// @param queue states whose successors are not known yet
-/// @param depth states on the longest shortest path so far
-/// @param seconds since it began
+/// @param distinct the number of distinct states found
+/// @param generated the number of transitions taken plus the number of initial states
+/// @param queue the number of states found but not yet expanded
+/// @param depth the number of states on the longest shortest path so far
+/// @param seconds the time since the search began
 public record Progress(long distinct, long generated, long queue, int depth, double seconds) {}

@@ -5,10 +5,10 @@ import java.util.List;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ValueDecoder;
 
-/// What a child says first of a spec.
+/// The variables and actions of a spec, which a child JVM sends before any state.
 ///
-/// @param variables in the order of their names
-/// @param actions every action that the spec consists of, with its parameters, in TLC's order
+/// @param variables the names of the variables, sorted
+/// @param actions every action of the spec with its parameters, in TLC's order
 record SpecHeading(List<String> variables, List<ActionCall> actions) {
   SpecHeading {
     variables = List.copyOf(variables);
@@ -29,7 +29,8 @@ record SpecHeading(List<String> variables, List<ActionCall> actions) {
     return new SpecHeading(variables, actions);
   }
 
-  /// The steps from a state, as a child writes them.
+  /// Reads the steps from one state: pairs of an action number (from 1) and a successor, ended by
+  /// 0.
   List<TraceStep> readSteps(ByteReader in, ValueDecoder states) {
     List<TraceStep> steps = new ArrayList<>();
     for (int action = in.readCount(); action > 0; action = in.readCount()) {

@@ -14,12 +14,12 @@ import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
 import tern.checker.value.ValueEncoder;
 
-/// A spec that answers questions: in which states does it begin, which steps does it allow from a
-/// state, what does a constant stand for.
+/// Evaluates a spec on request: its initial states, the steps that it allows from a state, and the
+/// values of its constants.
 ///
-/// TLC's evaluator answers in another JVM, on as many threads as asked for; a constraint in the
-/// configuration is not applied. Any thread may ask. When the spec has no answer, a [TlcException]
-/// says where in it and at which state.
+/// TLC's evaluator runs in a child JVM, on the requested number of threads. Constraints in the
+/// configuration are not applied. This class is thread-safe. If an evaluation fails, a
+/// [TlcException] gives the position in the spec and the state.
 public final class SpecService implements AutoCloseable {
   private static final int BATCH = 64;
 
@@ -35,9 +35,10 @@ public final class SpecService implements AutoCloseable {
     this.connection = new Connection(child);
   }
 
-  /// Starts a service; a [TlcException] says why the spec cannot be read.
+  /// Starts a child JVM and loads the spec in it.
   ///
-  /// @param threads how many threads evaluate
+  /// @param threads the number of threads that evaluate the spec
+  /// @throws TlcException if TLC cannot read the spec
   public static SpecService open(TlcJar jar, TlcSpec spec, int threads) {
     ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(threads, 0, false));
     try {
@@ -64,17 +65,17 @@ public final class SpecService implements AutoCloseable {
     }
   }
 
-  /// The variables of the spec, in the order of their names.
+  /// Returns the names of the spec's variables, sorted.
   public List<String> variables() {
     return heading.variables();
   }
 
-  /// Every action that the spec consists of, with its parameters, in TLC's order.
+  /// Returns every action of the spec with its parameters, in TLC's order.
   public List<ActionCall> actions() {
     return heading.actions();
   }
 
-  /// All initial states.
+  /// Returns all initial states.
   public List<Value> initialStates() {
     return new Answer<>(
             connection.ask(Request.INITIAL, List.of(), new ByteWriter()),
@@ -82,7 +83,8 @@ public final class SpecService implements AutoCloseable {
         .await();
   }
 
-  /// The value of a constant, or of an operator without parameters that needs no state.
+  /// Returns the value of a constant, or of a parameterless operator that does not depend on the
+  /// state.
   public Value constant(String name) {
     ByteWriter request = new ByteWriter();
     request.writeString(name);
@@ -92,8 +94,9 @@ public final class SpecService implements AutoCloseable {
         .await();
   }
 
-  /// Asks which steps the spec allows from some states, and leaves at once; one thread works on the
-  /// answer. The states should be some dozens, so that what they have in common is sent once.
+  /// Requests the steps that the spec allows from each of these states, and returns without
+  /// waiting. One thread of the child evaluates the request. Pass a few dozen states at a time, so
+  /// that the values they share are sent only once.
   public Answer<List<List<TraceStep>>> submit(List<Value> states) {
     ByteWriter request = new ByteWriter();
     request.writeCount(states.size());
@@ -104,8 +107,8 @@ public final class SpecService implements AutoCloseable {
         answer -> readSteps(states.size(), answer, encoder.answer(answer)));
   }
 
-  /// Which steps the spec allows from these states, in TLC's order, worked out on all threads. A
-  /// step that occurs twice is one that two branches of an action allow.
+  /// Returns the steps that the spec allows from each of these states, in TLC's order, using all
+  /// threads. A step occurs twice if two branches of an action allow it.
   public List<List<TraceStep>> expand(List<Value> states) {
     List<Answer<List<List<TraceStep>>>> pending = new ArrayList<>();
     int size = Math.clamp(states.size() / (4L * threads), 1, BATCH);
@@ -117,10 +120,12 @@ public final class SpecService implements AutoCloseable {
     return steps;
   }
 
-  /// Random behaviours of at most `length` states, the same for the same seed; one that is shorter
-  /// ends where the spec allows no step. Each step is a random successor by the first action, in a
-  /// random cyclic order, that has one. (TLC's own simulator is not used: it does not tell
-  /// actions.)
+  /// Returns `count` random behaviours of at most `length` states each. The same seed gives the
+  /// same behaviours. A behaviour is shorter only if the spec allows no further step.
+  ///
+  /// Each step tries the actions in cyclic order from a random start, and takes a random successor
+  /// of the first enabled action. TLC's own simulator is not used, because it does not report
+  /// actions.
   public List<List<TraceStep>> simulate(int count, int length, long seed) {
     List<List<TraceStep>> behaviours = new ArrayList<>();
     Queue<Answer<List<TraceStep>>> pending = new ArrayDeque<>();
@@ -139,10 +144,10 @@ public final class SpecService implements AutoCloseable {
     return behaviours;
   }
 
-  /// Which actions allow each step of a behaviour: for the first state [ActionCall#INIT] if it is
-  /// an initial one, for any other the actions that lead to it from the one before, or
-  /// [ActionCall#STUTTER] if it is the one before. An empty list marks a step that the spec does
-  /// not allow.
+  /// Returns, for each state of a behaviour, the actions of the spec that lead to it from the
+  /// previous state. The entry for the first state is [ActionCall#INIT] if it is an initial state.
+  /// The entry for a state that repeats without an action is [ActionCall#STUTTER]. An empty entry
+  /// marks a step that the spec does not allow.
   public List<List<ActionCall>> validate(List<Value> behaviour) {
     List<List<ActionCall>> allowed = new ArrayList<>();
     if (behaviour.isEmpty()) {

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 
-/// TLC could not read or evaluate a spec. The message begins with the place, where there is one.
+/// Thrown when TLC cannot read or evaluate a spec. The message begins with the position in the
+/// spec, if it is known.
 public final class TlcException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -17,11 +18,13 @@ public final class TlcException extends RuntimeException {
     this.state = state;
   }
 
+  /// Returns the error's kind, message and positions in the spec.
   public Fault fault() {
     return fault;
   }
 
-  /// The state at which it happened, null if it was none in particular.
+  /// Returns the state in which the evaluation failed, or null if the failure concerns no
+  /// particular state.
   public @Nullable Value state() {
     return state;
   }

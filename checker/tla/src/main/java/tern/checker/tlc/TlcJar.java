@@ -13,11 +13,11 @@ import java.util.zip.ZipFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// The TLA+ tools to run with.
+/// The jar file of the TLA+ tools, from which TLC is run.
 public record TlcJar(Path path) {
   private static final String MAIN = "tlc2/TLC.class";
 
-  /// The tools that the checker was built with.
+  /// Returns the jar that Tern was built with.
   public static TlcJar bundled() {
     URL found = TlcJar.class.getClassLoader().getResource(MAIN);
     if (found == null) {
@@ -34,7 +34,9 @@ public record TlcJar(Path path) {
     }
   }
 
-  /// A tla2tools.jar of the user's.
+  /// Returns the `tla2tools.jar` at a path that the user has given.
+  ///
+  /// @throws UserError if the file cannot be read or does not contain TLC
   public static TlcJar at(Path path) {
     if (!Files.isRegularFile(path)) {
       throw new UserError(

@@ -1,10 +1,11 @@
 package tern.checker.tlc;
 
-/// How TLC runs.
+/// The options of a TLC run.
 ///
-/// @param workers its threads; with one, depth is exact and a counterexample is a shortest one
+/// @param workers the number of search threads; with one, the depth is exact and a counterexample
+///   is a shortest one
 /// @param deadlocks whether a state without successors is an error
-/// @param megabytes its greatest heap, 0 for what Java chooses
+/// @param megabytes the maximum heap, or 0 for Java's default
 public record TlcOptions(int workers, boolean deadlocks, int megabytes) {
   public TlcOptions {
     if (workers < 1) {
@@ -12,7 +13,7 @@ public record TlcOptions(int workers, boolean deadlocks, int megabytes) {
     }
   }
 
-  /// Terminal states are legal, and the heap is Java's choice.
+  /// Returns options with this many workers, no deadlock check and Java's default heap.
   public static TlcOptions workers(int workers) {
     return new TlcOptions(workers, false, 0);
   }

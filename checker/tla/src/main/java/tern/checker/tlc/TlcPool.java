@@ -6,45 +6,47 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// JVMs with TLC that are used again: one that has read a spec and compiled what it runs is several
-/// times faster than a new one.
+/// A pool of reusable child JVMs that run TLC. A JVM that has already read a spec and compiled its
+/// hot code is several times faster than a new one.
 ///
-/// TLC can read the same spec again, with another configuration, but no other spec: each JVM stays
-/// with the root module that it began with. One in which anything went wrong is not used again.
+/// TLC can read the same spec again with another configuration, but cannot read a different spec,
+/// so each JVM serves one root module. A JVM is reused only after a run that ended in
+/// [Verdict.Holds].
 public final class TlcPool implements AutoCloseable {
   private final TlcJar jar;
   private final boolean shortRun;
   private final List<Idle> idle = new ArrayList<>();
   private boolean closed;
 
-  /// A child without work, the root module that it has read, and the options of its JVM.
+  /// An idle child, with the root module that it has read and the options of its JVM.
   private record Idle(Path module, JvmOptions jvm, ChildProcess child) {}
 
+  /// Creates a pool whose JVMs are tuned for long runs.
   public TlcPool(TlcJar jar) {
     this(jar, Long.MAX_VALUE);
   }
 
-  /// A pool whose JVMs are tuned to the length of their work.
+  /// Creates a pool whose JVMs are tuned to the expected amount of work.
   ///
-  /// @param states about how many states each JVM will search in all its runs
+  /// @param states the approximate number of states that each JVM will search over all its runs
   public TlcPool(TlcJar jar, long states) {
     this.jar = jar;
     this.shortRun = JvmOptions.isShortRun(states);
   }
 
-  /// As [TlcRun#start]; the heap is Java's choice.
+  /// Starts TLC like [TlcRun#start], but in a pooled JVM with Java's default heap.
   public TlcRun start(TlcSpec spec, int workers, Consumer<Progress> listener) {
     return start(spec, TlcOptions.workers(workers), listener, null);
   }
 
-  /// The same with one worker; `graph` is told what TLC comes by.
+  /// Starts TLC with one worker in a pooled JVM, and streams the state graph to `graph`.
   public TlcRun start(TlcSpec spec, GraphListener graph) {
     return start(spec, TlcOptions.workers(1), _ -> {}, graph);
   }
 
   /// Starts TLC with one worker, and a heap that is limited to what a model of this size needs.
   ///
-  /// @param graph receives the graph; null if nobody needs it
+  /// @param graph receives the state graph; null if the graph is not needed
   public TlcRun startSized(TlcSpec spec, long states, @Nullable GraphListener graph) {
     return start(spec, new TlcOptions(1, false, JvmOptions.heapFor(states)), _ -> {}, graph);
   }
@@ -71,7 +73,8 @@ public final class TlcPool implements AutoCloseable {
     return ChildProcess.start(jar, spec.config(), jvm);
   }
 
-  /// Only the TLC that Tern comes with is known to stand being used again.
+  /// Returns the action that releases a child after a successful run. Only the bundled TLC is known
+  /// to be safe to reuse, so a child with any other jar is closed.
   private Consumer<ChildProcess> release(TlcSpec spec, JvmOptions jvm) {
     return jar.equals(TlcJar.bundled())
         ? child -> giveBack(new Idle(spec.module(), jvm, child))

@@ -1,15 +1,17 @@
 package tern.checker.tlc;
 
-/// What a run of TLC found. The numbers of a run that did not end well say how far it came.
+/// The result of a TLC run. If the run ended early, the numbers describe the part that was
+/// searched.
 ///
-/// @param distinct distinct states
-/// @param generated steps taken and initial states
-/// @param initial initial states
-/// @param depth states on the longest shortest path
+/// @param distinct the number of distinct states
+/// @param generated the number of transitions taken plus the number of initial states
+/// @param initial the number of initial states
+/// @param depth the number of states on the longest shortest path
 public record TlcResult(
     Verdict verdict, long distinct, long generated, long initial, int depth, double seconds) {
 
-  /// Steps: states with an action, its parameters and a successor.
+  /// Returns the number of transitions. A transition is a state, an action with its parameters, and
+  /// a successor.
   public long transitions() {
     return generated - initial;
   }

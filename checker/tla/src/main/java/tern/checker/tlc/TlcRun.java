@@ -14,7 +14,7 @@ import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.ValueDecoder;
 
-/// One model-checking by TLC, in a JVM of its own.
+/// One model-checking run of TLC, in a child JVM.
 public final class TlcRun implements AutoCloseable {
   private final ChildProcess child;
   private final Consumer<ChildProcess> release;
@@ -36,9 +36,9 @@ public final class TlcRun implements AutoCloseable {
     this.graph = graph;
   }
 
-  /// Starts TLC.
+  /// Starts TLC and returns without waiting.
   ///
-  /// @param listener is told some times a second how far it is
+  /// @param listener receives a progress report several times a second
   public static TlcRun start(
       TlcJar jar, TlcSpec spec, TlcOptions options, Consumer<Progress> listener) {
     ChildProcess child =
@@ -47,14 +47,14 @@ public final class TlcRun implements AutoCloseable {
     return start(child, ChildProcess::close, spec, options, listener, null);
   }
 
-  /// Starts TLC with one worker; `graph` is told what it comes by.
+  /// Starts TLC with one worker, and streams the state graph to `graph`.
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph) {
     ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(1, 0, false));
     return start(child, ChildProcess::close, spec, TlcOptions.workers(1), _ -> {}, graph);
   }
 
-  /// The same in a child that has this configuration; when all is well in the end, `heir` gets the
-  /// child.
+  /// Starts TLC in a child that already has the spec's configuration. If the verdict is
+  /// [Verdict.Holds], the child is passed to `release`; otherwise it is closed.
   static TlcRun start(
       ChildProcess child,
       Consumer<ChildProcess> release,
@@ -70,19 +70,19 @@ public final class TlcRun implements AutoCloseable {
     return run;
   }
 
-  /// Runs TLC from start to end.
+  /// Runs TLC to completion and returns its result.
   public static TlcResult run(TlcJar jar, TlcSpec spec, TlcOptions options) {
     try (TlcRun run = start(jar, spec, options, _ -> {})) {
       return run.await();
     }
   }
 
-  /// Waits for the end.
+  /// Waits for the run to end and returns its result.
   public TlcResult await() {
     return result.join();
   }
 
-  /// Ends TLC; the verdict is [Verdict.Cancelled] unless there is one already.
+  /// Stops TLC. The verdict is [Verdict.Cancelled] unless the run already has one.
   public synchronized void cancel() {
     if (!released) {
       cancelled = true;
@@ -152,7 +152,7 @@ public final class TlcRun implements AutoCloseable {
         }
       }
     } catch (IOException _) {
-      // The child has ended in the middle of a frame.
+      // The child exited in the middle of a frame.
     }
     return partialResult(
         cancelled

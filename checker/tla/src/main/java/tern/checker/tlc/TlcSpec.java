@@ -7,15 +7,15 @@ import java.util.stream.Stream;
 import tern.checker.tlc.wire.SpecHead;
 import tern.tla.UserError;
 
-/// A spec and what to check of it.
+/// A TLA+ spec with the configuration that says what to check.
 ///
 /// @param module the root module, a file `NAME.tla`
 /// @param config the text of a TLC configuration
-/// @param library where the modules are that it extends and that are not beside it
+/// @param library further directories in which to look for modules, after that of the root module
 public record TlcSpec(Path module, String config, List<Path> library) {
   static final String CONFIG_NAME = "Model";
 
-  /// One whose modules are all in one directory.
+  /// Creates a spec whose modules are all in the directory of the root module.
   public TlcSpec(Path module, String config) {
     this(module, config, List.of());
   }

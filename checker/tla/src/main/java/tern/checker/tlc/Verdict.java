@@ -3,32 +3,34 @@ package tern.checker.tlc;
 import java.util.List;
 import tern.checker.tlc.wire.Fault;
 
-/// What TLC says of a spec.
+/// TLC's conclusion about a spec.
 public sealed interface Verdict {
 
-  /// Everything that was asked for holds.
+  /// All checked invariants and properties hold.
   record Holds() implements Verdict {}
 
-  /// A state violates an invariant: the last of the behaviour.
+  /// The last state of the behaviour violates the named invariant.
   record InvariantViolated(String name, Behaviour behaviour) implements Verdict {}
 
-  /// An initial state or a step violates a property of the form `P /\ [][A]_v`: the last of the
-  /// behaviour.
+  /// The behaviour violates the named property of the form `P /\ [][A]_v`, in its last step or, if
+  /// it has only one state, in its initial state.
   record StepPropertyViolated(String name, Behaviour behaviour) implements Verdict {}
 
-  /// A behaviour violates a temporal property. TLC checks all together and does not tell which.
+  /// The behaviour violates a temporal property. TLC checks all of `names` together, and does not
+  /// report which one failed.
   record TemporalViolated(List<String> names, Behaviour behaviour) implements Verdict {
     public TemporalViolated {
       names = List.copyOf(names);
     }
   }
 
-  /// A state has no successor: the last of the behaviour.
+  /// The last state of the behaviour has no successor.
   record Deadlock(Behaviour behaviour) implements Verdict {}
 
-  /// The spec could not be read or evaluated; the behaviour, if any, leads to where.
+  /// TLC could not read or evaluate the spec. The behaviour leads to the state in which it failed,
+  /// and is empty if there is no such state.
   record Failed(Fault fault, Behaviour behaviour) implements Verdict {}
 
-  /// Somebody lost interest.
+  /// The run was cancelled, by the caller or by its [GraphListener], before it reached a verdict.
   record Cancelled() implements Verdict {}
 }

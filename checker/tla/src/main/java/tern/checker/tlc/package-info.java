@@ -1,13 +1,12 @@
-/// TLC as a service: model-check a spec, or ask for its initial states, its successors, its
-/// invariants.
+/// Runs TLC from Java: [TlcRun] model-checks a spec, and [SpecService] evaluates its initial
+/// states, successors and constants on request.
 ///
-/// TLC keeps its state in static fields and prints what it does, so it runs in a JVM of its own for
-/// each spec, started here ([TlcRun], [SpecService]), and ended with this one. Nothing that it
-/// prints is parsed. Such a JVM works in a directory of its own, which is deleted with it; nothing
-/// is written next to the spec.
+/// TLC keeps its state in static fields and prints to standard output, so each spec runs in a child
+/// JVM, which ends no later than this JVM. TLC's printed output is never parsed. The child works in
+/// a temporary directory that is deleted when it ends; nothing is written beside the spec.
 ///
-/// What knows TLC's classes is in [tern.checker.tlc.child]; the parent needs none of them, so the
-/// jar is a parameter.
+/// The code that calls TLC is in [tern.checker.tlc.child] and runs only in the child, so the caller
+/// can choose the [TlcJar].
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

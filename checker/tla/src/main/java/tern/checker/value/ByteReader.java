@@ -2,7 +2,8 @@ package tern.checker.value;
 
 import java.nio.charset.StandardCharsets;
 
-/// Reads what a [ByteWriter] wrote.
+/// Reads the numbers and strings that a [ByteWriter] wrote. Reading past the end throws an
+/// [IllegalArgumentException].
 public final class ByteReader {
   private final byte[] bytes;
   private int position;
@@ -19,7 +20,7 @@ public final class ByteReader {
     return bytes[position++] & 0xff;
   }
 
-  /// A number written by [ByteWriter#writeCount].
+  /// Reads a number that [ByteWriter#writeCount] wrote.
   public long readLongCount() {
     long count = 0;
     int shift = 0;
@@ -33,7 +34,7 @@ public final class ByteReader {
     }
   }
 
-  /// The same, when it counts something that is held in memory.
+  /// Reads a number that [ByteWriter#writeCount] wrote, and checks that it fits in an `int`.
   public int readCount() {
     long count = readLongCount();
     if (count < 0 || count > Integer.MAX_VALUE) {
@@ -42,6 +43,7 @@ public final class ByteReader {
     return (int) count;
   }
 
+  /// Reads a number that [ByteWriter#writeNumber] wrote.
   public long readNumber() {
     long coded = readLongCount();
     return (coded >>> 1) ^ -(coded & 1);
@@ -58,7 +60,7 @@ public final class ByteReader {
     return text;
   }
 
-  /// Whether everything was read.
+  /// Whether all bytes have been read.
   public boolean atEnd() {
     return position == bytes.length;
   }

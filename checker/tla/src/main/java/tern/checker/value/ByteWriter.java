@@ -5,8 +5,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// A growing array of bytes: numbers in as few bytes as they need, strings in UTF-8 behind their
-/// length.
+/// A growable byte buffer. Numbers are written with a variable length, and strings as their length
+/// followed by UTF-8.
 public final class ByteWriter {
   private byte[] bytes = new byte[256];
   private int size;
@@ -18,7 +18,7 @@ public final class ByteWriter {
     bytes[size++] = (byte) value;
   }
 
-  /// A number that is not negative, small ones in one byte.
+  /// Writes a non-negative number, using one byte for every seven bits.
   public void writeCount(long count) {
     long rest = count;
     while ((rest & ~0x7fL) != 0) {
@@ -28,7 +28,7 @@ public final class ByteWriter {
     writeByte((int) rest);
   }
 
-  /// Any number, those near zero in one byte.
+  /// Writes a signed number in zigzag encoding, so that numbers near zero take one byte.
   public void writeNumber(long number) {
     writeCount((number << 1) ^ (number >> 63));
   }
@@ -51,7 +51,7 @@ public final class ByteWriter {
     return size;
   }
 
-  /// Takes back all but the first `length` bytes.
+  /// Discards all but the first `length` bytes.
   public void cut(int length) {
     size = Math.min(size, length);
   }

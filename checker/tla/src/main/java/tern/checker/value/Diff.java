@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Where two values differ, field by field.
+/// Finds the differences between two values, field by field.
 ///
-/// Functions (records and sequences are some) are compared key by key. Of two sets, the elements
-/// that only one of them has are shown, at a path that ends in `{}`.
+/// Functions, including records and sequences, are compared key by key. For two sets, the elements
+/// that only one of them contains are reported, at a path that ends in `{}`.
 public final class Diff {
   private final List<Difference> differences = new ArrayList<>();
 
   private Diff() {}
 
-  /// All differences, in the order of the values; none if `left` equals `right`.
+  /// Returns all differences, in the order of the keys. The list is empty if `left` equals `right`.
   public static List<Difference> between(Value left, Value right) {
     Diff diff = new Diff();
     diff.compare("", left, right);
@@ -49,7 +49,8 @@ public final class Diff {
     }
   }
 
-  /// Two functions are worth comparing key by key if one is empty or they have a key in common.
+  /// Whether two functions are worth comparing key by key: one is empty, or they have a key in
+  /// common.
   private static boolean related(Value left, Value right) {
     Map<Value, Value> a = mappings(left);
     Map<Value, Value> b = mappings(right);

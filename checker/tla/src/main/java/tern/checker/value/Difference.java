@@ -2,12 +2,13 @@ package tern.checker.value;
 
 import org.jspecify.annotations.Nullable;
 
-/// One place where two values differ, such as `mds[1].exports["/a"].state: "FREEZING" vs
+/// One difference between two values, such as `mds[1].exports["/a"].state: "FREEZING" vs
 /// "PREPPING"`.
 ///
-/// @param path where, written as in TLA+; empty if the values differ as a whole
-/// @param left what the left one has there, null if nothing
-/// @param right what the right one has there, null if nothing
+/// @param path the position of the difference, in TLA+ notation; empty if the values differ as a
+///   whole
+/// @param left the left value at that position, or null if it has none
+/// @param right the right value at that position, or null if it has none
 public record Difference(String path, @Nullable Value left, @Nullable Value right) {
 
   @Override

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A function whose domain is not 1..n (those are [Tuple]s); a record is one with strings as its
-/// domain.
+/// A TLA+ function whose domain is not 1..n. A record is a function whose domain consists of
+/// strings. A function on 1..n is a [Tuple] instead.
 public final class Fn implements Value {
   private final Shape shape;
   private final Value[] values;
@@ -20,7 +20,7 @@ public final class Fn implements Value {
     this.hash = 31 * (31 * shape.hashCode() + Arrays.hashCode(values)) + 5;
   }
 
-  /// The function with these mappings, whatever its domain.
+  /// Returns the function with these mappings: a [Tuple] if its domain is 1..n, an [Fn] otherwise.
   static Value of(Map<? extends Value, ? extends Value> mappings) {
     TreeMap<Value, Value> sorted = new TreeMap<>(mappings);
     return ofOwned(
@@ -33,23 +33,24 @@ public final class Fn implements Value {
     return of(sorted);
   }
 
-  /// The function that maps the keys of `shape`, in order, to `values`. The array belongs to the
-  /// function from here on.
+  /// Returns the function that maps the keys of `shape`, in order, to `values`. Takes ownership of
+  /// the array.
   static Value ofOwned(Shape shape, Value[] values) {
     return shape.isSequence() ? Tuple.ofOwned(values) : new Fn(shape, values);
   }
 
-  /// The domain, in order.
+  /// Returns the domain, in ascending order.
   public List<Value> keys() {
     return shape.keys();
   }
 
-  /// The values, in the order of [#keys].
+  /// Returns the values, in the order of [#keys].
   public List<Value> values() {
     return Collections.unmodifiableList(Arrays.asList(values));
   }
 
-  /// The function with the same domain and other values, in the order of [#keys].
+  /// Returns a function with the same domain and the given values, which are in the order of
+  /// [#keys].
   public Fn withValues(List<Value> others) {
     if (others.size() != values.length) {
       throw new IllegalArgumentException(
@@ -62,20 +63,22 @@ public final class Fn implements Value {
     return values.length;
   }
 
-  /// `f[key]`, if `key` is in the domain.
+  /// Returns `f[key]`, or an empty result if `key` is not in the domain.
   public Optional<Value> get(Value key) {
     int index = shape.indexOf(key);
     return index < 0 ? Optional.empty() : Optional.of(values[index]);
   }
 
-  /// `r.name`, which must exist.
+  /// Returns the field `name` of this record.
+  ///
+  /// @throws IllegalArgumentException if there is no such field
   public Value field(String name) {
     return get(new Str(name))
         .orElseThrow(
             () -> new IllegalArgumentException("no field " + name + " in the domain " + keys()));
   }
 
-  /// Whether the domain is made of strings only.
+  /// Whether the domain consists only of strings.
   public boolean isRecord() {
     return shape.isRecord();
   }

@@ -1,6 +1,6 @@
 package tern.checker.value;
 
-/// An integer; TLC's are 32 bits wide and so are these.
+/// A TLA+ integer, limited to 32 bits as in TLC.
 public record Int(int number) implements Value {
   private static final Int[] SMALL = new Int[256];
 

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/// A finite set: its elements in order, each once.
+/// A finite TLA+ set. Its elements are stored in ascending order, without duplicates.
 public final class SetOf implements Value {
   static final SetOf EMPTY = new SetOf(new Value[0]);
 
@@ -17,12 +17,13 @@ public final class SetOf implements Value {
     this.hash = 31 * Arrays.hashCode(elements) + 3;
   }
 
+  /// Returns the set of these elements; their order and any duplicates are ignored.
   public static SetOf of(Collection<? extends Value> elements) {
     return ofOwned(elements.toArray(new Value[0]));
   }
 
-  /// The set of these elements, in any order and with any repetitions. The array belongs to the set
-  /// from here on.
+  /// Returns the set of these elements, which may be unsorted and contain duplicates. Takes
+  /// ownership of the array.
   static SetOf ofOwned(Value[] elements) {
     if (elements.length == 0) {
       return EMPTY;
@@ -44,6 +45,7 @@ public final class SetOf implements Value {
     return new SetOf(kept == elements.length ? elements : Arrays.copyOf(elements, kept));
   }
 
+  /// Returns an unmodifiable list of the elements, in ascending order.
   public List<Value> elements() {
     return Collections.unmodifiableList(Arrays.asList(elements));
   }

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/// The domain of a function, in order. Functions made together share it.
+/// The sorted domain of a function. Functions that are decoded together, or derived from one
+/// another, share one instance.
 final class Shape {
   private final Value[] keys;
   private final int hash;
@@ -24,7 +25,8 @@ final class Shape {
     this.record = strings && !numbers;
   }
 
-  /// The domain with these keys, which must ascend. The array belongs to the shape from here on.
+  /// Returns the domain with these keys, which must be strictly ascending. Takes ownership of the
+  /// array.
   static Shape of(Value[] keys) {
     for (int i = 1; i < keys.length; i++) {
       if (keys[i - 1].compareTo(keys[i]) >= 0) {
@@ -47,12 +49,12 @@ final class Shape {
     return keys[index];
   }
 
-  /// The place of `key`, negative if it is not in the domain.
+  /// Returns the index of `key`, or a negative number if it is not in the domain.
   int indexOf(Value key) {
     return Arrays.binarySearch(keys, key);
   }
 
-  /// Whether this is 1..n, the empty domain included.
+  /// Whether this domain is 1..n. The empty domain counts as 1..0.
   boolean isSequence() {
     return sequence;
   }

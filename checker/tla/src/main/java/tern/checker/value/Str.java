@@ -2,7 +2,7 @@ package tern.checker.value;
 
 import java.util.Set;
 
-/// A string.
+/// A TLA+ string.
 public record Str(String text) implements Value {
   private static final Set<String> RESERVED =
       Set.of(

@@ -1,36 +1,37 @@
 package tern.checker.value;
 
-/// The first byte of an encoded value.
+/// The tags of the binary encoding of values. The tag is the first byte of each value.
 ///
-/// Strings, domains of functions, and composite values are sent once and then named by their
-/// number: strings and domains count from 0 as they begin, non-empty sets, tuples and functions as
-/// they end.
+/// Strings, function domains and composite values (non-empty sets, tuples and functions) are
+/// written in full once, and afterwards referred to by number. Each of the three kinds is numbered
+/// from 0: strings and domains in the order in which their encodings begin, composite values in the
+/// order in which theirs end.
 public final class Tag {
   public static final int FALSE = 0;
   public static final int TRUE = 1;
 
-  /// A number follows.
+  /// An integer; its value follows.
   public static final int INT = 2;
 
-  /// The text follows.
+  /// A string that has not been written before; its text follows.
   public static final int NEW_STRING = 3;
 
-  /// The string's number follows.
+  /// A string that has been written before; its number follows.
   public static final int OLD_STRING = 4;
 
-  /// The size and the elements follow.
+  /// A tuple; its size and its elements follow.
   public static final int TUPLE = 5;
 
-  /// The size and the elements follow; their order has no meaning.
+  /// A set; its size and its elements follow, in any order.
   public static final int SET = 6;
 
-  /// The size, the keys in order and the values follow.
+  /// A function with a new domain; its size, its sorted keys and its values follow.
   public static final int NEW_DOMAIN = 7;
 
-  /// The domain's number and the values follow.
+  /// A function whose domain has been written before; the domain's number and the values follow.
   public static final int OLD_DOMAIN = 8;
 
-  /// The number of a composite value follows.
+  /// A composite value that has been written before; its number follows.
   public static final int OLD_VALUE = 9;
 
   private Tag() {}

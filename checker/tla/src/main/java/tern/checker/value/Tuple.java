@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/// A function with domain 1..n: a tuple, a sequence, the empty function.
+/// A TLA+ function with the domain 1..n: a tuple, a sequence, or the empty function.
 public final class Tuple implements Value {
   static final Tuple EMPTY = new Tuple(new Value[0]);
 
@@ -17,15 +17,17 @@ public final class Tuple implements Value {
     this.hash = 31 * Arrays.hashCode(elements) + 4;
   }
 
+  /// Returns the tuple of these elements, in iteration order.
   public static Tuple of(Collection<? extends Value> elements) {
     return ofOwned(elements.toArray(new Value[0]));
   }
 
-  /// The array belongs to the tuple from here on.
+  /// Returns the tuple of these elements. Takes ownership of the array.
   static Tuple ofOwned(Value[] elements) {
     return elements.length == 0 ? EMPTY : new Tuple(elements);
   }
 
+  /// Returns an unmodifiable list of the elements, in order.
   public List<Value> elements() {
     return Collections.unmodifiableList(Arrays.asList(elements));
   }
@@ -34,7 +36,7 @@ public final class Tuple implements Value {
     return elements.length;
   }
 
-  /// `t[position]`; positions count from 1, as in TLA+.
+  /// Returns `t[position]`. Positions count from 1, as in TLA+.
   public Value at(int position) {
     if (position < 1 || position > elements.length) {
       throw new IllegalArgumentException(

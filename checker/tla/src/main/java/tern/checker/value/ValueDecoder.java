@@ -3,7 +3,7 @@ package tern.checker.value;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads what a [ValueEncoder] wrote. Bytes that no encoder writes are an
+/// Reads the values that a [ValueEncoder] wrote. Malformed input causes an
 /// [IllegalArgumentException].
 public final class ValueDecoder {
   private static final Shape EMPTY = Shape.of(new Value[0]);
@@ -24,7 +24,7 @@ public final class ValueDecoder {
     this.composites = new ArrayList<>(composites);
   }
 
-  /// The inverse of [ValueEncoder#encode].
+  /// Decodes a single value, as returned by [ValueEncoder#encode].
   public static Value decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     Value value = new ValueDecoder(in).read();
@@ -34,6 +34,7 @@ public final class ValueDecoder {
     return value;
   }
 
+  /// Reads the next value, which may refer back to values that this decoder has read.
   public Value read() {
     int tag = in.readByte();
     return switch (tag) {

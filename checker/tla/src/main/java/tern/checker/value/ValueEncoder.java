@@ -5,7 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Writes values compactly: what was written before is only named. See [Tag] for the format.
+/// Writes values in a compact binary format, in which a repeated value is a back-reference. [Tag]
+/// describes the format.
 public final class ValueEncoder {
   private final ByteWriter out;
   private final Map<Str, Integer> strings = new HashMap<>();
@@ -19,18 +20,20 @@ public final class ValueEncoder {
     this.out = out;
   }
 
-  /// One value, alone.
+  /// Returns the self-contained encoding of a single value.
   public static byte[] encode(Value value) {
     ByteWriter out = new ByteWriter();
     new ValueEncoder(out).write(value);
     return out.toByteArray();
   }
 
-  /// A decoder for an answer that names what this encoder has written.
+  /// Returns a decoder for a reply that may contain back-references to the values that this encoder
+  /// has written.
   public ValueDecoder answer(ByteReader in) {
     return new ValueDecoder(in, stringList, shapeList, compositeList);
   }
 
+  /// Writes a value, referring back to any parts that this encoder has already written.
   public void write(Value value) {
     switch (value) {
       case Bool bool -> out.writeByte(bool.truth() ? Tag.TRUE : Tag.FALSE);
@@ -94,7 +97,8 @@ public final class ValueEncoder {
     endComposite(function, function.size());
   }
 
-  /// Writes the head of a set or tuple, and says whether its elements must follow.
+  /// Writes a back-reference to a set or tuple, or else its tag and size. Returns whether its
+  /// elements must follow.
   private boolean beginComposite(Value value, int tag, int size) {
     if (writeKnown(value)) {
       return false;

@@ -16,18 +16,19 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Values as JSON, in the way of the ITF format: a sequence is an array, a record an object, a set
-/// `{"#set": [...]}`, and any other function `{"#map": [[key, value], ...]}`. Reading also takes
-/// ITF's `{"#tup": [...]}` and `{"#bigint": "..."}`.
+/// Converts values to and from JSON, following Apalache's Informal Trace Format (ITF): a sequence
+/// is an array, a record an object, a set `{"#set": [...]}`, and any other function `{"#map":
+/// [[key, value], ...]}`. Reading also accepts ITF's `{"#tup": [...]}` and `{"#bigint": "..."}`.
 public final class ValueJson {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
-  /// The most characters of a wrong value that a message repeats.
+  /// The maximum number of characters of an invalid value that an error message quotes.
   private static final int EXCERPT_LENGTH = 60;
 
   private ValueJson() {}
 
+  /// Converts a value to JSON.
   public static JsonNode toJson(Value value) {
     return switch (value) {
       case Bool bool -> NODES.booleanNode(bool.truth());
@@ -39,7 +40,9 @@ public final class ValueJson {
     };
   }
 
-  /// The inverse of [#toJson]; an [IllegalArgumentException] says what is no value.
+  /// Converts JSON to a value; the inverse of [#toJson].
+  ///
+  /// @throws IllegalArgumentException if the JSON does not represent a TLA+ value
   public static Value fromJson(JsonNode json) {
     try (JsonParser parser = json.traverse(ObjectReadContext.empty())) {
       parser.nextToken();
@@ -47,13 +50,17 @@ public final class ValueJson {
     }
   }
 
-  /// Reads the value that begins at the parser's current token, up to its last one. Where an
-  /// [IllegalArgumentException] says what is no value, the parser still stands there.
+  /// Reads the value that begins at the parser's current token, and leaves the parser at the
+  /// value's last token.
+  ///
+  /// @throws IllegalArgumentException if the JSON does not represent a TLA+ value; the parser then
+  ///   stays at the offending token
   public static Value fromJson(JsonParser json) {
     return fromTokens(new JacksonTokens(json));
   }
 
-  /// The same with any parser. Internal: this method may change with any release.
+  /// Reads the value that begins at the current token of any JSON parser. Internal: this method may
+  /// change with any release.
   public static Value fromTokens(JsonTokens json) {
     return switch (json.currentToken()) {
       case VALUE_TRUE -> Value.of(true);
@@ -82,7 +89,7 @@ public final class ValueJson {
     return Fn.of(fields);
   }
 
-  /// What ITF writes as an object with one field.
+  /// Reads one of ITF's tagged objects, such as `{"#set": [...]}`, whose only key is `name`.
   private static Value special(String name, JsonTokens json) {
     json.nextToken();
     Value value =
@@ -154,7 +161,7 @@ public final class ValueJson {
     }
   }
 
-  /// What the parser stands at, in a few characters.
+  /// Describes the current token briefly, for an error message.
   private static String found(JsonTokens json) {
     return switch (json.currentToken()) {
       case START_OBJECT -> "an object";
@@ -168,7 +175,8 @@ public final class ValueJson {
     return Excerpt.of(text.toString(), EXCERPT_LENGTH);
   }
 
-  /// A name that begins with `#` would be taken for one of ITF's.
+  /// Whether a function can be written as a JSON object: all its keys are strings, and none begins
+  /// with `#`, which marks ITF's tags.
   private static boolean isObject(Fn function) {
     return function.keys().stream()
         .allMatch(key -> key instanceof Str name && !name.text().startsWith("#"));

@@ -1,7 +1,7 @@
 package tern.checker.value;
 
 /// The total order of values.
-@SuppressWarnings("ReferenceEquality") // A value often meets itself: that needs no second look.
+@SuppressWarnings("ReferenceEquality") // Identity is a fast path for shared values.
 final class ValueOrder {
   private ValueOrder() {}
 

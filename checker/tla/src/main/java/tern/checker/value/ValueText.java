@@ -1,6 +1,6 @@
 package tern.checker.value;
 
-/// Values as TLA+ text.
+/// Formats values as TLA+ expressions.
 final class ValueText {
   private ValueText() {}
 

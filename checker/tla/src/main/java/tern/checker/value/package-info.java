@@ -1,12 +1,13 @@
-/// Values of TLA+ without TLC: what a state of the spec is made of, on both sides of the fence.
+/// TLA+ values as immutable Java objects that do not depend on TLC. The states of a spec, and the
+/// translated states of a Java implementation, consist of these values.
 ///
 /// ```text
 /// Value = Bool | Int | Str | SetOf | Tuple | Fn
 /// ```
 ///
-/// A value has one form only, so that equal TLA+ values are equal Java values: a function whose
-/// domain is 1..n is a [Tuple] (the empty function too), any other function is an [Fn], and a
-/// record is an [Fn] with strings as its domain.
+/// Each value has exactly one representation, so that equal TLA+ values are equal Java objects: a
+/// function whose domain is 1..n (including the empty function) is a [Tuple], any other function is
+/// an [Fn], and a record is an [Fn] whose domain consists of strings.
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

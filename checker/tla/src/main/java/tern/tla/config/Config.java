@@ -16,16 +16,17 @@ import tern.checker.value.Value;
 import tern.tla.ReadOnly;
 import tern.tla.UserError;
 
-/// What a TLC configuration says: which behaviours, the values of the constants, what to check.
+/// The contents of a TLC configuration (`.cfg`): the behaviours to explore, the values of the
+/// constants, and the properties to check.
 ///
-/// Constants are numbers, strings, booleans and sets of them; others are operators of a module,
-/// which [#definitions] has. What else TLC would read and the explorer could not follow
-/// (constraints, symmetry, a view) is an error. An `ALIAS` is passed over: it only changes how TLC
-/// prints a state.
+/// The file itself can hold numbers, strings, booleans and sets of them. Other values are written
+/// as operators of a module; see [#definitions]. Features that TLC supports but Tern's explorer
+/// does not (constraints, symmetry, views) are errors. An `ALIAS` is ignored, since it only changes
+/// how TLC prints a state.
 ///
-/// @param constants in the order of the file
-/// @param deadlocks whether a state without a successor is an error; TLC takes it for one unless
-///   `CHECK_DEADLOCK FALSE`
+/// @param constants the constants, in the order of the file
+/// @param deadlocks whether a state without a successor is an error; in TLC it is, unless the file
+///   has `CHECK_DEADLOCK FALSE`
 public record Config(
     Behaviours behaviours,
     SequencedMap<String, Value> constants,
@@ -33,15 +34,16 @@ public record Config(
     List<String> properties,
     boolean deadlocks) {
 
-  /// What the names of operators begin with that stand for constants.
+  /// The prefix of the generated operators that define constants.
   private static final String OPERATOR = "Tern";
 
-  /// How a configuration names the behaviours of the spec.
+  /// The formulas by which a configuration selects the behaviours of the spec.
   public sealed interface Behaviours {
-    /// `SPECIFICATION formula`.
+    /// Behaviours given by one temporal formula: `SPECIFICATION formula`.
     record Specification(String formula) implements Behaviours {}
 
-    /// `INIT init` and `NEXT next`.
+    /// Behaviours given by an initial predicate and a next-state relation: `INIT init` and `NEXT
+    /// next`.
     record InitNext(String init, String next) implements Behaviours {}
   }
 
@@ -51,7 +53,9 @@ public record Config(
     properties = List.copyOf(properties);
   }
 
-  /// Reads a configuration; a [UserError] says `file:line:` what is wrong.
+  /// Parses a configuration.
+  ///
+  /// @throws UserError if the text is invalid; the message begins with `file:line:`
   public static Config parse(String file, String text) {
     return parser(file, text).parse();
   }
@@ -60,7 +64,9 @@ public record Config(
     return new ConfigParser(line -> file + (line == 0 ? "" : ":" + line), text);
   }
 
-  /// The value of a constant that the configuration has.
+  /// Returns the value of a constant.
+  ///
+  /// @throws UserError if the configuration has no such constant
   public Value constant(String name) {
     Value value = constants.get(name);
     if (value == null) {
@@ -75,7 +81,8 @@ public record Config(
     return value;
   }
 
-  /// Another value for a constant, of the same type.
+  /// Returns a copy with a new value for a constant. The value must have the same type as the old
+  /// one.
   public Config with(String name, Value value) {
     Value old = constant(name);
     if (!sameType(old, value)) {
@@ -88,7 +95,7 @@ public record Config(
     return new Config(behaviours, changed, invariants, properties, deadlocks);
   }
 
-  /// Another value for a constant, as `NAME=VALUE`; a lone word is taken for a string.
+  /// Returns a copy with the assignment `NAME=VALUE` applied. A string value needs no quotes.
   public Config set(String assignment) {
     int equals = assignment.indexOf('=');
     String name = assignment.substring(0, Math.max(equals, 0)).strip();
@@ -103,8 +110,8 @@ public record Config(
         word ? Value.of(text) : new ConfigParser(_ -> Excerpt.of(assignment), text).parseValue());
   }
 
-  /// The same with the constants of `defaults` that it leaves out. They have their order, after
-  /// those that have no default.
+  /// Returns a copy in which each missing constant has its value from `defaults`. The constants
+  /// without a default come first, then the others in the order of `defaults`.
   public Config withDefaults(SequencedMap<String, Value> defaults) {
     SequencedMap<String, Value> all = new LinkedHashMap<>(constants);
     all.keySet().removeAll(defaults.keySet());
@@ -112,24 +119,24 @@ public record Config(
     return new Config(behaviours, all, invariants, properties, deadlocks);
   }
 
-  /// The same without the constants that have the value in `defaults`.
+  /// Returns a copy without the constants that have their value from `defaults`.
   public Config withoutDefaults(Map<String, Value> defaults) {
     SequencedMap<String, Value> some = new LinkedHashMap<>(constants);
     some.entrySet().removeAll(defaults.entrySet());
     return new Config(behaviours, some, invariants, properties, deadlocks);
   }
 
-  /// The same model with other things to check.
+  /// Returns a copy that checks these invariants and properties instead.
   public Config checking(List<String> otherInvariants, List<String> otherProperties) {
     return new Config(behaviours, constants, otherInvariants, otherProperties, deadlocks);
   }
 
-  /// The same model over other behaviours, such as those of a fair specification.
+  /// Returns a copy that explores other behaviours, such as those of a specification with fairness.
   public Config over(Behaviours others) {
     return new Config(others, constants, invariants, properties, deadlocks);
   }
 
-  /// The configuration as TLC reads it.
+  /// Returns the configuration as the text of a `.cfg` file.
   public String text() {
     StringBuilder text = new StringBuilder();
     switch (behaviours) {
@@ -154,8 +161,8 @@ public record Config(
     return text.toString();
   }
 
-  /// The operators that the configuration names for constants, as TLA+ for the root module; nothing
-  /// if it has all values itself.
+  /// Returns the TLA+ definitions that the root module needs for the constants that a `.cfg` file
+  /// cannot hold, or an empty string if there are none.
   public String definitions() {
     return constants.entrySet().stream()
         .filter(constant -> !isPlain(constant.getValue()))
@@ -163,7 +170,7 @@ public record Config(
         .collect(joining());
   }
 
-  /// Whether a configuration can hold it.
+  /// Whether a value can be written directly in a `.cfg` file.
   private static boolean isPlain(Value value) {
     return switch (value) {
       case Bool _, Int _, Str _ -> true;
@@ -189,7 +196,7 @@ public record Config(
           || y.size() == 0
           || sameType(x.elements().getFirst(), y.elements().getFirst());
     }
-    boolean named = a instanceof Fn && b instanceof Str; // a topology, and the name of one
+    boolean named = a instanceof Fn && b instanceof Str; // a name may replace a topology
     return named || a.getClass().equals(b.getClass());
   }
 

@@ -6,8 +6,8 @@ import java.util.function.IntFunction;
 import tern.tla.UserError;
 import tern.tla.config.ConfigToken.Kind;
 
-/// Splits a configuration into words, without its comments: `\*` to the end of the line, and `(*`
-/// to `*)`, which nest. A line ends with a line feed, a carriage return, or both.
+/// Splits a configuration into tokens, and drops its comments: `\*` to the end of the line, and
+/// `(*` to `*)`, which may nest. A line ends with a line feed, a carriage return, or both.
 final class ConfigLexer {
   private final IntFunction<String> place;
   private final String text;
@@ -19,7 +19,7 @@ final class ConfigLexer {
     this.text = text;
   }
 
-  /// All words, and an end that is never missing.
+  /// Returns all tokens. The last one is always of the kind `END`.
   List<ConfigToken> tokens() {
     List<ConfigToken> tokens = new ArrayList<>();
     while (skipBlank()) {
@@ -73,7 +73,7 @@ final class ConfigLexer {
     return new ConfigToken(Kind.STRING, content.toString(), line);
   }
 
-  /// What a letter stands for after a backslash, as TLA+ has it.
+  /// Returns the character that a backslash followed by `letter` denotes in TLA+.
   private static char unescaped(char letter) {
     return switch (letter) {
       case 'n' -> '\n';
@@ -88,7 +88,7 @@ final class ConfigLexer {
     return text.charAt(at) == '\n' || text.charAt(at) == '\r';
   }
 
-  /// Goes one character on and counts lines.
+  /// Advances by one character and updates the line number.
   private void advance() {
     boolean both = text.startsWith("\r\n", position);
     line += !both && isLineEnd(position) ? 1 : 0;
@@ -109,7 +109,7 @@ final class ConfigLexer {
     return taken;
   }
 
-  /// Goes to the next word; false if there is none.
+  /// Skips whitespace and comments, and returns whether a token follows.
   private boolean skipBlank() {
     while (position < text.length()) {
       if (text.startsWith("\\*", position)) {
@@ -149,7 +149,8 @@ final class ConfigLexer {
     return new UserError(place.apply(line) + ": " + message);
   }
 
-  /// Also the blanks that do not break, which a text has from a web page or a word processor.
+  /// Whether a character is whitespace. This includes non-breaking spaces, which occur in text
+  /// copied from a web page or a word processor.
   private static boolean isBlank(char c) {
     return Character.isWhitespace(c) || Character.isSpaceChar(c);
   }

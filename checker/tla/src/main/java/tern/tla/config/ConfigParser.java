@@ -13,9 +13,10 @@ import tern.tla.UserError;
 import tern.tla.config.Config.Behaviours;
 import tern.tla.config.ConfigToken.Kind;
 
-/// Reads the part of TLC's configuration language that a model needs.
+/// Parses the subset of TLC's configuration language that Tern's models need.
 public final class ConfigParser {
-  /// More than any constant has; each level takes some of Java's stack.
+  /// The maximum nesting of sets. No real constant comes close, and the limit prevents a stack
+  /// overflow.
   private static final int MAX_DEPTH = 100;
 
   private final IntFunction<String> place;
@@ -29,13 +30,17 @@ public final class ConfigParser {
   private final List<ConfigToken> invariants = new ArrayList<>();
   private final List<ConfigToken> properties = new ArrayList<>();
 
-  /// @param place how a message begins that is about a line, or about all when that is 0
+  /// Creates a parser that rejects substitutions (`<-`).
+  ///
+  /// @param place returns the prefix of an error message for a line number; 0 means the whole file
   public ConfigParser(IntFunction<String> place, String text) {
     this(place, text, _ -> null);
   }
 
-  /// @param operators the value of an operator that is substituted for a constant, null if there is
-  ///   no such operator
+  /// Creates a parser that resolves substitutions (`<-`).
+  ///
+  /// @param operators returns the value of the operator that is substituted for a constant, or null
+  ///   if there is no such operator
   public ConfigParser(
       IntFunction<String> place, String text, Function<ConfigToken, @Nullable Value> operators) {
     this.place = place;
@@ -56,27 +61,28 @@ public final class ConfigParser {
         deadlocks == null || deadlocks.is("TRUE"));
   }
 
-  /// The lines that the constants are on, after [#parse].
+  /// Returns the line number of each constant. Valid after [#parse].
   public Map<String, Integer> lines() {
     return lines;
   }
 
-  /// What follows `SPECIFICATION`, `INIT`, `NEXT`, by keyword, after [#parse].
+  /// Returns the argument of each keyword that may occur only once, such as `SPECIFICATION`, `INIT`
+  /// and `NEXT`. Valid after [#parse].
   public Map<String, ConfigToken> single() {
     return single;
   }
 
-  /// The names of the invariants with their lines, after [#parse].
+  /// Returns the names of the invariants, with their line numbers. Valid after [#parse].
   public List<ConfigToken> invariants() {
     return invariants;
   }
 
-  /// The names of the properties with their lines, after [#parse].
+  /// Returns the names of the properties, with their line numbers. Valid after [#parse].
   public List<ConfigToken> properties() {
     return properties;
   }
 
-  /// One value, and nothing after it.
+  /// Parses the whole text as a single value.
   public Value parseValue() {
     Value value = value(0);
     if (peek().kind() != Kind.END) {

@@ -1,8 +1,8 @@
 package tern.tla.config;
 
-/// A word of a configuration.
+/// A token of a TLC configuration.
 ///
-/// @param text as written; of a string, what is between the quotes
+/// @param text the token as written; for a string, its contents without the quotes
 public record ConfigToken(Kind kind, String text, int line) {
   enum Kind {
     WORD,
@@ -16,12 +16,12 @@ public record ConfigToken(Kind kind, String text, int line) {
     return kind != Kind.STRING && text.equals(sign);
   }
 
-  /// Whether it can name a constant or an operator.
+  /// Whether this token can name a constant or an operator.
   boolean isName() {
     return kind == Kind.WORD && !Keywords.has(text);
   }
 
-  /// As an error shows it.
+  /// Returns this token in the form in which error messages quote it.
   public String shown() {
     return switch (kind) {
       case STRING -> '"' + Excerpt.of(text) + '"';

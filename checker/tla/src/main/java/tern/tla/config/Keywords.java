@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The words that begin a section of a TLC configuration.
+/// The keywords that begin a section of a TLC configuration.
 final class Keywords {
   private static final List<String> SUPPORTED =
       List.of(
@@ -19,7 +19,7 @@ final class Keywords {
       "remove it, and lower one of the Max... constants to limit the states";
   private static final String TLC = "remove it, or run TLC directly";
 
-  /// What to do instead.
+  /// The keywords of TLC that Tern rejects, each with advice on what to do instead.
   private static final Map<String, String> UNSUPPORTED =
       Map.ofEntries(
           Map.entry("SYMMETRY", "remove it, since the spec has no model values to permute"),
@@ -34,7 +34,8 @@ final class Keywords {
           Map.entry("_PERIODIC", TLC),
           Map.entry("_RL_REWARD", TLC));
 
-  /// Shorter words are near to any.
+  /// The minimum length of a word that gets a spelling hint. A shorter word would match keywords by
+  /// accident.
   private static final int MIN_HINT_LENGTH = 3;
 
   private Keywords() {}
@@ -43,13 +44,15 @@ final class Keywords {
     return SUPPORTED.contains(word) || UNSUPPORTED.containsKey(word);
   }
 
-  /// What is wrong with a keyword of TLC that a model cannot have; null for any other word.
+  /// Returns the error message for a keyword of TLC that Tern does not support, or null for any
+  /// other word.
   static @Nullable String refusal(String word) {
     var instead = UNSUPPORTED.get(word);
     return instead == null ? null : word + " is not supported: " + instead;
   }
 
-  /// The end of a message about a word that may be a misspelt keyword: empty if it is none.
+  /// Returns a suffix such as `, did you mean INIT?` if `word` resembles a keyword, or else an
+  /// empty string.
   static String hint(String word) {
     return word.length() < MIN_HINT_LENGTH
         ? ""

@@ -4,17 +4,18 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/// Guesses what was meant by a name that does not exist.
+/// Suggests valid names for a misspelt one.
 public final class Nearest {
   private static final int MAX_SUGGESTIONS = 3;
   private static final int MAX_LISTED = 5;
 
-  /// No name that exists is nearly as long.
+  /// A longer input is not compared, since no valid name is nearly as long.
   private static final int MAX_NAME_LENGTH = 200;
 
   private Nearest() {}
 
-  /// The names that are few typing mistakes away, or begin with this one; the nearest first.
+  /// Returns up to three of `names` that are within a small edit distance of `name` or begin with
+  /// it, closest first.
   public static List<String> to(String name, Collection<String> names) {
     if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
       return List.of();
@@ -27,8 +28,8 @@ public final class Nearest {
         .toList();
   }
 
-  /// A few names that are as near as any, however far that is: those that have this one in them,
-  /// then those that are the fewest typing mistakes away.
+  /// Returns the five closest names, however distant: first those that contain `name`, then by edit
+  /// distance.
   private static List<String> closest(String name, Collection<String> names) {
     if (name.length() > MAX_NAME_LENGTH) {
       return names.stream().limit(MAX_LISTED).toList();
@@ -41,16 +42,18 @@ public final class Nearest {
         .toList();
   }
 
-  /// The end of a message about a name that does not exist: what may be meant, if anything is near.
+  /// Returns a suffix such as `, did you mean X?` for a message about an unknown name, or an empty
+  /// string if no name is close.
   public static String suggestion(String name, Collection<String> names) {
     List<String> near = to(name, names);
     return near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?";
   }
 
-  /// The end of a message about a name that does not exist: what may be meant; or, where nothing is
-  /// near, a few names and where the others are.
+  /// Returns a suffix for a message about an unknown name: a [#suggestion] if a name is close, or
+  /// else a few valid names and where to find the others.
   ///
-  /// @param all what tells all names, as the subject of a sentence: `FILE has`
+  /// @param all the subject and verb that precede "them all" in the message, such as `FILE has` or
+  ///   `tern findings lists`
   public static String hint(String name, Collection<String> names, String all) {
     String suggestion = suggestion(name, names);
     if (!suggestion.isEmpty()) {
@@ -62,7 +65,7 @@ public final class Nearest {
             .formatted(String.join(", ", closest(name, names)), all);
   }
 
-  /// How many letters must be added, left out or changed.
+  /// Returns the edit distance: the number of characters to insert, delete or replace.
   private static int distance(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

@@ -1,4 +1,4 @@
-/// TLC's configurations, read and written.
+/// Reads and writes TLC configurations (`.cfg` files).
 ///
 /// Internal: this package may change with any release.
 @NullMarked

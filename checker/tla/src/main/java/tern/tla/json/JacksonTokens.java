@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// The tokens that Jackson finds.
+/// Adapts a Jackson parser to [JsonTokens].
 public record JacksonTokens(JsonParser parser) implements JsonTokens {
   @Override
   public @Nullable JsonToken nextToken() {

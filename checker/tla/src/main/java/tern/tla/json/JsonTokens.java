@@ -3,21 +3,21 @@ package tern.tla.json;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
 
-/// The tokens of a text in JSON, one after the other. Not thread-safe.
+/// A cursor over the tokens of a JSON text. Not thread-safe.
 public interface JsonTokens {
-  /// Goes on to the next token; null at the end of the text.
+  /// Advances to the next token and returns it, or returns null at the end of the text.
   @Nullable JsonToken nextToken();
 
-  /// The token that it stands at.
+  /// Returns the current token.
   JsonToken currentToken();
 
-  /// The text of that token: a name, a string without its quotes, a number.
+  /// Returns the text of the current token: a name, a string without its quotes, or a number.
   String text();
 
-  /// The line of that token, from 1.
+  /// Returns the line number of the current token, from 1.
   int line();
 
-  /// Goes on to the last token of the value that begins here.
+  /// Advances to the last token of the value that begins at the current token.
   default void skipChildren() {
     int depth = currentToken().isStructStart() ? 1 : 0;
     while (depth > 0 && nextToken() != null) {

@@ -1,5 +1,5 @@
-/// JSON as a stream of tokens, whichever parser makes them: Jackson on a JVM, the browser's own in
-/// the page.
+/// A stream of JSON tokens that is independent of the parser: Jackson on a JVM, and the browser's
+/// own parser in the page.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

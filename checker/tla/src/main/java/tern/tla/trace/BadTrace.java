@@ -1,6 +1,7 @@
 package tern.tla.trace;
 
-/// A trace cannot be read or told: its message names file and line and says why.
+/// Thrown when a trace cannot be read or explained. The message gives the reason and, where known,
+/// the file and line.
 public class BadTrace extends RuntimeException {
   private static final long serialVersionUID = 1;
 

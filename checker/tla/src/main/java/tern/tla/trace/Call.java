@@ -9,10 +9,10 @@ import tern.checker.value.Int;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 
-/// An action with its parameters by name, in their order: `HandleExportPrepAck(r0, r1)`. There are
-/// none when the trace does not tell them.
+/// An action with its named parameters, in order, such as `HandleExportPrepAck(r0, r1)`. The
+/// parameters are empty if the trace does not record them.
 public record Call(String action, Map<String, Value> parameters) {
-  /// What a behaviour begins with.
+  /// The name of the pseudo-action that leads to the initial state.
   public static final String INIT = "Init";
 
   public Call {
@@ -23,9 +23,10 @@ public record Call(String action, Map<String, Value> parameters) {
     this(action, Map.of());
   }
 
-  /// A call with its parameters in the order in which the action declares them.
+  /// Returns a call from parameter values in declaration order.
   ///
-  /// @param names what they are called, as far as that is known
+  /// @param names the names of the parameters; a parameter beyond this list is named by its
+  ///   position, such as `_3`
   public static Call of(String action, List<String> names, List<Value> parameters) {
     Map<String, Value> named = new LinkedHashMap<>();
     for (int i = 0; i < parameters.size(); i++) {
@@ -34,14 +35,14 @@ public record Call(String action, Map<String, Value> parameters) {
     return new Call(action, named);
   }
 
-  /// Whether this call may be `other`: the same action, and no parameter that differs.
+  /// Whether `other` has the same action and agrees on every parameter that this call has.
   public boolean matches(Call other) {
     return action.equals(other.action)
         && parameters.entrySet().stream()
             .allMatch(given -> given.getValue().equals(other.parameters.get(given.getKey())));
   }
 
-  /// As in the diagram: ranks as `r0`, dirfrags without quotes.
+  /// Formats this call as diagrams show it: ranks as `r0`, and dirfrags without quotes.
   @Override
   public String toString() {
     return parameters.isEmpty()
@@ -51,7 +52,7 @@ public record Call(String action, Map<String, Value> parameters) {
             .collect(Collectors.joining(", ", action + "(", ")"));
   }
 
-  /// One parameter, as in the diagram.
+  /// Formats one parameter as diagrams show it.
   public static String show(String name, Value value) {
     return switch (value) {
       case Int number when name.equals("r") || name.equals("p") -> "r" + number.number();

@@ -5,13 +5,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.tla.ReadOnly;
 
-/// What all values of one of the kernel's types look like.
+/// The structure that all TLA+ values of one Java type share.
 ///
-/// A value alone does not tell: the empty map is the empty sequence, and a map from strings is a
-/// record.
+/// A value alone does not reveal its type: in TLA+ the empty map equals the empty sequence, and a
+/// map with string keys is a record.
 public sealed interface Form {
 
-  /// A boolean, an integer, a string, or a pair of ranks.
+  /// A value that is not examined further: an integer (`NUMBER`), or a boolean, a string or a pair
+  /// of ranks (`OTHER`).
   enum Atom implements Form {
     NUMBER,
     OTHER
@@ -29,7 +30,7 @@ public sealed interface Form {
     }
   }
 
-  /// One of several records: the string in the field `tag` says which.
+  /// A tagged union of records. The string in the field `tag` selects the alternative.
   record OneOf(String tag, Map<String, RecordOf> alternatives) implements Form {
     public OneOf {
       alternatives = Map.copyOf(alternatives);

@@ -9,20 +9,20 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What a trace is a trace of, as a JSON object: the head of Tern's own format, or a part of ITF's
-/// `#meta`.
+/// Reads and writes a [TraceHead] as a JSON object: the header line of Tern's own format, or a part
+/// of ITF's `#meta`.
 ///
-/// A key that is not known is refused, since a trace means something else without it. So a version
-/// of Tern that adds one whose absence changes the meaning has to write another number at `tern`.
+/// An unknown key is rejected, because ignoring it could change the meaning of the trace. A release
+/// that adds such a key must also raise the format version at the key `tern`.
 final class HeadJson {
-  /// The key that is there in every head; its value is the version of the format.
+  /// The key that every header has. Its value is the version of the format.
   static final String FORMAT = "tern";
 
-  /// The keys of a head.
+  /// All keys that a header may have.
   static final List<String> KEYS =
       List.of(FORMAT, "model", "protocol", "repairs", "set", "violates");
 
-  /// What the key `protocol` may say.
+  /// The valid values of the key `protocol`.
   private static final List<String> PROTOCOLS = List.of("seed", "sound");
 
   private HeadJson() {}
@@ -50,7 +50,8 @@ final class HeadJson {
     return member == null ? null : member.text();
   }
 
-  /// A protocol as Tern writes it, whatever the case of its letters.
+  /// Returns the protocol's name in its canonical spelling, ignoring case, or null if the header
+  /// names none.
   private static @Nullable String protocol(@Nullable JsonMember member) {
     String name = member == null ? null : member.text();
     if (member == null || name == null) {

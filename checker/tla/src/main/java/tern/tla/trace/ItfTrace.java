@@ -18,12 +18,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// ITF, Apalache's format: one JSON object with `vars` and `states`. It tells no actions. `loop` is
-/// the index of the state that follows the last one, if the trace has no end.
+/// Reads and writes Apalache's Informal Trace Format (ITF): one JSON object with `vars` and
+/// `states`, and no actions. In an infinite trace, `loop` is the index of the state that follows
+/// the last one.
 ///
-/// What Tern writes says in `#meta` what it is a trace of, as the head of Tern's own format does,
-/// and in the `#meta` of a state which action has led there; others need not, and may write there
-/// whatever they like. The constants that `params` names are passed over.
+/// Tern writes its trace header into the top-level `#meta`, and the action that led to a state into
+/// that state's `#meta`. Other tools may write anything there. The constants that `params` names
+/// are ignored.
 public final class ItfTrace {
   private static final String META = "#meta";
   private static final String PARAMS = "params";
@@ -53,7 +54,8 @@ public final class ItfTrace {
     return source.read(json -> new ItfTrace(file, spec, constants, json).trace());
   }
 
-  /// What is told in the initial state beside the variables, wherever in the file it is named.
+  /// Returns the names in `params`: the constants that the initial state lists beside the
+  /// variables. This takes a separate pass, since `params` may follow the states.
   private static Set<String> constants(String file, JsonTokens json) {
     start(json);
     JsonMember params = JsonMember.read(file, json, PARAMS::equals).get(PARAMS);
@@ -140,8 +142,8 @@ public final class ItfTrace {
     }
   }
 
-  /// The variables of the state that the parser stands at, without `others` and those that have
-  /// nothing to do with the spec.
+  /// Reads the state at the current token. Skips the fields in `others`, ITF's `#` fields, and the
+  /// step counter.
   static Value state(JsonTokens json, TraceSpec spec, Set<String> others) {
     JsonMember.requireObject(json);
     Map<String, Value> variables = new TreeMap<>();
@@ -157,7 +159,7 @@ public final class ItfTrace {
     return Value.record(variables);
   }
 
-  /// A behaviour in this format, with a line for each state.
+  /// Returns a behaviour as ITF text, with one line for each state.
   public static String write(TraceHead head, Behaviour behaviour, Map<String, Form> spec) {
     ObjectNode meta = HeadJson.write(head);
     meta.put("format", "ITF").put("format-description", DESCRIPTION);
@@ -171,7 +173,7 @@ public final class ItfTrace {
     }
     OptionalInt loop = loop(behaviour);
     if (loop.isPresent() && loop.getAsInt() < behaviour.moves().size()) {
-      states.removeLast(); // it is the one that the loop begins with
+      states.removeLast(); // it repeats the first state of the loop
     }
     return "{\n\"%s\":%s,\n\"vars\":%s,\n\"states\":[\n%s\n]%s}\n"
         .formatted(
@@ -182,7 +184,8 @@ public final class ItfTrace {
             loop.isPresent() ? ",\n\"%s\":%d".formatted(LOOP, loop.getAsInt()) : "");
   }
 
-  /// The index of the state that follows the last one.
+  /// Returns the index of the state that follows the last one, or an empty result if the behaviour
+  /// has no loop.
   private static OptionalInt loop(Behaviour behaviour) {
     if (behaviour.repeated().isEmpty()) {
       return OptionalInt.empty();

@@ -10,8 +10,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Values of a known form as ITF has them: each map as `#map`, even an empty one, each set as
-/// `#set`, each integer as `#bigint`. A value of another form is written as it looks.
+/// Converts values to ITF's JSON, guided by their [Form]: each map, even an empty one, becomes
+/// `#map`, each set `#set`, and each integer `#bigint`. A value that does not match its form is
+/// converted by its own structure.
 final class ItfValue {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

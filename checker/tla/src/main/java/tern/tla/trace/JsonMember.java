@@ -11,10 +11,10 @@ import tern.tla.config.Nearest;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
-/// A member of an object in a trace, with its place for messages.
+/// A member of a JSON object in a trace, with its file and line for error messages.
 record JsonMember(String file, int line, String name, JsonTree value) {
 
-  /// Reads the wanted ones of the object that the parser stands at.
+  /// Reads the object at the current token, and returns the members whose names `wanted` accepts.
   static Map<String, JsonMember> read(String file, JsonTokens json, Predicate<String> wanted) {
     requireObject(json);
     Map<String, JsonMember> members = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     return members;
   }
 
-  /// Requires that the parser stands at an object.
+  /// Throws an [IllegalArgumentException] unless an object begins at the current token.
   static void requireObject(JsonTokens json) {
     if (json.currentToken() != JsonToken.START_OBJECT) {
       throw new IllegalArgumentException(
@@ -39,7 +39,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     }
   }
 
-  /// What is said of a name that is not among the `known` ones of `owner`.
+  /// Returns the error message for a key `name` that is not among the `known` keys of `owner`.
   static String unknown(String owner, String name, Collection<String> known) {
     String near = Nearest.suggestion(name, known);
     return "%s has no key %s%s"
@@ -53,12 +53,13 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     return new BadTrace(file, line, message);
   }
 
-  /// A text; none if it is null.
+  /// Returns the value as a string, or null if it is JSON's null.
   @Nullable String text() {
     return value.isNull() ? null : text(value, name);
   }
 
-  /// The name of a file, in which any character may stand; none if it is null.
+  /// Returns the value as a file name, which may contain any character, or null if it is JSON's
+  /// null.
   @Nullable String fileName() {
     if (!value.isNull() && !value.isString()) {
       throw error("expected a string for " + name + ", found " + brief(value));
@@ -66,7 +67,8 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     return value.isNull() ? null : value.text();
   }
 
-  /// A list of texts; `what` is one of them, `all` are all of them.
+  /// Returns the value as a list of strings. In error messages, `what` describes one element and
+  /// `all` the whole list.
   List<String> texts(String what, String all) {
     if (!value.isArray()) {
       throw error("expected a list of " + all + ", found " + brief(value));
@@ -76,7 +78,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     return texts;
   }
 
-  /// A number from 0 to `most`.
+  /// Returns the value as an integer, which must be between 0 and `most`.
   int number(int most) {
     if (!value.isInt() || value.intValue() < 0 || value.intValue() > most) {
       throw error(
@@ -92,7 +94,8 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     return plain(text.text(), what);
   }
 
-  /// A text that a terminal shows as it is.
+  /// Returns `text` after checking that it is safe to print: at most 1,000 characters, and no
+  /// control characters.
   String plain(String text, String what) {
     if (text.length() > 1000 || text.chars().anyMatch(Character::isISOControl)) {
       throw error("not a valid name for " + what + ": " + JsonSource.brief(text));

@@ -16,9 +16,11 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Parses a text with Jackson, and says what is no JSON. The page has another class in its place.
+/// Parses JSON with Jackson, and converts errors into a [BadTrace] with a readable message. The
+/// browser page substitutes another class for this one.
 ///
-/// The limits are far beyond any state: brackets 500 deep, 10,000 characters a string.
+/// Nesting is limited to 500 levels and strings to 10,000 characters, far more than any state
+/// needs.
 record JsonParsing(String file, String text) {
   private static final int MAX_DEPTH = 500;
   private static final int MAX_TOKEN_LENGTH = 10_000;
@@ -43,7 +45,7 @@ record JsonParsing(String file, String text) {
 
   private static final Pattern STEP = Pattern.compile("\\s*\\{\\s*\"(?:action|state|tern)\".*");
 
-  /// Where a message of the parser turns to the parser itself.
+  /// Matches the parts of Jackson's messages that concern the parser and not the input.
   private static final Pattern PARSER_DETAILS =
       Pattern.compile(
           "(?s) \\((?:start marker|for \\w+ starting|not recognized).*|, from `[^`]*`|\n.*");
@@ -66,8 +68,9 @@ record JsonParsing(String file, String text) {
     }
   }
 
-  /// A step that is cut off takes the next one for a part of itself, and what is wrong is found
-  /// only there or one line later.
+  /// Checks whether a step in the two lines before the error's line `found` is cut off, and reports
+  /// that instead. Such a step absorbs the next one, so the parser notices the error up to two
+  /// lines late.
   private void requireWhole(int found) {
     for (int line = Math.max(1, found - 2); line < found; line++) {
       if (STEP.matcher(line(line)).matches()

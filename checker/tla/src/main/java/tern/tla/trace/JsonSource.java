@@ -7,10 +7,9 @@ import java.util.regex.Pattern;
 import tern.tla.config.Excerpt;
 import tern.tla.json.JsonTokens;
 
-/// The text of a trace in JSON. A [BadTrace] names the line of what is wrong in it.
+/// The text of a trace in JSON. An error in it is reported as a [BadTrace] with the line number.
 ///
-/// Colours of a terminal, the fence of a block in Markdown and a comma after the last element are
-/// passed over.
+/// Terminal colour codes, Markdown code fences and trailing commas are ignored.
 final class JsonSource {
   private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
   private static final Pattern FENCE = Pattern.compile("(?m)^[ \t]*(?:```|~~~).*$");
@@ -18,7 +17,7 @@ final class JsonSource {
   private static final Pattern TRACE =
       Pattern.compile("\\{\\s*\"(?:tern|#meta|vars|states|counterexample)\"\\s*:");
 
-  /// The most characters of a text that a message repeats.
+  /// The maximum number of characters of the input that an error message quotes.
   private static final int EXCERPT_LENGTH = 60;
 
   private final String file;
@@ -29,14 +28,15 @@ final class JsonSource {
     this.text = text;
   }
 
-  /// Whether a text is meant to be a trace in JSON, even with something else before it.
+  /// Whether a text appears to be a trace in JSON, even if other text precedes the JSON.
   static boolean looksLikeTrace(String text) {
     String json = clean(text);
     return START.matcher(json).lookingAt()
         || (TRACE.matcher(json).find() && !json.contains("State 1:"));
   }
 
-  /// The text of `file`.
+  /// Returns the source for `text`, the contents of `file`, after checking that it begins with
+  /// JSON.
   static JsonSource of(String file, String text) {
     JsonSource source = new JsonSource(file, clean(text));
     source.requireStart();
@@ -72,13 +72,13 @@ final class JsonSource {
     return text.contains(part);
   }
 
-  /// What `reader` makes of it; an [IllegalArgumentException] of the reader's is about the token
-  /// that it stands at.
+  /// Applies `reader` to the tokens and returns its result. An [IllegalArgumentException] from the
+  /// reader is reported at the line of the current token.
   <T> T read(Function<JsonTokens, T> reader) {
     return new JsonParsing(file, text).read(reader);
   }
 
-  /// The beginning of a text, on one line.
+  /// Returns the beginning of a text on one line, for an error message.
   static String brief(String text) {
     return Excerpt.of(text.strip().replaceAll("\\p{Cntrl}", "?"), EXCERPT_LENGTH);
   }

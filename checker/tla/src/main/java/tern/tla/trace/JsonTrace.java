@@ -6,19 +6,20 @@ import java.util.Optional;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
-/// A trace in JSON: Tern's own NDJSON, ITF, or what TLC's `-dumpTrace json` writes.
+/// Detects the format of a JSON trace and reads it: Tern's own NDJSON, ITF, or the output of TLC's
+/// `-dumpTrace json`.
 final class JsonTrace {
   static final String SECOND_TRACE = "a second trace begins here: put it in a file of its own";
 
   private static final List<String> IDENTIFYING_KEYS =
       List.of(HeadJson.FORMAT, "states", "counterexample");
 
-  /// How the formats are told apart: by the keys of the first object.
+  /// The format of a trace, as detected from the keys of its first object.
   private enum Format {
     NDJSON,
     ITF,
     TLC,
-    /// A line of Tern's own format that is no head.
+    /// Tern's own format without a valid header.
     HEADLESS,
     UNKNOWN
   }

@@ -10,12 +10,12 @@ import tern.checker.value.Value;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
-/// A JSON value that has been read whole.
+/// A completely parsed JSON value.
 ///
 /// @param kind its first token
-/// @param text of that token
-/// @param elements of an array
-/// @param members of an object
+/// @param text the text of that token
+/// @param elements its elements, if it is an array
+/// @param members its members, if it is an object
 record JsonTree(
     JsonToken kind, String text, List<JsonTree> elements, Map<String, JsonTree> members) {
   /// Reads the value that begins at the current token.
@@ -49,7 +49,7 @@ record JsonTree(
     return kind == JsonToken.VALUE_NULL;
   }
 
-  /// Whether it is a whole number of at most nine characters.
+  /// Whether this value is an integer of at most nine characters, which fits in an `int`.
   boolean isInt() {
     return kind == JsonToken.VALUE_NUMBER_INT && text.length() < 10;
   }
@@ -58,7 +58,7 @@ record JsonTree(
     return Integer.parseInt(text);
   }
 
-  /// On one line, for messages.
+  /// Returns this value on one line, for error messages.
   @Override
   public String toString() {
     return switch (kind) {

@@ -6,17 +6,17 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// A trace whose last state is followed by one that it has told already, as ITF and TLC tell
-/// behaviours that have no end.
+/// Closes the loop of an infinite trace. ITF and TLC write such a trace as a finite list of states,
+/// plus the index of the state that follows the last one.
 final class Lasso {
   private Lasso() {}
 
-  /// The same with the step that closes the loop, unless it is there already; none is needed where
-  /// the last state is followed by itself.
+  /// Returns the trace with the step that closes its loop, and with the number of repeated steps.
+  /// No step is added if the last state already equals the state that follows it.
   ///
   /// @param next the index of the state that follows the last one
-  /// @param line the line that says so
-  /// @param call the action of that step, if it is known
+  /// @param line the line of the file that declares the loop
+  /// @param call the action of the closing step, or null if it is unknown
   static Trace close(Trace open, int next, int line, @Nullable Call call) {
     List<Step> steps = new ArrayList<>(open.steps());
     Step again = steps.get(next);

@@ -1,13 +1,15 @@
 package tern.tla.trace;
 
-/// What a line of a log has before the text of the program: a time, a name, marks of a quotation.
+/// The prefix that a log or a quotation puts before each line of a program's output, such as a
+/// time, a name or `>`.
 ///
-/// Another line has the same if it differs in its numbers and its blanks alone. So no format of a
-/// log need be known.
+/// Another line has the same prefix if it differs only in numbers and whitespace, so no log format
+/// needs to be known.
 record LogPrefix(String text) {
   static final LogPrefix NONE = new LogPrefix("");
 
-  /// Where the program's text begins in `line`: at 0 if the line does not begin in this way.
+  /// Returns the index in `line` at which this prefix ends, or 0 if the line does not have the
+  /// prefix.
   int end(String line) {
     int at = 0;
     int i = 0;
@@ -37,7 +39,8 @@ record LogPrefix(String text) {
     return at;
   }
 
-  /// grep marks a line that it has found with a colon, one beside it with a dash.
+  /// Whether two characters of a prefix match. A dash matches a colon, because grep marks matching
+  /// lines with a colon and context lines with a dash.
   private static boolean isSame(char c, char other) {
     return c == other || (c == ':' && other == '-');
   }
@@ -50,7 +53,8 @@ record LogPrefix(String text) {
     return end;
   }
 
-  /// The end of `17`, `17.25`, `17,25`: logs leave out a fraction that is zero.
+  /// Returns the end of a number such as `17`, `17.25` or `17,25`. The fraction is optional,
+  /// because logs omit one that is zero.
   private static int number(String text, int at) {
     int end = digits(text, at);
     boolean fraction =

@@ -13,8 +13,9 @@ import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 
-/// Values from JSON in which a set may be a list, and the keys of a map texts: the form that is due
-/// there says what was meant. What has it already, or cannot have it, stays as it is.
+/// Corrects values from the JSON of other tools, which write sets as lists and numeric map keys as
+/// strings. The expected [Form] determines what was meant. A value that already has that form, or
+/// cannot be converted to it, is left unchanged.
 final class LooseValue {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
@@ -48,7 +49,8 @@ final class LooseValue {
     return fitting;
   }
 
-  /// `function` with other keys, and values that depend on the old ones.
+  /// Returns `function` with its keys mapped by `toKey`, and its values by `toValue`, which
+  /// receives the old key and value.
   private static Value function(
       Value function, UnaryOperator<Value> toKey, BinaryOperator<Value> toValue) {
     List<Value> keys = StateForm.keys(function);

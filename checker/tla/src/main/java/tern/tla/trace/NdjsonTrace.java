@@ -14,18 +14,18 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Tern's own format: a line for the head, then a line for each step.
+/// Reads and writes Tern's own trace format: a header line, then one line for each step.
 ///
 /// ```text
 /// {"tern": 1, "model": "one", "protocol": "seed", "set": {"MaxPins": "1"}}
 /// {"action": "ExportDir", "params": {"r": 0, "d": "/a", "p": 1}}
 /// ```
 ///
-/// A step may have a `state` too, as in ITF; then the first one has the initial state. With
-/// `"repeated": 2` in the head, the last two steps are repeated for ever; with 0, nothing happens
-/// any more.
+/// Steps may also have a `state`, encoded as in ITF; the first step then holds the initial state.
+/// With `"repeated": 2` in the header, the last two steps repeat forever; with 0, the trace
+/// stutters forever in its last state.
 ///
-/// Where the lines break has no meaning, and the objects may be the elements of an array.
+/// Line breaks are not significant, and the objects may be the elements of an array.
 public final class NdjsonTrace {
   private static final String REPEATED = "repeated";
   private static final List<String> HEAD =
@@ -75,12 +75,13 @@ public final class NdjsonTrace {
             OptionalInt.of(repeated.number(trace.hasStates() ? steps.size() - 1 : steps.size())));
   }
 
-  /// What is left of the first line of a trace with states when they are taken out.
+  /// Whether a step is `Init` without a state. Such a step remains when the states are removed from
+  /// a trace.
   private static boolean isBareInit(Step step) {
     return step.state() == null && step.call() != null && step.call().action().equals(Call.INIT);
   }
 
-  /// Goes on to the next object, whether or not they are in an array.
+  /// Advances to the next object, skipping array brackets, and returns whether there is one.
   private boolean nextObject() {
     JsonToken token = json.nextToken();
     while (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) {
@@ -119,7 +120,8 @@ public final class NdjsonTrace {
         line, action == null ? null : new Call(action, ordered(action, parameters)), state);
   }
 
-  /// The parameters in the order in which the action declares them, whatever that of the file.
+  /// Returns the parameters in the order in which the action declares them, whatever their order in
+  /// the file.
   private Map<String, Value> ordered(String action, Map<String, Value> parameters) {
     Map<String, Value> rest = new LinkedHashMap<>(parameters);
     Map<String, Value> ordered = new LinkedHashMap<>();
@@ -156,7 +158,8 @@ public final class NdjsonTrace {
     return parameters;
   }
 
-  /// A name as TLA+ has them, which can be repeated in a message.
+  /// Returns `name` if it is a plausible TLA+ identifier, which is safe to quote in messages. If
+  /// not, throws an exception whose message begins with `otherwise`.
   private static String name(String otherwise, String name) {
     if (!name.matches("\\w{1,100}")) {
       throw new IllegalArgumentException(otherwise + JsonSource.brief(name));
@@ -164,7 +167,7 @@ public final class NdjsonTrace {
     return name;
   }
 
-  /// A trace in this format; `states` tells whether the states are written too.
+  /// Returns a behaviour as NDJSON text. The states are included if `states` is true.
   public static String write(TraceHead head, Behaviour behaviour, boolean states) {
     StringBuilder text = new StringBuilder();
     ObjectNode first = HeadJson.write(head);
@@ -185,7 +188,7 @@ public final class NdjsonTrace {
     return text.toString();
   }
 
-  /// The steps in this format, without their states.
+  /// Returns the steps of a behaviour as JSON objects, without their states.
   public static List<ObjectNode> steps(Behaviour behaviour) {
     return behaviour.moves().stream().map(NdjsonTrace::step).toList();
   }

@@ -3,11 +3,12 @@ package tern.tla.trace;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// TLA+ as a program prints it, from what terminals, editors and mail programs make of it: without
-/// colours, with ordinary blanks, quotation marks and operators. Strings keep what can be seen of
-/// them.
+/// Restores TLC's output after a terminal, an editor or a mail program has altered it: removes
+/// colour codes, and converts Unicode spaces, quotation marks and operators to ASCII. Operator
+/// symbols inside strings are left unchanged.
 final class PlainText {
-  /// What a terminal obeys and does not show; `[32m` is left where the first character was lost.
+  /// Matches terminal control sequences, including remains such as `[32m` that have lost their
+  /// escape character.
   private static final Pattern CONTROLS =
       Pattern.compile(
           "[\\x1b\\u241b][\\]_P^X][^\\x07\\x1b]*+(?:\\x07|\\x1b\\\\)?"
@@ -43,12 +44,12 @@ final class PlainText {
 
   private PlainText() {}
 
-  /// Whether `text` is written as in a page of HTML.
+  /// Whether `text` contains TLA+ operators in HTML-escaped form.
   static boolean isHtml(String text) {
     return text.contains("|-&gt;") || text.contains(":&gt;") || text.contains("&lt;&lt;");
   }
 
-  /// What is written in HTML as `line`.
+  /// Returns `line` with its HTML entities decoded.
   static String ofHtml(String line) {
     return line.indexOf('&') < 0
         ? line
@@ -61,7 +62,7 @@ final class PlainText {
             .replace("&amp;", "&");
   }
 
-  /// One line, without its end.
+  /// Returns one line as plain text, without trailing carriage returns.
   static String of(String line) {
     String visible =
         withoutReturns(line.indexOf('[') < 0 && !hasControl(line) ? line : shown(line));

@@ -8,14 +8,15 @@ import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 
-/// What the variables of a state look like. The kernel's types say what is a set, a list, a map or
-/// a record, where a value alone, or the JSON of other tools, does not.
+/// Helpers for traversing a value together with its [Form]. The form says whether a value is a set,
+/// a list, a map or a record, which neither the value itself nor the JSON of other tools reveals.
 final class StateForm {
   private static final Form UNKNOWN = new Form.RecordOf(new TreeMap<>());
 
   private StateForm() {}
 
-  /// The record that the tag of `value` names, or one of which nothing is known.
+  /// Returns the form of the alternative that the tag of `value` names, or a record form without
+  /// fields if the tag is unknown.
   static Form alternative(Form.OneOf union, Value value) {
     return Fields.get(value, union.tag())
         .filter(Str.class::isInstance)
@@ -23,26 +24,26 @@ final class StateForm {
         .orElse(UNKNOWN);
   }
 
-  /// The form of a record's field.
+  /// Returns the form of a record's field.
   static Form field(Form.RecordOf form, Value name) {
     return form.fields().getOrDefault(Fields.text(name), Form.Atom.OTHER);
   }
 
-  /// Whether a value can be written as an object.
+  /// Whether a value can be written as a JSON object.
   static boolean isRecord(Value value) {
     return Fields.isFunction(value)
         && keys(value).stream()
             .allMatch(key -> key instanceof Str name && !name.text().startsWith("#"));
   }
 
-  /// The domain of a function, in order.
+  /// Returns the domain of a function, in order.
   static List<Value> keys(Value function) {
     return function instanceof Fn fn
         ? fn.keys()
         : IntStream.rangeClosed(1, values(function).size()).mapToObj(Value::of).toList();
   }
 
-  /// What a function maps them to.
+  /// Returns the values of a function, in the order of its domain.
   static List<Value> values(Value function) {
     return switch (function) {
       case Fn fn -> fn.values();

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The line that a state of TLC's text begins with.
+/// The heading line of a state in TLC's text output.
 ///
 /// | TLC | with `-tool` |
 /// |---|---|
@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 /// | `State 5: Stuttering` | `5: Stuttering` |
 /// | `Back to state 2: <ExportDir line 15, ...>` | `2: Back to state: <ExportDir line 15, ...>` |
 ///
-/// A search in depth gives no titles, its simulator writes `STATE_2 ==`, and an initial state that
-/// is wrong follows the sentence that says so.
+/// TLC's depth-first search prints no titles, and its simulator writes `STATE_2 ==`. For an initial
+/// state that violates a property, the error message serves as the heading.
 ///
-/// @param start where it begins in its line, after what a log has put there
-/// @param title what follows the number
+/// @param start the index in the line at which the heading begins, after any log prefix
+/// @param title the text after the number
 record TlcHead(Kind kind, int number, int start, String title) {
   enum Kind {
     STATE,
-    /// Nothing happens any more.
+    /// The behaviour stays in its last state forever.
     STUTTERING,
-    /// The trace goes on as it did from an earlier state on.
+    /// The behaviour loops back to an earlier state.
     BACK
   }
 
@@ -40,10 +40,11 @@ record TlcHead(Kind kind, int number, int start, String title) {
       Pattern.compile(
           "(?:Error: )?(?:Invariant|Property) \\S++ is violated by the initial state:(?<title>)");
 
-  /// The last word before a state without a title, if that may be a log's.
+  /// Matches text that ends in an ordinary word. After such text, `State 2:` without a title is
+  /// prose and not a heading.
   private static final Pattern PROSE = Pattern.compile("(?:^|\\s)\\p{L}+\\s+$");
 
-  /// The head that `line` is, null if it is none.
+  /// Parses `line` as a heading, or returns null if it is not one.
   static @Nullable TlcHead of(String line) {
     if (line.indexOf(':') < 0 && !line.contains("tate ") && !line.contains("STATE_")) {
       return null;
@@ -55,7 +56,7 @@ record TlcHead(Kind kind, int number, int start, String title) {
     return head != null || !line.contains(" by the initial state:") ? head : initial(line);
   }
 
-  /// Whether a trace begins here.
+  /// Whether this is the heading of the first state of a trace.
   boolean isFirst() {
     return kind == Kind.STATE && number == 1;
   }

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
-/// What TLC writes with `-dumpTrace json`: the numbered states, and the steps between them.
+/// Reads the output of TLC's `-dumpTrace json`: the numbered states, and the steps between them.
 ///
 /// ```text
 /// {"action": [[[1, {...}], {"name": "ExportDir", ...}, [2, {...}]], ...],
 ///  "state": [[1, {...}], [2, {...}], ...]}
 /// ```
 ///
-/// Newer versions have this object at `counterexample`. Sets are lists there, and the keys of
-/// functions are texts. Where the last step goes back to an earlier state, it is repeated from
-/// there.
+/// Newer versions put this object under the key `counterexample`. In this format, sets are lists
+/// and the keys of functions are strings. If the last step leads back to an earlier state, the
+/// steps from that state on repeat forever.
 final class TlcJsonTrace {
   private static final int MAX_STATES = 999_999_999;
 
@@ -77,7 +77,7 @@ final class TlcJsonTrace {
     }
   }
 
-  /// `1, {...}`
+  /// Reads a numbered state: `1, {...}`.
   private void state() {
     int line = json.line();
     int number = number();
@@ -86,7 +86,7 @@ final class TlcJsonTrace {
     json.nextToken();
   }
 
-  /// `[1, {...}], {"name": ...}, [2, {...}]`
+  /// Reads a step: `[1, {...}], {"name": ...}, [2, {...}]`.
   private void action() {
     int line = json.line();
     int from = end();
@@ -106,7 +106,7 @@ final class TlcJsonTrace {
     }
   }
 
-  /// The number of the state at one end of a step.
+  /// Reads the source or the target of a step, and returns that state's number.
   private int end() {
     require(JsonToken.START_ARRAY, "a numbered state");
     json.nextToken();

@@ -5,13 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// TLC's text line by line, without what logs, mails and Markdown put around it, and where its
-/// states begin.
+/// TLC's text output without the decoration that logs, mail and Markdown add, and with the
+/// positions at which its states begin.
 ///
-/// What stands before the head of a state stands before its other lines, too, and is left out
-/// there.
+/// The prefix before a state's heading is also removed from the lines that follow the heading.
 final class TlcLines {
-  /// A head, the line that it is on, and where in [#text] its title ends.
+  /// A state's heading, its line number, and the index in [#text] at which its title ends.
   record Place(TlcHead head, int line, int end) {}
 
   private final StringBuilder plain = new StringBuilder();
@@ -55,7 +54,7 @@ final class TlcLines {
     }
   }
 
-  /// Whether Markdown begins or ends a block of code here.
+  /// Whether a line opens or closes a Markdown code block.
   private boolean isFence(String line) {
     String rest = line.substring(prefix.end(line)).strip();
     return rest.startsWith("```") || rest.startsWith("~~~");
@@ -69,7 +68,7 @@ final class TlcLines {
     return places;
   }
 
-  /// The line of the file, from 1, that the character at `position` of [#text] is on.
+  /// Returns the line number in the file, from 1, of the character at `position` in [#text].
   int lineAt(int position) {
     int found = Arrays.binarySearch(starts, 0, lines, position);
     return found < 0 ? -found - 1 : found + 1;

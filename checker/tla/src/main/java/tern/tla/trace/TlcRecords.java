@@ -12,8 +12,8 @@ import tern.checker.value.Fn;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 
-/// A trace as a sequence of records, a state each: so the TLA+ Toolbox copies it, and so it stands
-/// in the modules that explore a trace.
+/// Reads a trace that is written as a TLA+ sequence with one record for each state. The TLA+
+/// Toolbox copies traces in this form, and trace-exploration modules contain it.
 ///
 /// ```text
 /// <<
@@ -26,7 +26,7 @@ final class TlcRecords {
   private static final Pattern BEGIN =
       Pattern.compile("(?m)(?:^|==)\\s*+<<(?=\\s*+\\(?\\s*+\\[\\s*+\\w++\\s*+\\|->)");
 
-  /// What names of the Toolbox's own begin with.
+  /// The prefix of the fields that the Toolbox adds to a state.
   private static final String TOOLBOX_PREFIX = "_TE";
 
   private TlcRecords() {}

@@ -11,21 +11,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 
-/// TLC's text: a counterexample with everything around it, or a file that its simulator wrote.
+/// Reads TLC's text format: a counterexample with any surrounding output, or a file from TLC's
+/// simulator.
 ///
 /// ```text
 /// State 2: <HandleExportPrepAck line 12, col 5 to line 14, col 30 of module Exporting>
 /// /\ mds = ...
 /// ```
 ///
-/// A name that is no action's is that of an operator which actions are made of, and is passed over.
-/// A variable that a state does not give is as it was in the state before (`-difftrace`).
+/// TLC may name a helper operator instead of the action; such a name is ignored. A variable that a
+/// state omits keeps its previous value, as with `-difftrace`.
 final class TlcTrace {
   private static final Pattern ACTION = Pattern.compile("<(\\w+)(?:\\([^)]*\\))?\\s+line\\s+\\d+");
   private static final Pattern VARIABLE =
       Pattern.compile("\\s*+(/\\\\{1,2}\\s*+)?(\\w++)\\s*+=(?!=)");
 
-  /// A title goes on in the next line if a mail program has broken it; it is no longer than this.
+  /// The maximum length of a title that a mail program has wrapped onto the next line.
   private static final int MAX_TITLE = 300;
 
   private final String file;
@@ -45,7 +46,7 @@ final class TlcTrace {
     this.reader = new ValueReader(text, 0);
   }
 
-  /// The trace in `text`, if there is one.
+  /// Returns the trace in `text`, or an empty result if the text contains none.
   static Optional<Trace> parse(String file, String text, TraceSpec spec) {
     TlcLines lines = TlcLines.of(text);
     if (lines.places().isEmpty()) {
@@ -93,7 +94,7 @@ final class TlcTrace {
     steps.add(new Step(place.line(), call(title(place)), state));
   }
 
-  /// The title with what of it is on the next line.
+  /// Returns the title of a heading, including any part that was wrapped onto the next line.
   private String title(TlcLines.Place place) {
     String title = place.head().title();
     int open = title.indexOf('<');
@@ -112,7 +113,7 @@ final class TlcTrace {
     return action.find() && spec.isAction(action.group(1)) ? new Call(action.group(1)) : null;
   }
 
-  /// Makes `state` the one whose variables begin at `start`.
+  /// Reads the variables that begin at the index `start`, and stores them in `state`.
   private void read(TlcLines.Place place, int start, boolean last) {
     Map<String, Value> variables = new TreeMap<>();
     Matcher variable = VARIABLE.matcher(text);
@@ -148,12 +149,13 @@ final class TlcTrace {
     state = variables;
   }
 
-  /// Whether this is one more variable of the state: what follows a state may look like one.
+  /// Whether a matched assignment is another variable of the state. The text after a state may also
+  /// look like an assignment.
   private boolean belongsToState(Matcher variable, Map<String, Value> before) {
     return variable.group(1) != null || before.isEmpty() || spec.isVariable(variable.group(2));
   }
 
-  /// Whether there is an empty line before `position`, as TLC prints it after each state.
+  /// Whether an empty line precedes `position`. TLC prints one after each complete state.
   private boolean isEnded(int position) {
     int ends = 0;
     for (int i = position - 1; i >= 0 && Character.isWhitespace(text.charAt(i)); i--) {

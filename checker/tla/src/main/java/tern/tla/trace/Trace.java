@@ -3,33 +3,33 @@ package tern.tla.trace;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// What a trace file holds.
+/// The contents of a trace file.
 ///
-/// @param file its name, for messages
-/// @param line the line that the head is on
-/// @param steps the steps; with states, the first one is the initial state
-/// @param repeated how many of the last steps are repeated for ever, as in a [Behaviour]
+/// @param file the file's name, for error messages
+/// @param line the line number of the header
+/// @param steps the steps; if they have states, the first one holds the initial state
+/// @param repeated the number of final steps that repeat forever, as in a [Behaviour]
 public record Trace(String file, int line, TraceHead head, List<Step> steps, OptionalInt repeated) {
   public Trace {
     steps = List.copyOf(steps);
   }
 
-  /// One that ends.
+  /// Creates a finite trace.
   public Trace(String file, int line, TraceHead head, List<Step> steps) {
     this(file, line, head, steps, OptionalInt.empty());
   }
 
-  /// Whether it tells states: then it tells all of them, the initial one included.
+  /// Whether the trace records states. If so, it records all of them, including the initial state.
   public boolean hasStates() {
     return !steps.isEmpty() && steps.getFirst().state() != null;
   }
 
-  /// `file:line`, for messages about what it is a trace of.
+  /// Returns `file:line` of the header, for error messages.
   public String place() {
     return file + ":" + line;
   }
 
-  /// `file:line`, for messages about a step.
+  /// Returns `file:line` of a step, for error messages.
   public String place(Step step) {
     return file + ":" + step.line();
   }

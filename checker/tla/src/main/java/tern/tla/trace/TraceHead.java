@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.ReadOnly;
 import tern.tla.UserError;
 
-/// What a trace is a trace of.
+/// The header of a trace: the model and the settings that produced it.
 ///
-/// @param model the model, null if the file does not name one
-/// @param protocol `seed`, `sound`, or null if the file does not say
-/// @param repairs the repairs in force beyond the protocol's
-/// @param set the bounds that differ from the model's, as on the command line
-/// @param violates the property or assertion that the trace leads to, null if none is named
+/// @param model the model, or null if the file does not name one
+/// @param protocol `seed` or `sound`, or null if the file does not name one
+/// @param repairs the repairs that are enabled in addition to the protocol's
+/// @param set the constants that differ from the model's, as given with `--set`
+/// @param violates the property that the trace violates or the assertion that it fails, or null if
+///   none is named
 public record TraceHead(
     @Nullable String model,
     @Nullable String protocol,
@@ -25,7 +26,7 @@ public record TraceHead(
   public static final TraceHead UNKNOWN =
       new TraceHead(null, null, List.of(), new TreeMap<>(), null);
 
-  /// One that says nothing but the protocol and the repairs beyond it.
+  /// Returns a header that names only a protocol and additional repairs.
   public static TraceHead of(String protocol, String... repairs) {
     return new TraceHead(null, protocol, List.of(repairs), new TreeMap<>(), null);
   }
@@ -35,7 +36,7 @@ public record TraceHead(
     set = ReadOnly.sorted(new TreeMap<>(set));
   }
 
-  /// The words of a command line that choose the model.
+  /// Returns the command-line arguments that select this model, protocol, repairs and constants.
   public String words() {
     var words = new StringJoiner(" ").add(quoted(String.valueOf(model)));
     words.add("--protocol").add(String.valueOf(protocol));
@@ -44,12 +45,12 @@ public record TraceHead(
     return words.toString();
   }
 
-  /// A word as the shell takes it.
+  /// Returns `word`, quoted for the shell if necessary.
   public static String quoted(String word) {
     return word.matches("[\\w./=,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  /// Adds what a `--set` says.
+  /// Parses the `NAME=VALUE` of a `--set` option, and adds it to `changes`.
   public static void addChange(Map<String, String> changes, String change) {
     int equals = change.indexOf('=');
     if (equals < 0) {

@@ -3,23 +3,25 @@ package tern.tla.trace;
 import java.nio.file.Path;
 import tern.tla.TextFiles;
 
-/// Reads a trace of any spec, whichever format it comes in.
+/// Reads a trace of any spec, detecting its format.
 public final class TraceReader {
   private TraceReader() {}
 
-  /// Reads `file`; a [BadTrace] says why it is no trace.
+  /// Reads the trace in `file`.
+  ///
+  /// @throws BadTrace if the file does not contain a valid trace
   public static Trace read(Path file, TraceSpec spec) {
     return parse(file.toString(), TextFiles.read(file), spec);
   }
 
-  /// Reads the text of `file`.
+  /// Parses `text`, the contents of `file`. Either all steps or none must have a state.
   public static Trace parse(String file, String text, TraceSpec spec) {
     Trace trace = parseSteps(file, text, spec);
     checkForm(trace);
     return trace;
   }
 
-  /// The same where a step may have a state or not, whatever the others have.
+  /// Parses `text`, the contents of `file`, and allows steps with and without states to be mixed.
   public static Trace parseSteps(String file, String text, TraceSpec spec) {
     if (text.isBlank()) {
       throw new BadTrace(file, 1, "the file is empty");

@@ -5,27 +5,26 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The spec that a trace is of, as far as its readers have to know it.
+/// The information about a spec that is needed to read its traces.
 ///
-/// @param variables what the value of each variable looks like: JSON of other tools has lists for
-///   sets, and texts for numbers that are keys
-/// @param actions whether a name is that of an action; TLC names operators that actions are made
-///   of, too
-/// @param parameters the names of an action's parameters, in their order; none if they are not
-///   known
+/// @param variables the form of each variable's value; needed because other tools write sets as
+///   JSON lists, and numeric keys as strings
+/// @param actions whether a name is an action's; TLC's traces also name helper operators
+/// @param parameters returns the names of an action's parameters in order, or an empty list if they
+///   are unknown
 public record TraceSpec(
     Map<String, Form> variables,
     Predicate<String> actions,
     Function<String, List<String>> parameters) {
-  /// The variable that a trace has beyond the spec's where TLC has checked it as a module: how many
-  /// steps were taken.
+  /// The variable that counts steps when TLC checks a trace as a generated module. It is not part
+  /// of the spec, so the readers drop it.
   public static final String COUNTER = "traceStep";
 
   public TraceSpec {
     variables = Map.copyOf(variables);
   }
 
-  /// One of which only the names of actions are known.
+  /// Creates a description of a spec whose parameter names are unknown.
   public TraceSpec(Map<String, Form> variables, Predicate<String> actions) {
     this(variables, actions, _ -> List.of());
   }

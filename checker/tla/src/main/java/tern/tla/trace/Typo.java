@@ -4,12 +4,13 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A name with one slip of the keyboard: a letter added, left out or changed, or two in the wrong
-/// order. Letters of the other case are none.
+/// Detects a name with a single typing mistake: a letter added, omitted or changed, or two adjacent
+/// letters swapped. A difference in case does not count as the mistake.
 final class Typo {
   private Typo() {}
 
-  /// Which of the `known` names is meant, if this is not one of them.
+  /// Returns the known name of which `name` is a misspelling, or an empty result if there is none
+  /// or `name` is itself known.
   static Optional<String> of(String name, Collection<String> known) {
     return known.contains(name)
         ? Optional.empty()

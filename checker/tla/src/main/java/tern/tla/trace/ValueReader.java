@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.value.Value;
 
-/// Reads values as TLC prints them: `<<1, "a">>`, `{TRUE}`, `1..3`, `[a |-> 1]`, `(1 :> 2 @@ 3 :>
-/// 4)`, over as many lines as they like.
+/// Parses values as TLC prints them, on any number of lines: `<<1, "a">>`, `{TRUE}`, `1..3`, `[a
+/// |-> 1]`, `(1 :> 2 @@ 3 :> 4)`.
 ///
 /// ```text
 /// value  = factor { "@@" factor }           every factor a function if there are several
@@ -17,15 +17,15 @@ import tern.checker.value.Value;
 ///        | "[" name "|->" value { "," name "|->" value } "]"
 /// ```
 ///
-/// A name is a model value; it is read as the string of the same letters. A terminal may have
-/// broken a string over two lines. No value is nested deeper than 200 times, no string or name is
-/// longer than 10,000 characters, and all intervals together have no more than a million numbers.
+/// A name is a model value, and is read as a string with the same text. A string may contain one
+/// line break from a terminal, which is dropped. The limits are 200 levels of nesting, 10,000
+/// characters in a string or name, and a million numbers in all intervals together.
 public final class ValueReader {
   private static final int MAX_DEPTH = 200;
   private static final int MAX_TOKEN = 10_000;
   private static final int MAX_NUMBERS = 1_000_000;
 
-  /// What is wrong, and at which character.
+  /// Thrown for a syntax error, with the index of the offending character.
   public static final class BadText extends RuntimeException {
     private static final long serialVersionUID = 1;
     private final int position;
@@ -50,13 +50,13 @@ public final class ValueReader {
     this.position = position;
   }
 
-  /// Goes on at another place.
+  /// Moves to another index of the text.
   public void moveTo(int position) {
     this.position = position;
     depth = 0;
   }
 
-  /// The one value that `text` consists of.
+  /// Parses the whole of `text` as a single value.
   public static Value parse(String text) {
     ValueReader reader = new ValueReader(text, 0);
     Value value = reader.read();
@@ -66,7 +66,7 @@ public final class ValueReader {
     return value;
   }
 
-  /// The place of the next character that is no space.
+  /// Skips whitespace, and returns the index of the next character.
   public int position() {
     while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
       position++;
@@ -174,7 +174,7 @@ public final class ValueReader {
     };
   }
 
-  /// Whether the digits here begin a name, such as `1st`.
+  /// Whether the digits at the current position begin a name, such as `1st`.
   private boolean isName() {
     int end = position;
     while (end < text.length()

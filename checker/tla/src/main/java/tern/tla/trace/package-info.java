@@ -1,5 +1,6 @@
-/// Traces of any spec, in the formats that they come in: Tern's own NDJSON, ITF, TLC's text and
-/// TLC's JSON. A [Trace] is what a file says, a [Behaviour] what a machine has made of it.
+/// Reads and writes traces of any spec in Tern's own NDJSON, ITF, TLC's text and TLC's JSON. A
+/// [Trace] holds the contents of a file; a [Behaviour] holds the complete states and actions that
+/// result from replaying it.
 ///
 /// ```text
 /// file ──TraceReader──▶ Trace ──Replay──▶ Behaviour ──NdjsonTrace, ItfTrace──▶ text

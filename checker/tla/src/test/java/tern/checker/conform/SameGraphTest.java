@@ -14,7 +14,7 @@ import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 import tern.tla.UserError;
 
-/// A counter in Java and in TLA+, and what lies beside its module.
+/// Compares a counter in Java with its TLA+ spec, with various files beside the module.
 final class SameGraphTest {
   private static final String COUNTER =
       """

@@ -120,7 +120,7 @@ final class ChildProcessTest {
     }
   }
 
-  /// Asks TLC to check something long.
+  /// A process that starts a long TLC run, so that the test can kill it.
   static final class Parent {
     private Parent() {}
 

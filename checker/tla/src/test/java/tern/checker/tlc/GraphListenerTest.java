@@ -20,7 +20,7 @@ final class GraphListenerTest {
   private static final String LINES = "INIT Init\nNEXT Next";
   private static final int SIZE = 5;
 
-  /// Writes down what it is told, up to a number of states.
+  /// Records the states that it receives, and stops the search at a limit.
   private static final class Recorder implements GraphListener {
     final List<String> predicates;
     final int limit;
@@ -57,7 +57,7 @@ final class GraphListenerTest {
       fault = why;
     }
 
-    /// Every state in the order in which it was found.
+    /// Returns every state, in the order in which it was found.
     List<Value> found() {
       Set<Value> found = new LinkedHashSet<>(initial);
       expansions.forEach(at -> at.successors().forEach(step -> found.add(step.state())));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import tern.checker.value.Value;
 
-/// What the module `Grid` means, worked out in Java.
+/// The states and steps of the module `Grid`, computed in Java as the expected results.
 final class GridByHand {
   private GridByHand() {}
 

@@ -126,7 +126,7 @@ final class SpecServiceTest {
       assertEquals(Kind.EVALUATION, failure.fault().kind());
       assertEquals(at(SIZE, SIZE), failure.state());
       assertEquals(new Spot("Grid", 13, 38), failure.fault().spots().getLast());
-      // It goes on working.
+      // The service still works after the failure.
       assertEquals(1, falling.submit(List.of(at(0, 0))).await().size());
     }
   }

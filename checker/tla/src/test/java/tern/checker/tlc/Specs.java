@@ -10,7 +10,7 @@ final class Specs {
 
   private Specs() {}
 
-  /// Two couriers and a parcel; `lines` end the configuration.
+  /// Returns the spec of two couriers and a parcel. `lines` is appended to its configuration.
   static TlcSpec couriers(boolean careful, String lines) {
     return spec(
         "Couriers",
@@ -25,7 +25,7 @@ final class Specs {
         lines);
   }
 
-  /// A walk on a square; `lines` end the configuration.
+  /// Returns the spec of a walk on a square grid. `lines` is appended to its configuration.
   static TlcSpec grid(int size, String lines) {
     return spec("Grid", "CONSTANTS Size = " + size + " Steps = {1, 2}\n", lines);
   }

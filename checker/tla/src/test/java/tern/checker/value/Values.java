@@ -7,7 +7,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Provide;
 import net.jqwik.api.domains.DomainContextBase;
 
-/// Arbitrary values, few enough of each kind that equal ones meet.
+/// Generates arbitrary values from small ranges, so that equal values occur often.
 public final class Values extends DomainContextBase {
 
   @Provide
@@ -15,7 +15,8 @@ public final class Values extends DomainContextBase {
     return values(3);
   }
 
-  /// Arbitrary values that TLC can hold: what is in one set, or in one domain, is of one kind.
+  /// Returns arbitrary values that TLC can represent: the elements of each set, and the keys of
+  /// each function, are all of one kind.
   public static Arbitrary<Value> uniform(int depth) {
     return nested(depth, Values::uniform, List.of(numbers(), texts(), truths()));
   }

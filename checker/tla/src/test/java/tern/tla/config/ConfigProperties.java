@@ -19,7 +19,8 @@ import net.jqwik.api.Provide;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 
-/// A configuration means the same however people write it, and what is none is refused in one line.
+/// Checks that layout and order do not change the meaning of a configuration, and that invalid text
+/// is rejected with a one-line message.
 final class ConfigProperties {
   private static final List<String> BLANKS =
       List.of(" ", "\t", "\n", "  \\* a comment = {\n", " (* of two\n (* nested *) lines *) ");

@@ -1,5 +1,5 @@
 -------------------------------- MODULE Split --------------------------------
-(* Actions that TLC takes apart further than a reader does. *)
+(* Actions that TLC splits more finely than Tern does. *)
 EXTENDS Integers
 
 VARIABLE x

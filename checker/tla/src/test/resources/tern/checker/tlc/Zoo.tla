@@ -1,5 +1,5 @@
 --------------------------------- MODULE Zoo ---------------------------------
-(* Any value, carried through TLC's evaluator, and the many ways to write the same one. *)
+(* Passes any value through TLC's evaluator, and writes equal values in many ways. *)
 EXTENDS Integers, Sequences, FiniteSets, TLC
 
 CONSTANT Start

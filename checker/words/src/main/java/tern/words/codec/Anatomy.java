@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What the types of the kernel are made of, found by reflection.
+/// Inspects the kernel's records and sealed interfaces by reflection.
 ///
-/// This is the one place that looks into types. In a browser there is no reflection: there a
-/// generated class with the same methods stands in, which `tern:page` writes from this one.
+/// All of the codec's reflection on records and sealed interfaces is in this class. The browser has
+/// no reflection, so the build of `tern:page` generates a substitute with the same methods from
+/// this class's results.
 public final class Anatomy {
   private Anatomy() {}
 
@@ -22,8 +23,8 @@ public final class Anatomy {
   public record Component(
       String name, JavaType type, Function<Object, @Nullable Object> accessor) {}
 
-  /// The components of a record in their order, and what makes one from their values. An exception
-  /// of the record's own constructor is thrown as it is.
+  /// The components of a record in declaration order, and its canonical constructor. An exception
+  /// from the record's constructor propagates unwrapped.
   public record Parts(
       List<Component> components, Function<@Nullable Object[], Object> constructor) {
     public Parts {
@@ -44,7 +45,8 @@ public final class Anatomy {
             Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new)));
   }
 
-  /// The records that a sealed interface permits, directly or not; none if it is not sealed.
+  /// Returns the records that a sealed interface permits, directly or indirectly, or an empty list
+  /// if the type is not sealed.
   public static List<Class<?>> alternatives(Class<?> type) {
     return type.isSealed()
         ? Arrays.stream(type.getPermittedSubclasses())

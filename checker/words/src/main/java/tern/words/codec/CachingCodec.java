@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// A codec that encodes the same object only once.
+/// A codec that caches its encodings by object identity.
 final class CachingCodec implements Codec {
   private final Codec codec;
   private final IdentityHashMap<Object, Value> known = new IdentityHashMap<>();

@@ -6,7 +6,7 @@ import tern.checker.value.Value;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.Form;
 
-/// Clusters as states of the spec: records of its variables.
+/// Converts a [Cluster] to and from a state of the spec, which is a record of the spec's variables.
 public final class ClusterCodec {
   private final Codec codec;
 
@@ -18,20 +18,21 @@ public final class ClusterCodec {
     this.codec = codecs.of(Cluster.class);
   }
 
-  /// A codec that remembers what it has made of each object in a cluster, for clusters that have
-  /// many objects in common. For one thread, and not for long.
+  /// Returns a codec that caches the encodings of a cluster's parts by identity, for clusters that
+  /// share many objects. It is not thread-safe, and its cache is unbounded, so do not keep it for
+  /// long.
   public static ClusterCodec remembering() {
     var codecs = KernelTypes.codecs();
     KernelTypes.COMPONENTS.forEach(type -> codecs.put(type, new CachingCodec(codecs.of(type))));
     return new ClusterCodec(codecs);
   }
 
-  /// A codec that decodes only what names nobody and nothing else than these.
+  /// Returns a codec that rejects a state that names a rank, client or dirfrag outside `names`.
   public static ClusterCodec among(Names names) {
     return new ClusterCodec(KernelTypes.clustersAmong(names));
   }
 
-  /// What every state looks like.
+  /// Returns the structure that all encoded states share.
   public Form.RecordOf form() {
     return (Form.RecordOf) codec.form();
   }
@@ -40,7 +41,9 @@ public final class ClusterCodec {
     return codec.encode(cluster);
   }
 
-  /// The inverse; a [CodecException] says where `state` is no cluster.
+  /// Decodes a state of the spec.
+  ///
+  /// @throws CodecException if `state` does not represent a cluster
   public Cluster decode(Value state) {
     return (Cluster) requireNonNull(codec.decode(state));
   }

@@ -4,15 +4,18 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// Both directions for one type. Made by [Codecs], which knows that the types fit.
+/// Converts objects of one Java type to and from TLA+ values. The interface is untyped; [Codecs]
+/// ensures that each codec receives the right type.
 interface Codec {
 
   Value encode(@Nullable Object object);
 
-  /// The inverse; a [CodecException] if `value` is none of the type's.
+  /// Decodes a value; the inverse of [#encode].
+  ///
+  /// @throws CodecException if `value` does not represent an object of the type
   @Nullable Object decode(Value value);
 
-  /// What the values look like.
+  /// Returns the structure that all encoded values share.
   default Form form() {
     return Form.Atom.OTHER;
   }

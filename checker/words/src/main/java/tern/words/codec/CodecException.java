@@ -1,7 +1,7 @@
 package tern.words.codec;
 
-/// A value that is not of the type it should be. The message begins with the place in it:
-/// `mds[1].exports["/a"].state: no such alternative: "FROZEN"`.
+/// Thrown when a TLA+ value does not match the expected Java type. The message begins with the path
+/// to the offending part: `mds[1].exports["/a"].state: no such alternative: "FROZEN"`.
 public final class CodecException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -20,22 +20,23 @@ public final class CodecException extends RuntimeException {
     this.foreign = foreign;
   }
 
-  /// A name that is of the right type, but of nobody and nothing that is there.
+  /// Returns an exception for a well-typed name of a rank, client or dirfrag that the model does
+  /// not have.
   static CodecException foreign(String problem) {
     return new CodecException("", problem, true);
   }
 
-  /// Whether that is what is wrong.
+  /// Whether the error is a rank, client or dirfrag that the model does not have.
   public boolean isForeign() {
     return foreign;
   }
 
-  /// Where in the value it is, as far as the first step.
+  /// Returns the first element of the path to the offending part, such as `mds`.
   public String first() {
     return path.replaceFirst("[.\\[].*", "");
   }
 
-  /// The same, in something that is at `step` of something larger.
+  /// Returns a copy of this exception with `step` prepended to its path.
   CodecException under(String step) {
     return new CodecException(
         step + (path.startsWith("[") || path.isEmpty() ? "" : ".") + path, problem, foreign);

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.function.Function;
 import tern.checker.value.Value;
 
-/// Makes the codec of a type from the type itself.
+/// Derives the codec of a Java type from the type's structure.
 final class Codecs {
   private final Map<JavaType, Codec> made = new HashMap<>();
   private final Map<Class<?>, Tagging> taggings = new HashMap<>();
   private final Map<Class<?>, Map<String, Value>> optional = new HashMap<>();
   private boolean sharing;
 
-  /// How the alternatives of a sealed interface are told apart.
+  /// The tag that distinguishes the alternatives of a sealed interface in TLA+.
   ///
-  /// @param field the field that names the alternative
-  /// @param name the name of each
+  /// @param field the name of the field that holds the tag
+  /// @param name returns the tag for an alternative
   record Tagging(String field, Function<Class<?>, String> name) {}
 
   Codecs() {
@@ -31,7 +31,7 @@ final class Codecs {
     put(String.class, Scalars.STRING);
   }
 
-  /// A type that is not written as it looks.
+  /// Registers a custom codec for a type whose TLA+ encoding does not follow from its structure.
   final Codecs put(Class<?> type, Codec codec) {
     made.put(JavaType.of(type), codec);
     return this;
@@ -42,13 +42,15 @@ final class Codecs {
     return this;
   }
 
-  /// Components that the TLA+ record lacks while they have these values.
+  /// Declares components of `type` that the TLA+ record omits while they have the values in
+  /// `absent`.
   Codecs optional(Class<?> type, Map<String, Value> absent) {
     optional.put(type, absent);
     return this;
   }
 
-  /// From now on, equal objects are decoded as the same.
+  /// Makes the codecs that are derived after this call intern their results, so that equal values
+  /// decode to the same object.
   Codecs share() {
     sharing = true;
     return this;
@@ -68,7 +70,7 @@ final class Codecs {
     return codec;
   }
 
-  /// The codec of a record.
+  /// Derives the codec of a record.
   RecordCodec record(Class<?> type, RecordCodec.Tag tag) {
     var parts = Anatomy.parts(type);
     var absent = optional.getOrDefault(type, Map.of());
@@ -135,7 +137,8 @@ final class Codecs {
     return codecs;
   }
 
-  /// The field that names `type` among its alternatives, if it is one.
+  /// Returns the tag of `type` if it is an alternative of a registered sealed interface, or else
+  /// `Tag.NONE`.
   private RecordCodec.Tag tag(Class<?> type) {
     return taggings.entrySet().stream()
         .filter(tagging -> tagging.getKey().isAssignableFrom(type))

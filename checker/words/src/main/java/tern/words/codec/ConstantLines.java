@@ -9,12 +9,12 @@ import tern.checker.value.Value;
 import tern.tla.trace.TraceHead;
 import tern.tla.trace.ValueReader;
 
-/// The constants of a model as text, `NAME=VALUE` on a line each: so the page and its addresses
-/// hold them.
+/// Converts the constants of a model to and from lines of the form `NAME=VALUE`, which the browser
+/// page and its addresses use.
 public final class ConstantLines {
   private ConstantLines() {}
 
-  /// Those that differ from `base`.
+  /// Returns one line for each constant that differs from its value in `base`.
   public static String write(Map<String, Value> constants, Map<String, Value> base) {
     return constants.entrySet().stream()
         .filter(it -> !it.getValue().equals(base.get(it.getKey())))
@@ -22,7 +22,8 @@ public final class ConstantLines {
         .collect(joining("\n"));
   }
 
-  /// All constants: a later line overrides an earlier one, and that the default.
+  /// Parses the lines, and returns all constants including the defaults. A line overrides the
+  /// default and any earlier line for the same constant.
   public static SortedMap<String, Value> read(String lines) {
     var texts = new TreeMap<String, String>();
     for (var line : lines.split("\n", -1)) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 
-/// An enum constant is the string that its `toString` gives.
+/// Encodes an enum constant as the string that its `toString` returns.
 final class EnumCodec implements Codec {
   private final String type;
   private final Map<Value, Object> constants = new HashMap<>();

@@ -10,8 +10,8 @@ import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.tla.ReadOnly;
 
-/// Kernel events as actions of the spec and back: the type's name is the action's, the components
-/// are its parameters, in order.
+/// Converts kernel events to and from actions of the spec. The name of the event's class is the
+/// action's name, and its components are the action's parameters, in order.
 public final class EventCodec {
   private final SortedMap<String, RecordCodec> byName = new TreeMap<>();
   private final Map<Class<?>, RecordCodec> byClass = new HashMap<>();
@@ -20,7 +20,7 @@ public final class EventCodec {
     this(KernelTypes.codecs());
   }
 
-  /// A codec that decodes only what names nobody and nothing else than these.
+  /// Returns a codec that rejects an action that names a rank, client or dirfrag outside `names`.
   public static EventCodec among(Names names) {
     return new EventCodec(KernelTypes.eventsAmong(names));
   }
@@ -33,20 +33,23 @@ public final class EventCodec {
     }
   }
 
-  /// The names of all events and the number of their parameters.
+  /// Returns the name of each event, with its number of parameters.
   public SortedMap<String, Integer> names() {
     var names = new TreeMap<String, Integer>();
     byName.forEach((name, codec) -> names.put(name, codec.size()));
     return ReadOnly.sorted(names);
   }
 
-  /// The names of an event's parameters; none for what is no event.
+  /// Returns the names of an event's parameters, or an empty list if there is no such event.
   public List<String> parameters(String name) {
     var codec = byName.get(name);
     return codec == null ? List.of() : codec.names();
   }
 
-  /// Reads one parameter of an event, by its name; a [CodecException] says why it cannot be that.
+  /// Checks that `value` is valid for the named parameter of an event. Unknown events and
+  /// parameters are ignored.
+  ///
+  /// @throws CodecException if the value is invalid
   public void check(String event, String parameter, Value value) {
     var codec = byName.get(event);
     if (codec != null) {
@@ -54,7 +57,7 @@ public final class EventCodec {
     }
   }
 
-  /// The name of the action that `event` is an instance of.
+  /// Returns the name of the spec's action that corresponds to `event`.
   public static String name(Event event) {
     return event.getClass().getSimpleName();
   }
@@ -67,7 +70,9 @@ public final class EventCodec {
     return new ActionCall(name(event), codec.encodeComponents(event));
   }
 
-  /// The inverse; a [CodecException] if the kernel has no such event.
+  /// Decodes an action of the spec.
+  ///
+  /// @throws CodecException if the kernel has no such event, or a parameter is invalid
   public Event decode(ActionCall call) {
     var codec = byName.get(call.name());
     if (codec == null) {

@@ -7,9 +7,10 @@ import tern.checker.value.Value;
 import tern.tla.trace.Form;
 import tern.words.codec.Anatomy.Component;
 
-/// One component of a record.
+/// One component of a Java record, with the codec for its type.
 ///
-/// @param absent the value at which the TLA+ record lacks the field; null if it always has it
+/// @param absent the value at which the TLA+ record omits the field; null if the field is always
+///   present
 record Field(Component component, Codec codec, @Nullable Value absent) {
 
   String name() {
@@ -20,7 +21,7 @@ record Field(Component component, Codec codec, @Nullable Value absent) {
     return codec.form();
   }
 
-  /// Whether a record lacks this field, and may.
+  /// Whether this field is optional and `record` omits it.
   boolean isLeftOut(Fn record) {
     return absent != null && record.get(new Str(name())).isEmpty();
   }
@@ -29,7 +30,8 @@ record Field(Component component, Codec codec, @Nullable Value absent) {
     return codec.encode(component.accessor().apply(owner));
   }
 
-  /// The value of the field, or null if the TLA+ record lacks it.
+  /// Returns the encoded value of this field in `owner`, or null if the TLA+ record omits the
+  /// field.
   @Nullable Value encodeIfPresent(Object owner) {
     var value = encode(owner);
     return value.equals(absent) ? null : value;

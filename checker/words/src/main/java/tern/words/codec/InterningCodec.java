@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// A codec that decodes equal objects as the same one.
+/// A codec that interns its results, so that equal values decode to the same object.
 final class InterningCodec implements Codec {
   private final Codec codec;
   private final Map<Object, Object> known = new HashMap<>();
@@ -15,7 +15,7 @@ final class InterningCodec implements Codec {
     this.codec = codec;
   }
 
-  /// What a codec is without it.
+  /// Returns the underlying codec if `codec` is an interning one, or else `codec` itself.
   static Codec unwrap(Codec codec) {
     return codec instanceof InterningCodec shared ? shared.codec : codec;
   }

@@ -2,13 +2,13 @@ package tern.words.codec;
 
 import java.util.List;
 
-/// A type with its arguments: `TreeMap<Dir, TreeSet<Rank>>`.
+/// A Java type with its type arguments, such as `TreeMap<Dir, TreeSet<Rank>>`.
 public record JavaType(Class<?> raw, List<JavaType> arguments) {
   public JavaType {
     arguments = List.copyOf(arguments);
   }
 
-  /// One without arguments.
+  /// Returns a type without type arguments.
   public static JavaType of(Class<?> raw) {
     return new JavaType(raw, List.of());
   }

@@ -32,9 +32,11 @@ import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 import tern.kernel.session.SessionMap;
 
-/// The kernel's types that the spec writes in a way of its own.
+/// Registers the kernel's types whose encoding in the spec does not follow from their Java
+/// structure.
 final class KernelTypes {
-  /// The types of which clusters have many objects in common.
+  /// The types whose instances are often shared between clusters, so that caching their encodings
+  /// pays.
   static final List<Class<?>> COMPONENTS =
       List.of(
           Message.class, MdsMap.class, Mds.class, Monitor.class, ClientState.class, Budget.class);
@@ -44,17 +46,18 @@ final class KernelTypes {
 
   private KernelTypes() {}
 
-  /// All of them, whoever and whatever they name.
+  /// Returns codecs that accept any rank, dirfrag and client.
   static Codecs codecs() {
     return codecs(rank -> rank, dir -> dir, client -> client);
   }
 
-  /// The same, for events: what they name must be there.
+  /// Returns codecs for events, which accept only the ranks, dirfrags and clients in `names`.
   static Codecs eventsAmong(Names names) {
     return codecs(names::known, names::known, names::known);
   }
 
-  /// The same, for clusters: what they name must be there, or stand for nobody and nothing.
+  /// Returns codecs for clusters, which accept only the ranks, dirfrags and clients in `names`, and
+  /// the placeholders for no rank and no dirfrag.
   static Codecs clustersAmong(Names names) {
     return codecs(
         rank -> rank.isSomebody() ? names.known(rank) : rank,
@@ -116,7 +119,8 @@ final class KernelTypes {
     throw new CodecException("not a pair of ranks: " + value);
   }
 
-  /// A rank that lives has died of "".
+  /// The codec for a rank's failed assertion. Null, which means that none has failed, is encoded as
+  /// the empty string.
   private static final Codec ASSERTION =
       new Codec() {
         private static final Value NONE = new Str("");

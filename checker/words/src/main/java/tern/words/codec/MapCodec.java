@@ -12,7 +12,8 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// A map is a function; one on 1..n, or on nothing, is the same as a sequence.
+/// Encodes a map as a TLA+ function. An empty map, or one with the keys 1..n, is therefore a
+/// sequence.
 final class MapCodec implements Codec {
   private final Codec keys;
   private final Codec values;
@@ -63,7 +64,8 @@ final class MapCodec implements Codec {
     }
   }
 
-  /// The kernel's maps have comparable keys, or they would not compile.
+  /// Returns the natural order for untyped keys. The cast is safe, because the kernel's sorted
+  /// collections compile only with comparable keys.
   @SuppressWarnings("unchecked")
   static Comparator<Object> naturalOrder() {
     return (a, b) -> ((Comparable<Object>) a).compareTo(b);

@@ -28,9 +28,9 @@ import tern.tla.ReadOnly;
 import tern.tla.config.Excerpt;
 import tern.tla.config.Nearest;
 
-/// Models of the kernel from the constants of a TLC configuration: `Shape`, and whatever is not to
-/// have its default of `KillExportAt`, `KillImportAt`, `Repairs` and, for each component of
-/// [Budget], a bound `Max...`.
+/// Builds a kernel [Model] from the constants of a TLC configuration. `Shape` is required.
+/// `KillExportAt`, `KillImportAt`, `Repairs`, and one bound `Max...` for each component of [Budget]
+/// have defaults.
 public final class ModelCodec {
   private static final String SHAPE = "Shape";
   private static final String KILL_EXPORT_AT = "KillExportAt";
@@ -39,7 +39,7 @@ public final class ModelCodec {
   private static final Set<Value> NAMES =
       Arrays.stream(Repair.values()).map(r -> Value.of(r.toString())).collect(toSet());
 
-  /// What a configuration may leave out, with the values that the spec defines.
+  /// The constants that a configuration may omit, with the default values that the spec defines.
   public static final SequencedMap<String, Value> DEFAULTS = defaults();
 
   private static final List<String> CONSTANTS =
@@ -58,7 +58,9 @@ public final class ModelCodec {
     return ReadOnly.sequenced(defaults);
   }
 
-  /// The model with these constants; a [CodecException] names the one that is wrong or missing.
+  /// Returns the model with these constants.
+  ///
+  /// @throws CodecException if a constant is unknown, invalid or missing
   public static Model decode(Map<String, Value> constants) {
     requireKnown(constants.keySet());
     var rest = new TreeMap<>(DEFAULTS);
@@ -76,7 +78,8 @@ public final class ModelCodec {
     return Model.of(shape, kills, budget(bounds), repairs(repairs));
   }
 
-  /// A misspelt name is told rather than that the right one is missing.
+  /// Rejects unknown constants. This check comes first, so that a misspelt name is reported as such
+  /// and not as a missing constant.
   private static void requireKnown(Set<String> names) {
     for (var name : names) {
       if (!CONSTANTS.contains(name)) {
@@ -111,7 +114,7 @@ public final class ModelCodec {
     return (Budget) requireNonNull(new Codecs().of(Budget.class).decode(Value.record(bounds)));
   }
 
-  @SuppressWarnings("unchecked") // that is what SetCodec makes
+  @SuppressWarnings("unchecked") // SetCodec returns a TreeSet of the element type
   private static TreeSet<Repair> repairs(Value repairs) {
     try {
       return (TreeSet<Repair>) new SetCodec(new EnumCodec(Repair.class)).decode(repairs);
@@ -120,12 +123,12 @@ public final class ModelCodec {
     }
   }
 
-  /// Whether these are names of repairs.
+  /// Whether every element of the set is the name of a repair.
   public static boolean areRepairs(SetOf names) {
     return names.elements().stream().allMatch(NAMES::contains);
   }
 
-  /// What is said of something that should be a set of such names.
+  /// Returns the error message for a value that is not a set of repair names.
   public static String noRepairs(Value repairs) {
     return Excerpt.of(repairs.toString())
         + " is not a set of repairs; valid names: "

@@ -12,18 +12,19 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Shape;
 import tern.kernel.session.Client;
 
-/// Who and what there is in a model, and what is said of a name that is not among them.
+/// The ranks, clients and dirfrags of a model, and the error messages for names that are not among
+/// them.
 ///
-/// @param ranks how many ranks there are
+/// @param ranks the number of ranks
 /// @param clients the clients' names
-/// @param dirs the dirfrags of the tree, as paths
+/// @param dirs the paths of the dirfrags
 public record Names(int ranks, Collection<String> clients, Collection<String> dirs) {
   public Names {
     clients = List.copyOf(new TreeSet<>(clients));
     dirs = List.copyOf(new TreeSet<>(dirs));
   }
 
-  /// Those of a shape.
+  /// Returns the names that a shape defines.
   public static Names of(Shape shape) {
     return new Names(
         shape.ranks(),
@@ -31,17 +32,17 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
         shape.parent().keySet().map(Dir::path).toJavaSet());
   }
 
-  /// `r0, r1`
+  /// Returns all ranks as a list for messages, such as `r0, r1`.
   public String allRanks() {
     return IntStream.range(0, ranks).mapToObj(rank -> "r" + rank).collect(joining(", "));
   }
 
-  /// What is said of a rank that is not there; `text` is how somebody has written it.
+  /// Returns the error message for an unknown rank, which the user wrote as `text`.
   public String noRank(String text) {
     return "no rank " + text + " in this model, which has only " + allRanks();
   }
 
-  /// What is said of a dirfrag that is not there.
+  /// Returns the error message for an unknown dirfrag.
   public String noDir(String path) {
     return "no directory " + path + " in this model, which has only " + String.join(", ", dirs);
   }
@@ -52,7 +53,7 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
         : "no client " + name + " in this model, which has only " + String.join(", ", clients);
   }
 
-  /// The rank, which must be there.
+  /// Returns `rank`, or throws a [CodecException] if the model does not have it.
   Rank known(Rank rank) {
     if (rank.number() >= ranks || !rank.isSomebody()) {
       throw CodecException.foreign(noRank("r" + rank));
@@ -60,7 +61,7 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
     return rank;
   }
 
-  /// The dirfrag, which must be there.
+  /// Returns `dir`, or throws a [CodecException] if the model does not have it.
   Dir known(Dir dir) {
     if (Collections.binarySearch((List<String>) dirs, dir.path()) < 0) {
       throw CodecException.foreign(noDir(dir.path().isEmpty() ? "\"\"" : dir.path()));
@@ -68,7 +69,7 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
     return dir;
   }
 
-  /// The client, who must be there.
+  /// Returns `client`, or throws a [CodecException] if the model does not have it.
   Client known(Client client) {
     if (!clients.contains(client.name())) {
       throw CodecException.foreign(noClient(client.name()));

@@ -15,8 +15,8 @@ import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// A Java record is a TLA+ record with the same fields; as an alternative of a sealed interface it
-/// also has one that names it.
+/// Encodes a Java record as a TLA+ record with the same fields. An alternative of a sealed
+/// interface also gets a tag field that names it.
 final class RecordCodec implements Codec {
   private final List<Field> fields;
   private final Tag tag;
@@ -25,10 +25,11 @@ final class RecordCodec implements Codec {
   /// The encoder of each field, in the order of the record's domain.
   private final Map<Value, Function<Object, @Nullable Value>> sorted;
 
-  /// A record whose domain the next one can share, which saves sorting its fields.
+  /// The record encoded last. The next one can often share its domain, which saves sorting the
+  /// fields.
   private volatile @Nullable Fn lastRecord;
 
-  /// The field that names an alternative, and the name.
+  /// The tag of an alternative: the name of the tag field, and its value.
   record Tag(String field, String name) {
     static final Tag NONE = new Tag("", "");
 
@@ -58,12 +59,12 @@ final class RecordCodec implements Codec {
     return fields.size();
   }
 
-  /// The values of the components, in their order.
+  /// Returns the encoded components of a record, in declaration order.
   List<Value> encodeComponents(Object object) {
     return fields.stream().map(field -> field.encode(object)).toList();
   }
 
-  /// The inverse.
+  /// Constructs a record from its encoded components, in declaration order.
   Object decodeComponents(List<Value> values) {
     if (values.size() != fields.size()) {
       throw new CodecException("expected values for " + names() + ", found " + values);
@@ -75,7 +76,7 @@ final class RecordCodec implements Codec {
     return construct(arguments);
   }
 
-  /// Decodes the value of one component, to see whether it is one.
+  /// Throws a [CodecException] if `value` is not valid for the named component.
   void check(String component, Value value) {
     fields.stream().filter(field -> field.name().equals(component)).forEach(f -> f.decode(value));
   }

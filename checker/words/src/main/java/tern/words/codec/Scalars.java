@@ -11,7 +11,7 @@ import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// Booleans, integers, strings, and what stands for one.
+/// Codecs for booleans, integers and strings, and for types with a custom conversion.
 final class Scalars {
   static final Codec BOOLEAN = of(Boolean.class, Value::of, value -> truth(value));
   static final Codec INTEGER = numbers(Integer.class, number -> number, Scalars::number);
@@ -19,12 +19,12 @@ final class Scalars {
 
   private Scalars() {}
 
-  /// The codec of a type from two functions.
+  /// Returns a codec that uses the two given functions.
   static <T> Codec of(Class<T> type, Function<T, Value> encode, Function<Value, T> decode) {
     return of(type, Form.Atom.OTHER, encode, decode);
   }
 
-  /// The same for a type that integers stand for.
+  /// Returns a codec for a type that is encoded as an integer.
   static <T> Codec numbers(Class<T> type, ToIntFunction<T> encode, Function<Value, T> decode) {
     return of(type, Form.Atom.NUMBER, object -> Int.of(encode.applyAsInt(object)), decode);
   }

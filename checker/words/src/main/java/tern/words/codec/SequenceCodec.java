@@ -9,7 +9,7 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// A vector is a sequence.
+/// Encodes a vavr `Vector` as a TLA+ sequence.
 final class SequenceCodec implements Codec {
   private final Codec elements;
 

@@ -9,7 +9,7 @@ import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// A set is a set.
+/// Encodes a vavr `TreeSet` as a TLA+ set.
 final class SetCodec implements Codec {
   private final Codec elements;
 

@@ -18,7 +18,7 @@ import tern.kernel.cluster.Shape.Link;
 import tern.kernel.cluster.Shapes;
 import tern.tla.trace.Fields;
 
-/// Topologies as the spec writes them: records like the fields of `Shapes`.
+/// Converts topologies ([Shape]s) to and from TLA+ records like those in the spec's `Shapes`.
 final class ShapeCodec {
   private static final Codec SHAPE =
       KernelTypes.codecs()
@@ -31,7 +31,9 @@ final class ShapeCodec {
 
   private ShapeCodec() {}
 
-  /// A topology that Ceph can have; a [CodecException] says what is wrong with it.
+  /// Decodes a topology, and checks that it is possible in Ceph.
+  ///
+  /// @throws CodecException if the topology is invalid
   static Shape decode(Value value) {
     var shape = (Shape) requireNonNull(SHAPE.decode(complete(value)));
     shape.parent().forEach(ShapeCodec::requireName);
@@ -42,7 +44,7 @@ final class ShapeCodec {
     return shape;
   }
 
-  /// The topology with the settings that it leaves out. TLA+: `Tree`.
+  /// Fills in the defaults for the settings that a topology omits. TLA+: `Tree`.
   private static Value complete(Value shape) {
     var key = Value.of("settings");
     return shape instanceof Fn topology
@@ -58,7 +60,8 @@ final class ShapeCodec {
     return Value.function(all);
   }
 
-  /// The spec orders directories by name, and a directory precedes those in it.
+  /// Checks that a directory's path begins with its parent's path. The spec orders directories by
+  /// name, and needs each directory to precede its children.
   private static void requireName(Dir dir, Dir parent) {
     requireLetters(dir.path());
     var begin = parent.equals(Dir.ROOT) || dir.equals(Dir.ROOT) ? "/" : parent.path() + "/";
@@ -76,7 +79,7 @@ final class ShapeCodec {
     }
   }
 
-  /// All that have a name, as the spec's `Shapes`.
+  /// Returns all named topologies, encoded like the spec's `Shapes`.
   static Value named() {
     var shapes = new TreeMap<String, Value>();
     Shapes.all().forEach(shape -> shapes.put(shape._1, SHAPE.encode(shape._2)));

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import tern.checker.value.Value;
 
-/// One of the kernel's types as the spec writes it. What is decoded shares its equal parts, as what
-/// the kernel computes does.
+/// Converts one of the kernel's types to and from the spec's values. Equal parts of the decoded
+/// objects are shared, as they are in objects that the kernel computes.
 public final class TypeCodec<T> {
   private final Class<T> type;
   private final Codec codec;
@@ -19,7 +19,9 @@ public final class TypeCodec<T> {
     return codec.encode(object);
   }
 
-  /// The inverse; a [CodecException] says where `value` is none of the type's.
+  /// Decodes a value of the spec.
+  ///
+  /// @throws CodecException if `value` does not represent an object of the type
   public T decode(Value value) {
     return type.cast(requireNonNull(codec.decode(value)));
   }

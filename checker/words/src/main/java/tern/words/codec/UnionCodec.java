@@ -10,7 +10,8 @@ import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// A sealed interface: one of its records, told apart by a field.
+/// Encodes a sealed interface as the record of the actual alternative, with a tag field that names
+/// it.
 final class UnionCodec implements Codec {
   private final Codecs.Tagging tagging;
   private final Map<String, RecordCodec> alternatives;

@@ -1,9 +1,9 @@
-/// Kernel values as TLA+ values and back, total in both directions.
+/// Converts the kernel's objects to TLA+ values and back, without loss in either direction.
 ///
-/// The kernel's types mirror the spec's records, so nearly all of this follows from the types: a
-/// record's components are fields of the same names, a sealed alternative adds the field that names
-/// it, vavr's collections are functions, sets and sequences. The few types that are written
-/// otherwise in the spec are listed in [KernelTypes].
+/// The kernel's types mirror the spec's records, so nearly all of the encoding follows from the
+/// types: a record's components become fields of the same names, an alternative of a sealed
+/// interface adds a field that names it, and vavr's collections become functions, sets and
+/// sequences. [KernelTypes] lists the few types that the spec encodes differently.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -49,7 +49,7 @@ class CodecTest {
   private static final Dir A = new Dir("/a");
   private static final Client C1 = new Client("c1");
 
-  /// A rank with something of everything in it.
+  /// A rank's state in which nearly every field has a non-default value.
   private static final Mds FULL =
       new Mds(
           R1,

@@ -6,9 +6,9 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.kernel.cluster.Model;
 
-/// Models for tests: a shape, and bounds that are 0 unless said otherwise.
+/// Builds small models for tests from a shape and bounds. Each bound is 0 by default.
 public record SmallModel(TreeMap<String, Value> constants) {
-  /// Where the spec is.
+  /// The directory of the spec.
   public static final Path SPEC = Path.of(System.getProperty("tern.home", ".."), "spec");
 
   public static SmallModel of(String shape) {
@@ -17,14 +17,14 @@ public record SmallModel(TreeMap<String, Value> constants) {
     return new SmallModel(constants);
   }
 
-  /// The same with another bound.
+  /// Returns a copy in which the bound `"Max" + bound` has the given value.
   public SmallModel with(String bound, int number) {
     var changed = new TreeMap<>(constants);
     changed.put("Max" + bound, Value.of(number));
     return new SmallModel(changed);
   }
 
-  /// The same with a kill point armed: `KillExportAt` or `KillImportAt`.
+  /// Returns a copy with a kill point armed. `constant` is `KillExportAt` or `KillImportAt`.
   public SmallModel killing(String constant, int number) {
     var changed = new TreeMap<>(constants);
     changed.put(constant, Value.of(number));
@@ -35,7 +35,7 @@ public record SmallModel(TreeMap<String, Value> constants) {
     return ModelCodec.decode(constants);
   }
 
-  /// The spec of this model, with a root module in `directory`.
+  /// Returns this model's spec for TLC, with the named root module in `directory`.
   public TlcSpec spec(Path directory, String module) {
     var config = new StringBuilder("SPECIFICATION Spec\nCONSTANTS\n");
     constants.forEach((name, value) -> config.append(name + " = " + value + "\n"));

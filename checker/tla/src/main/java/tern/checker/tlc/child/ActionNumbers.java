@@ -9,11 +9,10 @@ import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.ITool;
 
-/// Which [NamedAction] each of TLC's own actions is a part of, by its number.
+/// Maps each of TLC's own actions to the index of the [NamedAction] that it is part of.
 ///
-/// Both are the next-state relation taken apart from its beginning to its end, TLC's more finely:
-/// so each named action is the next one's neighbour, and what TLC binds on the way tells where one
-/// ends.
+/// Both lists split the next-state relation in the same order, TLC's more finely. So one pass over
+/// both suffices, and the parameter values that TLC has bound show where one named action ends.
 final class ActionNumbers {
   private final IdentityHashMap<Action, Integer> numbers = new IdentityHashMap<>();
 
@@ -34,7 +33,8 @@ final class ActionNumbers {
     return numbers;
   }
 
-  /// The next action with another name or other parameters: a disjunct may occur twice.
+  /// Returns the index of the next action that differs in name or parameters. A disjunct may occur
+  /// twice in a row.
   private static int next(List<NamedAction> named, int at) {
     NamedAction here = named.get(at);
     int next = at + 1;
@@ -44,7 +44,7 @@ final class ActionNumbers {
     return next;
   }
 
-  /// The number of the action that a step of TLC's search is an instance of.
+  /// Returns the index of the named action that one of TLC's actions is part of.
   int of(Action action) {
     Integer number = numbers.get(action);
     if (number == null) {
@@ -53,8 +53,8 @@ final class ActionNumbers {
     return number;
   }
 
-  /// Whether TLC came by this action on its way through the named one: its parameters are bound to
-  /// the same values, or, if it has none, both have the operator in common.
+  /// Whether TLC's `action` is part of `named`: it binds the parameters of `named` to the same
+  /// values or, if there are no parameters, it has the same operator.
   private static boolean isPart(Action action, NamedAction named) {
     OpDefNode operator = named.action().getOpDef();
     List<?> parameters = named.parameters();

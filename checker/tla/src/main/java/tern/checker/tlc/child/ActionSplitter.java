@@ -23,12 +23,12 @@ import tlc2.value.IValue;
 import util.Assert.TLCRuntimeException;
 
 /// Splits the next-state relation into its disjuncts: at `\/`, at `\E` over constant sets, and at
-/// operators without parameters that are themselves such disjunctions. What is left is an operator
-/// with its arguments, and that is the action.
+/// parameterless operators that are themselves such disjunctions. Each remaining operator call,
+/// with its arguments, is an action.
 ///
 /// TLC splits further, through the bodies of actions, and so names an action after the innermost
-/// operator that it calls. The successors are the same. A disjunct that quantifies over a set that
-/// depends on the state stays whole: it has the name of the operator that it stands in, and no
+/// operator that it calls. The successors are the same. A disjunct that quantifies over a
+/// state-dependent set is not split: it takes the name of the enclosing operator, and has no
 /// parameters.
 final class ActionSplitter {
   private static final String UNNAMED = "Next";
@@ -49,12 +49,12 @@ final class ActionSplitter {
     return splitter.actions;
   }
 
-  /// What a name means at a place in the next-state relation.
+  /// The bindings in effect at a position in the next-state relation.
   ///
-  /// @param bound all that is bound
-  /// @param outside what the bodies of operators see of it: what is bound around the innermost
-  ///   `LET`. TLC looks names up from end to end, so the shorter the better
-  /// @param inside the operator that the place is in the body of, null if there is none
+  /// @param bound all bindings
+  /// @param outside the bindings that the bodies of operators can see: those around the innermost
+  ///   `LET`. TLC searches bindings linearly, so a shorter list is faster
+  /// @param inside the enclosing operator, or null if there is none
   private record Scope(Context bound, Context outside, @Nullable OpDefNode inside) {
     Scope let() {
       return new Scope(bound, bound, inside);
@@ -111,14 +111,15 @@ final class ActionSplitter {
         bindings.add(next);
       }
     } catch (TLCRuntimeException | EvalException _) {
-      // The set is no constant.
+      // The set depends on the state.
       whole(exists, scope);
       return;
     }
     bindings.forEach(binding -> split(exists.getArgs()[0], scope.exists(binding)));
   }
 
-  /// An operator with arguments. Constant ones are worked out here, and are its parameters.
+  /// Adds an operator call as an action. If all its arguments are constant, they are evaluated here
+  /// and become the action's parameters.
   private void action(OpApplNode call, Scope scope, OpDefNode operator) {
     String name = operator.getName().toString();
     FormalParamNode[] formals = operator.getParams();
@@ -144,7 +145,7 @@ final class ActionSplitter {
     actions.add(new NamedAction(name, List.of(), new Action(node, scope.bound(), inside)));
   }
 
-  /// Whether it is `Next == Tick`: a next-state relation with one disjunct.
+  /// Whether the operator is a next-state relation with a single disjunct, such as `Next == Tick`.
   private static boolean isOnlyAction(OpDefNode operator) {
     return operator.getName().toString().equals(UNNAMED)
         && operator.getBody() instanceof OpApplNode call

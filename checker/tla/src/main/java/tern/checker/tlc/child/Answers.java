@@ -15,7 +15,7 @@ import tlc2.tool.TLCState;
 import tlc2.value.impl.RecordValue;
 import util.UniqueString;
 
-/// What one thread of a [Service] says to requests.
+/// Evaluates requests and encodes the replies, for one thread of a [Service].
 final class Answers {
   private final LoadedSpec spec;
   private final ITool tool;
@@ -93,9 +93,9 @@ final class Answers {
     encoder.write(guarded(-1, _ -> spec.constant(name)));
   }
 
-  /// A random behaviour: from a random initial state, each step a random successor by the first
-  /// action, in a random cyclic order, that has one. TLC's own simulator gives no action names,
-  /// hence this one.
+  /// Writes a random behaviour from a random initial state. Each step tries the actions in cyclic
+  /// order from a random start, and takes a random successor of the first enabled action. TLC's own
+  /// simulator is not used, because it gives no action names.
   private void walk(long index, int length, long seed, ByteWriter out) {
     SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + index);
     List<NamedAction> actions = spec.actions();
@@ -132,9 +132,8 @@ final class Answers {
     }
   }
 
-  /// The state with its values worked out, as TLC has them before it goes on from a state: a
-  /// function that is still to be evaluated loses track of its `EXCEPT`s when it is evaluated
-  /// twice.
+  /// Forces the lazy values of a state, as TLC does before it expands one. A lazy function loses
+  /// its `EXCEPT` updates if it is evaluated twice.
   private static TLCState evaluated(TLCState state) {
     state.fingerPrint();
     return state;

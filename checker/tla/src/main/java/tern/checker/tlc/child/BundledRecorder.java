@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import tlc2.output.MP;
 import tlc2.output.MPRecorder;
 
-/// Listens to the TLC that the checker is built with.
+/// Forwards the messages of the bundled version of TLC to [Messages].
 final class BundledRecorder extends MPRecorder {
   private BundledRecorder() {}
 

@@ -23,7 +23,7 @@ import util.SimpleFilenameToStream;
 final class Check {
   private static final int PROGRESS_MILLIS = 250;
 
-  /// TLC takes no directory twice.
+  /// Numbers the metadata directories, since TLC refuses to use one twice.
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
   private final Frames frames;
@@ -34,7 +34,9 @@ final class Check {
   private final long start = System.nanoTime();
   private volatile int depth;
 
-  /// @param writer what tells the parent the graph, null if it does not ask for it
+  /// Creates a check.
+  ///
+  /// @param writer sends the state graph to the parent; null if the parent has not requested it
   Check(
       Frames frames, SpecHead head, int workers, boolean deadlocks, @Nullable GraphWriter writer) {
     this.frames = frames;
@@ -112,7 +114,7 @@ final class Check {
     }
   }
 
-  /// After this, nothing is told any more.
+  /// Stops the progress thread and waits for it, so that no progress frame follows the result.
   private static void end(Thread progress) {
     progress.interrupt();
     try {
@@ -142,7 +144,7 @@ final class Check {
     frames.send(out);
   }
 
-  /// TLC has not read the spec; reading it again tells why.
+  /// Finds out why TLC did not start the check, by reading the spec again.
   private FaultException unreadable() {
     try {
       int actions = LoadedSpec.read(head, workers).actions().size();

@@ -10,7 +10,7 @@ import tlc2.output.EC;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 
-/// What a check has found, by the code that it ended with.
+/// Encodes the result of a check for the parent, based on TLC's error code.
 final class CheckReport {
   private final int code;
   private final ITool tool;
@@ -25,7 +25,7 @@ final class CheckReport {
   private static Outcome outcome(int code) {
     return switch (code) {
       case EC.NO_ERROR ->
-          // TLC only warns that what it says then is not to be trusted.
+          // With liveness and symmetry, TLC only warns that its result is unreliable.
           Messages.has(EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY) ? Outcome.FAULT : Outcome.OK;
       case EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ->
           Outcome.INVARIANT;
@@ -75,7 +75,7 @@ final class CheckReport {
     };
   }
 
-  /// What TLC itself says.
+  /// Returns TLC's own error message as a fault.
   private Fault reportedFault() {
     int about = code == EC.NO_ERROR ? EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY : code;
     String text = Faults.simplify(Messages.text(about));

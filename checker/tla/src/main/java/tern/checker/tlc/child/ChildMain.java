@@ -23,7 +23,8 @@ import tern.checker.tlc.wire.SpecHead;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
-/// The JVM that runs TLC: does one job after the other, each as a frame says.
+/// The main class of the child JVM that runs TLC. It reads jobs from standard input and runs them
+/// in turn.
 public final class ChildMain {
   private ChildMain() {}
 
@@ -31,10 +32,10 @@ public final class ChildMain {
     Frames frames =
         new Frames(
             new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
-    // TLC prints what it does; the standard output is for frames alone.
+    // Discard what TLC prints: standard output is reserved for frames.
     System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
     System.setIn(InputStream.nullInputStream());
-    // A signal ends this JVM too, when it is meant for a group of processes.
+    // A signal to the process group also ends this JVM, so clean up in that case too.
     Runtime.getRuntime().addShutdownHook(new Thread(ChildMain::deleteDirectory, "delete"));
     Inbox inbox = new Inbox(frames);
     while (true) {
@@ -42,13 +43,13 @@ public final class ChildMain {
     }
   }
 
-  /// Ends this JVM, in which TLC leaves threads behind.
+  /// Deletes the working directory and halts this JVM, without waiting for TLC's threads.
   static void exit() {
     deleteDirectory();
     Runtime.getRuntime().halt(0);
   }
 
-  /// Deletes the directory that this JVM works in: the parent may be gone.
+  /// Deletes this JVM's working directory, since the parent may already have exited.
   private static void deleteDirectory() {
     Path directory = Path.of("").toAbsolutePath();
     if (directory.equals(Path.of(System.getProperty("java.io.tmpdir")))) {
@@ -62,11 +63,11 @@ public final class ChildMain {
         Files.deleteIfExists(file);
       }
     } catch (IOException | UncheckedIOException _) {
-      // Somebody else deletes it too, or it cannot be deleted: nothing is left to try.
+      // The parent is deleting the directory too, or it cannot be deleted. Neither can be helped.
     }
   }
 
-  /// One job.
+  /// Waits for the next job and runs it. A failure is sent to the parent as a fault.
   private static void work(Frames frames, Inbox inbox) throws IOException {
     ByteReader job = inbox.take();
     try {

@@ -12,8 +12,8 @@ import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
-/// Finds again what TLC stumbled over, at the end of the behaviour that it reports: its own account
-/// is text.
+/// Reproduces an error of TLC by evaluating the spec again at the end of the reported behaviour.
+/// TLC itself describes the error only as text.
 final class Diagnosis {
   private final ITool tool;
 
@@ -21,10 +21,11 @@ final class Diagnosis {
     this.tool = tool;
   }
 
-  /// What has no value, and the behaviour that leads there.
+  /// An evaluation error, and the behaviour that leads to it.
   record Finding(Fault fault, List<TLCState> behaviour) {}
 
-  /// Looks at the end of a behaviour, or at the initial states if there is none.
+  /// Looks for an evaluation error in the last state of `behaviour`, or in the initial states if
+  /// the behaviour is empty.
   Optional<Finding> failure(List<TLCState> behaviour) {
     if (!behaviour.isEmpty()) {
       return failureAt(behaviour).map(fault -> new Finding(fault, behaviour));
@@ -39,7 +40,8 @@ final class Diagnosis {
         .findFirst();
   }
 
-  /// The first initial state that violates an invariant or the initial part of a property.
+  /// Returns the first initial state that violates an invariant or the initial condition of a
+  /// property.
   Optional<TLCState> violatingInitialState() {
     return initialStates()
         .filter(state ->

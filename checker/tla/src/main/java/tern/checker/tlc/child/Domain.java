@@ -9,16 +9,17 @@ import tlc2.value.impl.StringValue;
 import tlc2.value.impl.Value;
 import util.UniqueString;
 
-/// The domain of functions that come from the parent, put into TLC's order once for all of them.
+/// The domain of functions received from the parent, sorted into TLC's order once for all functions
+/// that share it.
 ///
-/// Never an interval, which TLC could hold more compactly: its `EXCEPT` on such a function writes
-/// to the wrong place unless the interval begins at 0.
+/// The domain is never stored as an interval, although that would be more compact: TLC's `EXCEPT`
+/// on such a function updates the wrong element unless the interval begins at 0.
 final class Domain {
   private final int[] order;
   private final Value[] keys;
   private final UniqueString @Nullable [] names;
 
-  /// @param keys the keys in the parent's order
+  /// Creates a domain from keys in the parent's order.
   Domain(Value[] keys) {
     this.order =
         IntStream.range(0, keys.length)
@@ -39,7 +40,7 @@ final class Domain {
     return order.length;
   }
 
-  /// The function with these values, given in the parent's order of the keys.
+  /// Returns the function with these values, which are given in the parent's order of the keys.
   Value function(Value[] values) {
     Value[] sorted = sort(values);
     return names != null

@@ -5,12 +5,14 @@ import java.util.function.Function;
 import tern.checker.tlc.wire.Fault;
 import tlc2.tool.ITool;
 
-/// Evaluates something of a spec; a failure becomes a [FaultException] that knows the state and the
-/// place in the spec.
+/// Runs an evaluation of the spec, and converts a failure into a [FaultException] with the state's
+/// index and the position in the spec.
 final class Evaluation {
   private Evaluation() {}
 
-  /// @param number the number of the state in the request, -1 if it has none
+  /// Runs `evaluation` and returns its result.
+  ///
+  /// @param number the index of the state in the request, or -1 if there is no such state
   static <T> T guarded(ITool tool, int number, Function<ITool, T> evaluation) {
     try {
       return evaluation.apply(tool);

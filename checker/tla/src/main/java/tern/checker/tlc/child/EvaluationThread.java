@@ -3,8 +3,8 @@ package tern.checker.tlc.child;
 import tlc2.tool.IWorker;
 import tlc2.util.IdThread;
 
-/// A thread that TLC takes for one of its workers, so that it gives each its own copy of what
-/// evaluation changes.
+/// A thread that TLC treats as one of its workers, and therefore gives a private copy of the
+/// mutable evaluation state.
 final class EvaluationThread extends IdThread implements IWorker {
   private final Runnable work;
 

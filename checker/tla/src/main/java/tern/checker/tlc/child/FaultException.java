@@ -3,8 +3,8 @@ package tern.checker.tlc.child;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 
-/// Carries a [Fault] to the parent, perhaps with the number of the state in the request that it
-/// happened at.
+/// Carries a [Fault] that is to be sent to the parent, optionally with the index of the request's
+/// state that caused it.
 final class FaultException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -25,7 +25,7 @@ final class FaultException extends RuntimeException {
     return fault;
   }
 
-  /// The number of the state, -1 if it was none.
+  /// Returns the index of the state in the request, or -1 if no state caused the fault.
   int state() {
     return state;
   }

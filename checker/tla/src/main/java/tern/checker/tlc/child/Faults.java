@@ -16,11 +16,11 @@ import tlc2.tool.impl.CallStackTool;
 import util.Assert.TLCRuntimeException;
 import util.FilenameToStream;
 
-/// What TLC throws, as [Fault]s.
+/// Converts TLC's exceptions to [Fault]s.
 final class Faults {
   private Faults() {}
 
-  /// A failure while a spec was read.
+  /// Returns the fault for an exception that was thrown while reading a spec.
   static Fault reading(Throwable failure, String module, FilenameToStream resolver) {
     int code = code(failure);
     if (code == EC.TLC_PARSING_FAILED || code == EC.TLC_PARSING_FAILED2) {
@@ -32,7 +32,7 @@ final class Faults {
     return evaluating(failure, List.of());
   }
 
-  /// A failure while something of a spec was evaluated.
+  /// Returns the fault for an exception that was thrown while evaluating a spec.
   static Fault evaluating(Throwable failure, List<Spot> spots) {
     String message = message(failure);
     Kind kind =
@@ -43,15 +43,15 @@ final class Faults {
     return new Fault(kind, message, spots.isEmpty() ? spots(message) : spots);
   }
 
-  /// Where in the spec `failing` fails, outermost first: it is run again by a tool that keeps TLC's
-  /// call stack.
+  /// Returns the positions in the spec at which `failing` fails, outermost first. Runs it again
+  /// with a tool that records TLC's call stack.
   static List<Spot> stackOf(ITool tool, Function<ITool, ?> failing) {
     CallStackTool recorder = new CallStackTool(tool);
     try {
       Object _ = failing.apply(recorder);
       return List.of();
     } catch (TLCRuntimeException | EvalException | StackOverflowError _) {
-      // The same failure again: what it leaves behind is what we came for.
+      // The failure is expected; the recorded call stack is the result.
     }
     return spots(recorder.toString());
   }
@@ -68,7 +68,7 @@ final class Faults {
     return code == EC.TLC_VALUE_ASSERT_FAILED;
   }
 
-  /// The places that a text of TLC names, in its order.
+  /// Returns the source positions that a message of TLC mentions, in order.
   static List<Spot> spots(String text) {
     return Arrays.stream(Location.getParsedLocations(text))
         .filter(location -> location.beginLine() > 0)
@@ -85,19 +85,19 @@ final class Faults {
     };
   }
 
-  /// That TLC has no room left for what it writes.
+  /// Returns the message for a full disk under TLC's working directory.
   static String fullDisk() {
     return "no space left on the disk that holds TLC's working files, in %s"
         .formatted(directory().getParent());
   }
 
-  /// Where this JVM works.
+  /// Returns this JVM's working directory.
   static Path directory() {
     return Path.of("").toAbsolutePath();
   }
 
-  /// What TLC says, or what counts in it: to a disk that is full it adds that the spec may be
-  /// wrong.
+  /// Returns a message of TLC unchanged, unless it reports a full disk. That message is replaced,
+  /// because TLC's version suggests that the spec may be wrong.
   static String simplify(String text) {
     return text.contains("No space left on device") ? fullDisk() : text;
   }

@@ -21,13 +21,13 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.util.IStateWriter;
 
-/// Tells the parent the graph that TLC's search goes through: state after state, each with all its
-/// steps and the truth of some predicates, in the order in which TLC takes them up. As it has one
-/// worker, that is the order in which it finds them.
+/// Streams the state graph to the parent while TLC searches it: each state with its steps and the
+/// values of some predicates, in the order in which TLC expands them. With one worker, that is the
+/// order in which TLC finds them.
 ///
-/// TLC tells a writer of states every step, and nothing of a state without steps: that one is told
-/// when its turn has passed. The interface differs between versions of TLC, so it is implemented by
-/// reflection.
+/// TLC's state writer is called for every step, but not for a state without steps. Such a state is
+/// sent once TLC has moved on to a later one. The writer's interface differs between versions of
+/// TLC, so a dynamic proxy implements it.
 final class GraphWriter implements InvocationHandler {
   private static final int FRAME_SIZE = 1 << 16;
 
@@ -42,7 +42,8 @@ final class GraphWriter implements InvocationHandler {
   private int complete;
   private boolean failed;
 
-  /// What the spec is known by, once TLC has read it.
+  /// The spec, its action numbers and its predicates, which are available once TLC has read the
+  /// spec.
   private record SpecInfo(LoadedSpec spec, ActionNumbers numbers, Truths truths) {
     static SpecInfo of(ITool tool, List<String> predicates) {
       LoadedSpec spec = new LoadedSpec(tool);
@@ -51,13 +52,16 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  /// @param predicates the state predicates, operators of the root module
+  /// Creates a writer.
+  ///
+  /// @param predicates the names of the state predicates to evaluate, each an operator of the root
+  ///   module
   GraphWriter(Frames frames, List<String> predicates) {
     this.frames = frames;
     this.names = predicates;
   }
 
-  /// Makes TLC tell this one what it finds.
+  /// Installs this object as TLC's state writer.
   void install(TLC tlc) {
     Class<?> type = IStateWriter.class;
     Object writer = Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this);
@@ -91,12 +95,13 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  /// Newer versions of TLC have a number of flags, of which none is set for a new state.
+  /// Whether TLC marks the successor as new. Older versions pass a boolean; newer ones pass flags,
+  /// which are all clear for a new state.
   private static boolean isNew(Object flag) {
     return flag instanceof Boolean found ? found : ((Number) flag).intValue() == 0;
   }
 
-  @SuppressWarnings("ReferenceEquality") // TLC takes up a state once.
+  @SuppressWarnings("ReferenceEquality") // All steps from a state pass the same object.
   private void step(TLCState from, TLCState to, boolean isNew, Action action) {
     if (from != at) {
       advanceTo(from);
@@ -131,7 +136,7 @@ final class GraphWriter implements InvocationHandler {
     beginFrame();
   }
 
-  @SuppressWarnings("ReferenceEquality") // Mostly it is the same object, else it was on a disk.
+  @SuppressWarnings("ReferenceEquality") // Same object, unless TLC reloaded it from disk.
   private void advanceTo(TLCState state) {
     at = state;
     specInfo();
@@ -145,7 +150,7 @@ final class GraphWriter implements InvocationHandler {
     beginState(next);
   }
 
-  /// Tells a state; its steps follow.
+  /// Writes a state with the values of the predicates. Its steps are written next.
   private void beginState(TLCState state) {
     if (failed) {
       return;
@@ -158,7 +163,7 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  /// The state told last has no more steps.
+  /// Ends the list of steps of the state written last, and sends the frame if it is full.
   private void endState() {
     if (failed || out.size() == complete) {
       return;
@@ -170,7 +175,7 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  /// A predicate has no value: nothing more is told.
+  /// Reports that a predicate cannot be evaluated in `state`. No further states are sent.
   private void fail(TLCState state, FaultException failure) {
     sendFrame();
     ByteWriter last = new ByteWriter();
@@ -182,9 +187,10 @@ final class GraphWriter implements InvocationHandler {
     failed = true;
   }
 
-  /// Ends what was told.
+  /// Sends the states that are still pending.
   ///
-  /// @param all whether TLC has taken up every state; else the last one may lack steps
+  /// @param all whether TLC has expanded every state; if not, the last state may lack steps and is
+  ///   dropped
   void finish(boolean all) {
     if (initial.isEmpty()) {
       return;

@@ -3,15 +3,15 @@ package tern.checker.tlc.child;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Numbers for objects, by identity. TLC shares what a step leaves alone, so most of a successor is
-/// found here.
+/// A hash map from objects, by identity, to numbers. TLC shares the values that a step leaves
+/// unchanged, so most parts of a successor are found in this map.
 final class IdentityNumbers {
   private @Nullable Object[] keys = new @Nullable Object[1024];
   private int[] numbers = new int[1024];
   private int size;
 
-  /// The number of `key`, or -1.
-  @SuppressWarnings("ReferenceEquality") // Identity is the point.
+  /// Returns the number of `key`, or -1 if it has none.
+  @SuppressWarnings("ReferenceEquality") // Keys are compared by identity.
   int get(Object key) {
     int mask = keys.length - 1;
     for (int i = slot(key, mask); ; i = (i + 1) & mask) {
@@ -25,7 +25,7 @@ final class IdentityNumbers {
     }
   }
 
-  /// Gives `key`, which must not have one, a number.
+  /// Assigns a number to `key`, which must not have one yet.
   void put(Object key, int number) {
     if (2 * size >= keys.length) {
       grow();

@@ -6,8 +6,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import tern.checker.tlc.wire.Frames;
 import tern.checker.value.ByteReader;
 
-/// What the parent has said and nobody has read yet. The end of what it says is the end of this
-/// JVM, whatever it is at.
+/// A queue of the unread frames from the parent. When the input ends, this JVM exits, even in the
+/// middle of a job.
 final class Inbox {
   private final Frames frames;
   private final BlockingQueue<ByteReader> unread = new LinkedBlockingQueue<>();
@@ -17,7 +17,7 @@ final class Inbox {
     Thread.ofPlatform().daemon().name("inbox").start(this::receive);
   }
 
-  /// The next frame, as soon as there is one.
+  /// Waits for the next frame and returns it.
   ByteReader take() {
     try {
       return unread.take();
@@ -32,7 +32,7 @@ final class Inbox {
         unread.add(next);
       }
     } catch (IOException _) {
-      // The parent ended in the middle of a frame.
+      // The parent exited in the middle of a frame.
     }
     ChildMain.exit();
   }

@@ -24,7 +24,7 @@ import tlc2.value.IValue;
 import util.SimpleFilenameToStream;
 import util.UniqueString;
 
-/// A spec with its configuration as TLC has read it.
+/// A spec and its configuration, as loaded by TLC.
 final class LoadedSpec {
   private final ITool tool;
   private final List<NamedAction> actions;
@@ -42,11 +42,13 @@ final class LoadedSpec {
     this.names = Set.of(variables);
   }
 
-  /// Reads the spec for as many threads; a [FaultException] says what is wrong with it.
+  /// Loads a spec for evaluation on this many threads.
+  ///
+  /// @throws FaultException if the spec or its configuration is invalid
   static LoadedSpec read(SpecHead head, int threads) {
     SimpleFilenameToStream resolver =
         new SimpleFilenameToStream(head.directories().toArray(String[]::new));
-    // Without it every state would have the same fingerprint.
+    // Without this call, every state would have the same fingerprint.
     FP64.Init(0);
     TLCGlobals.setNumWorkers(threads);
     try {
@@ -64,7 +66,8 @@ final class LoadedSpec {
     return actions;
   }
 
-  /// What TLC has made of the modules; its interface does not have it in all versions.
+  /// Returns TLC's processed modules. The cast is needed because `ITool` lacks this accessor in
+  /// some versions.
   static SpecProcessor processor(ITool tool) {
     return ((Tool) tool).getSpecProcessor();
   }
@@ -73,7 +76,7 @@ final class LoadedSpec {
     return names.contains(name);
   }
 
-  /// The operator of the root module with this name and no parameters.
+  /// Returns the parameterless operator of the root module with this name.
   OpDefNode operator(String name) {
     OpDefNode operator =
         processor(tool).getRootModule().getOpDef(UniqueString.uniqueStringOf(name));
@@ -88,7 +91,7 @@ final class LoadedSpec {
     return operator;
   }
 
-  /// The value of a constant, or of an operator that needs no state.
+  /// Returns the value of a constant, or of an operator that does not depend on the state.
   IValue constant(String name) {
     for (OpDeclNode constant : processor(tool).getRootModule().getConstantDecls()) {
       if (constant.getName().toString().equals(name)) {
@@ -112,7 +115,7 @@ final class LoadedSpec {
     throw new FaultException(new Fault(Kind.CONFIG, symbol.getName() + " has no value", List.of()));
   }
 
-  /// Every state is written as a record of all variables.
+  /// Writes a state as a record of all variables.
   void write(TLCState state, TlcEncoder encoder) {
     encoder.writeState(state, variables);
   }
@@ -128,7 +131,7 @@ final class LoadedSpec {
     actions.forEach(action -> action.write(out, encoder));
   }
 
-  /// The names of variables that `state` leaves open.
+  /// Returns the names of the variables that have no value in `state`, sorted.
   static List<String> unassigned(TLCState state) {
     List<String> names = new ArrayList<>();
     state.getUnassigned().forEach(variable -> names.add(variable.getName().toString()));

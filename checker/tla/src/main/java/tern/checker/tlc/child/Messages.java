@@ -9,17 +9,17 @@ import tlc2.output.MP;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 
-/// What TLC says in this JVM: messages by their number, with what they are about. None is text to
-/// be parsed.
+/// Records TLC's messages in this JVM as error codes with parameters, so that no text has to be
+/// parsed.
 final class Messages {
   private static final List<Message> RECORDED = new ArrayList<>();
 
   private Messages() {}
 
-  /// A message.
+  /// One message of TLC: its code in `EC`, and its parameters.
   private record Message(int code, List<Object> parameters) {}
 
-  /// Begins to listen, and forgets what was said before.
+  /// Discards the recorded messages and starts recording.
   static void listen() {
     synchronized (RECORDED) {
       RECORDED.clear();
@@ -53,7 +53,8 @@ final class Messages {
     return with(code).findAny().isPresent();
   }
 
-  /// The parameters of the last message with this number, none if there is none.
+  /// Returns the parameters of the last message with this code, or an empty list if there is no
+  /// such message.
   private static List<String> last(int code) {
     return with(code)
         .reduce((_, later) -> later)
@@ -82,12 +83,12 @@ final class Messages {
     return (int) number(EC.TLC_SEARCH_DEPTH, 0);
   }
 
-  /// The name of the property that the error `code` is about.
+  /// Returns the name of the property that the error `code` is about.
   static String violated(int code) {
     return last(code).stream().findFirst().orElse("");
   }
 
-  /// The states of the behaviour.
+  /// Returns the states of the counterexample that TLC has reported.
   static List<TLCState> behaviour() {
     return with(EC.TLC_STATE_PRINT2)
         .flatMap(message -> message.parameters().stream())
@@ -97,17 +98,18 @@ final class Messages {
         .toList();
   }
 
-  /// Whether the behaviour stutters at its last state.
+  /// Whether the counterexample stutters in its last state.
   static boolean stutters() {
     return has(EC.TLC_STATE_PRINT3);
   }
 
-  /// The number, from 1, of the state that the behaviour goes back to, 0 if there is none.
+  /// Returns the number, from 1, of the state that the counterexample loops back to, or 0 if it has
+  /// no loop.
   static int backTo() {
     return (int) number(EC.TLC_BACK_TO_STATE, 0);
   }
 
-  /// The last message with this number, in words.
+  /// Returns the text of the last message with this code.
   static String text(int code) {
     String[] parameters = last(code).toArray(String[]::new);
     return MP.getMessage(MP.NONE, code, parameters).strip();

@@ -5,13 +5,13 @@ import tern.checker.value.ByteWriter;
 import tlc2.tool.Action;
 import tlc2.value.IValue;
 
-/// A disjunct of the next-state relation, with the name and the parameters that a reader knows it
-/// by.
+/// A disjunct of the next-state relation, with the name and parameters under which it appears in
+/// traces.
 ///
-/// @param parameters in the order of their declaration
+/// @param parameters the values of the parameters, in declaration order
 record NamedAction(String name, List<IValue> parameters, Action action) {
 
-  /// Whether a reader cannot tell the two apart.
+  /// Whether both actions have the same name and parameters.
   boolean isSameAs(NamedAction other) {
     return name.equals(other.name) && parameters.equals(other.parameters);
   }

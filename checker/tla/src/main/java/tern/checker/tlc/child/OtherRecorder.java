@@ -6,8 +6,8 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.MP;
 
-/// Listens to other versions of TLC, whose recorder is an interface that the bundled one lacks:
-/// only here is reflection needed.
+/// Forwards the messages of other versions of TLC to [Messages]. Their recorder is an interface
+/// that the bundled version lacks, so a dynamic proxy implements it.
 final class OtherRecorder implements InvocationHandler {
   private OtherRecorder() {}
 

@@ -26,7 +26,8 @@ import tla2sany.semantic.Errors;
 import util.FilenameToStream;
 import util.ToolIO;
 
-/// What is wrong with the modules of a spec. TLC only knows that there is something.
+/// Runs SANY, the TLA+ parser, to find the error in a spec's modules. TLC reports only that parsing
+/// failed.
 final class Sany {
   private final FilenameToStream resolver;
   private final SpecObj spec;
@@ -47,7 +48,7 @@ final class Sany {
     return syntaxFault == null ? sany.semanticFault(module) : syntaxFault;
   }
 
-  /// The first module that the grammar does not allow.
+  /// Returns the syntax error of the first module that does not parse, or null if all parse.
   private @Nullable Fault syntaxFault() {
     for (ParseUnit unit : spec.parseUnitContext.values()) {
       if (unit.getParseTree() == null) {
@@ -73,7 +74,7 @@ final class Sany {
       if (parser.parse()) {
         return null;
       }
-      // The parser stops before the token that it does not expect.
+      // The parser stops just before the unexpected token.
       Token last = parser.token;
       Token at = last.next == null ? last : last.next;
       return new Fault(
@@ -87,7 +88,7 @@ final class Sany {
     }
   }
 
-  /// Whether there is the beginning of a module, without which the parser breaks down.
+  /// Whether a file contains the keyword `MODULE`. The parser crashes on a file without it.
   private static boolean beginsModule(File file) {
     try {
       return Files.readString(file.toPath(), StandardCharsets.ISO_8859_1).contains("MODULE");
@@ -101,11 +102,11 @@ final class Sany {
       return file.getName() + " contains no TLA+ module";
     }
     return Faults.directory().equals(file.toPath().toAbsolutePath().getParent())
-        ? Faults.fullDisk() // a standard module, just taken out of TLC's jar
+        ? Faults.fullDisk() // an empty standard module: extracting it from TLC's jar failed
         : file.getName() + " is empty: restore it, or make room if the disk is full";
   }
 
-  /// What the parser says, without its title and its stack.
+  /// Returns the parser's output without its heading and its stack trace.
   private static String simplify(String output) {
     int stack = output.indexOf("Residual stack trace");
     return (stack < 0 ? output : output.substring(0, stack))
@@ -113,7 +114,7 @@ final class Sany {
         .strip();
   }
 
-  /// Names that are not known, levels that do not fit.
+  /// Returns SANY's remaining errors as one fault, such as unknown names and level errors.
   private Fault semanticFault(String module) {
     List<String> messages = new ArrayList<>();
     for (Errors errors :
@@ -134,7 +135,7 @@ final class Sany {
     return new Fault(Kind.PARSE, String.join("\n", lines), first.spots());
   }
 
-  /// SANY puts the place on a line of its own before the message.
+  /// Converts a message of SANY, which has the position on a separate line before the text.
   private static Fault fault(String message) {
     int end = message.indexOf("\n\n");
     String text = end < 0 ? message : message.substring(end + 2);

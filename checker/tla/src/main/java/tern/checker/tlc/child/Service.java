@@ -11,7 +11,8 @@ import tern.checker.tlc.wire.SpecHead;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
-/// Answers questions about one spec until nobody is there to ask. Each question is one thread's.
+/// Answers the parent's requests about one spec until the input ends. Each request is evaluated by
+/// one thread.
 final class Service {
   private final Frames frames;
   private final Inbox inbox;

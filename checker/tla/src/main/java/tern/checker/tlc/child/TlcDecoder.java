@@ -13,10 +13,11 @@ import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueVec;
 import util.UniqueString;
 
-/// Reads values that the parent encoded straight into TLC's, normalised. The format is [Tag]'s.
+/// Decodes values from the parent directly into normalised TLC values. [Tag] describes the format.
 ///
-/// A function with strings as its domain becomes a record, one with 1..n a tuple, any other an
-/// explicit function: TLC takes each of them for what it equals.
+/// A function whose domain consists of strings becomes a record, a function on 1..n a tuple, and
+/// any other an explicit function. TLC treats equal functions as equal in all three
+/// representations.
 final class TlcDecoder {
   private final ByteReader in;
   final List<StringValue> strings = new ArrayList<>();

@@ -22,11 +22,11 @@ import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueVec;
 import util.UniqueString;
 
-/// Writes TLC's values for the parent. The format is [Tag]'s; sets leave in TLC's order, and the
-/// parent puts them into its own.
+/// Encodes TLC's values for the parent. [Tag] describes the format. Set elements are written in
+/// TLC's order, and the parent sorts them.
 ///
-/// Whatever came with the request, or was written before, is found again by identity and only
-/// named.
+/// A value that came with the request, or was written earlier in the message, is recognised by
+/// identity and written as a back-reference.
 final class TlcEncoder {
   private final IdentityNumbers strings = new IdentityNumbers();
   private final IdentityNumbers composites = new IdentityNumbers();
@@ -38,7 +38,8 @@ final class TlcEncoder {
   private int message;
   private int stateDomain = -1;
 
-  /// The keys of functions in the parent's order, and their number in a message.
+  /// A cached function domain: the parent's order of its keys, and its number in the message that
+  /// last used it.
   private static final class Keys {
     final boolean sequence;
     final int[] order;
@@ -51,7 +52,7 @@ final class TlcEncoder {
     }
   }
 
-  /// Begins a message that stands alone.
+  /// Begins a message that refers to no earlier message.
   void begin(ByteWriter to) {
     out = to;
     message++;
@@ -66,7 +67,7 @@ final class TlcEncoder {
     }
   }
 
-  /// Begins the answer to a message that `request` has read.
+  /// Begins a reply, which may refer to the values that `request` has decoded.
   void begin(ByteWriter to, TlcDecoder request) {
     begin(to);
     for (StringValue string : request.strings) {
@@ -97,7 +98,7 @@ final class TlcEncoder {
     }
   }
 
-  /// A state, as the record of these variables, which are in the parent's order.
+  /// Writes a state as a record of these variables, which must be in the parent's order.
   void writeState(TLCState state, UniqueString[] variables) {
     if (stateDomain >= 0) {
       out.writeByte(Tag.OLD_DOMAIN);
@@ -191,7 +192,9 @@ final class TlcEncoder {
     remember(value, elements.length);
   }
 
-  /// @param domain the keys, null if they are the names of a record
+  /// Writes a function, as a tuple if its domain is 1..n.
+  ///
+  /// @param domain the keys, or null if they are the field names of the record `value`
   private void writeFunction(Value value, Keys keys, Value @Nullable [] domain, Value[] values) {
     if (keys.sequence) {
       out.writeByte(Tag.TUPLE);

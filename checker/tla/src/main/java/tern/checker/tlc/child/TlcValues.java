@@ -6,7 +6,7 @@ import tern.checker.value.ValueDecoder;
 import tlc2.value.IValue;
 import util.UniqueString;
 
-/// TLC's values as the checker's, one at a time.
+/// Converts single values of TLC to Tern's [Value]s.
 final class TlcValues {
   private TlcValues() {}
 
@@ -18,7 +18,7 @@ final class TlcValues {
     return ValueDecoder.decode(out.toByteArray());
   }
 
-  /// A key of a function, as [TlcEncoder] keeps it.
+  /// Converts a function key from the form in which [TlcEncoder] caches it.
   static Value keyOf(Object key) {
     return switch (key) {
       case UniqueString string -> Value.of(string.toString());

@@ -6,20 +6,20 @@ import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
-/// The behaviour that TLC reports, with the actions that it does not tell: of each step, the first
-/// that allows it.
+/// A counterexample of TLC. TLC does not report the actions, so each step is written with the first
+/// action that allows it.
 ///
-/// @param states the states, none if there is no behaviour
-/// @param loop the number of the state, from 1, that comes after the last; 0 if none does. When it
-///   is the last itself, the behaviour stutters there
+/// @param states the states; empty if there is no counterexample
+/// @param loop the number, from 1, of the state that follows the last one; 0 if the behaviour is
+///   finite. If it is the last state itself, the behaviour stutters there
 record Trace(List<TLCState> states, int loop) {
 
-  /// A behaviour that ends.
+  /// Returns a finite behaviour.
   static Trace ending(List<TLCState> states) {
     return new Trace(states, 0);
   }
 
-  /// A behaviour that goes on for ever.
+  /// Returns an infinite behaviour, with the loop that TLC has reported.
   static Trace looping(List<TLCState> states) {
     return new Trace(states, Messages.stutters() ? states.size() : Messages.backTo());
   }

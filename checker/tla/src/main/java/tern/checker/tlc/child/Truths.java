@@ -8,8 +8,8 @@ import tern.checker.value.ByteWriter;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 
-/// The truth of some predicates in the states that TLC takes up. An invariant that TLC checks is
-/// not evaluated again: it is true in each of them, or TLC would have ended.
+/// Evaluates state predicates in the states that TLC expands. An invariant that TLC checks is not
+/// evaluated again: it is true in each such state, or TLC would have stopped.
 final class Truths {
   private static final int BITS = 7;
 
@@ -30,7 +30,9 @@ final class Truths {
         new HashSet<>(Arrays.asList(tool.getInvNames())));
   }
 
-  /// One bit each, the first in the lowest; a [FaultException] says which has no value.
+  /// Writes the predicates' values in `state`, seven to a byte, starting with the lowest bit.
+  ///
+  /// @throws FaultException if a predicate cannot be evaluated
   void write(TLCState state, ByteWriter out) {
     for (int first = 0; first < predicates.size(); first += BITS) {
       int truths = 0;

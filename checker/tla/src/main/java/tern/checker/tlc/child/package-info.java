@@ -1,8 +1,7 @@
-/// The other side of the fence: everything here runs in a JVM of its own, beside TLC, and is the
-/// only code that knows TLC's classes. The parent talks to it in [tern.checker.tlc.wire] frames
-/// over standard input and output.
+/// The code that runs in the child JVM and calls TLC. The parent exchanges [tern.checker.tlc.wire]
+/// frames with it over standard input and output.
 ///
-/// TLC keeps its state in static fields, so one such JVM reads one spec.
+/// TLC keeps its state in static fields, so each child JVM reads only one spec.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -5,30 +5,31 @@ import java.util.List;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
-/// Something that TLC could not do.
+/// An error that prevented TLC from reading or checking a spec.
 ///
-/// @param kind what was wrong
-/// @param message in TLC's words
-/// @param spots where in the spec, outermost first; empty if TLC does not know
+/// @param kind the category of the error
+/// @param message the description, usually in TLC's words
+/// @param spots the positions in the spec, outermost first; empty if TLC does not know them
 public record Fault(Kind kind, String message, List<Spot> spots) {
 
-  /// What was wrong.
+  /// The category of a fault.
   public enum Kind {
     /// A module does not parse, or a name or level in it is wrong.
     PARSE,
-    /// The configuration does not fit the spec.
+    /// The configuration is invalid or does not match the spec.
     CONFIG,
-    /// An expression has no value.
+    /// An expression cannot be evaluated.
     EVALUATION,
     /// An `Assert` of the spec failed.
     ASSERTION,
     /// An `ASSUME` of the spec is false.
     ASSUMPTION,
-    /// TLC itself failed: no memory, no disk, another version.
+    /// TLC itself failed, for example for lack of memory or disk space, or because its version is
+    /// incompatible.
     SYSTEM
   }
 
-  /// A place in a module.
+  /// A position in a module.
   public record Spot(String module, int line, int column) {
     @Override
     public String toString() {
@@ -62,7 +63,7 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
     return new Fault(kind, message, spots);
   }
 
-  /// The innermost place and the message, in one line.
+  /// Returns the innermost position and the message, on one line.
   @Override
   public String toString() {
     String line = message.replaceAll("\\s*\n\\s*", " ");

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
-/// A pair of streams that carries frames; many threads may send, one may receive.
+/// Sends and receives frames over a pair of streams. Many threads may send, but only one may
+/// receive.
 ///
-/// What stands between two frames is skipped: a JVM that is told to log writes to the same output.
+/// Bytes between frames are skipped, because a JVM with logging enabled writes to the same output.
 public final class Frames {
   private static final int MARK = 0xF7_54_65_72;
 
@@ -39,11 +40,11 @@ public final class Frames {
     }
   }
 
-  /// The next frame, or null when the other side has ended.
+  /// Returns the next frame, or null at the end of the input.
   public @Nullable ByteReader receive() throws IOException {
     try {
       for (int seen = in.readInt(); seen != MARK; seen = seen << 8 | in.readUnsignedByte()) {
-        // Not the mark yet.
+        // Skip bytes until the mark appears.
       }
       byte[] bytes = new byte[in.readInt()];
       in.readFully(bytes);

@@ -1,17 +1,19 @@
 package tern.checker.tlc.wire;
 
-/// How a check ended; what follows its name.
+/// The kind of result of a check. In the result frame, the constant's name is followed by the data
+/// that its comment lists.
 public enum Outcome {
-  /// No error.
+  /// No error was found; an empty trace follows.
   OK,
-  /// Name of the invariant, trace.
+  /// An invariant is violated; its name and the trace follow.
   INVARIANT,
-  /// Name of the action property, trace.
+  /// An action property is violated; its name and the trace follow.
   STEP_PROPERTY,
-  /// Names of the properties that were checked, trace with its loop.
+  /// A temporal property is violated; the names of all checked properties and the trace with its
+  /// loop follow.
   TEMPORAL,
-  /// Trace.
+  /// A state has no successor; the trace follows.
   DEADLOCK,
-  /// A [Fault], perhaps a trace.
+  /// TLC failed; a [Fault] and a possibly empty trace follow.
   FAULT
 }

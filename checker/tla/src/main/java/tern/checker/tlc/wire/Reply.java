@@ -1,33 +1,33 @@
 package tern.checker.tlc.wire;
 
-/// The first byte of a frame from the child.
+/// The kinds of frame that the child JVM sends. The kind is the frame's first byte.
 public final class Reply {
-  /// The spec was read: its variables, its actions with their parameters.
+  /// The spec was loaded. Contains its variables, and its actions with their parameters.
   public static final int READY = 1;
 
-  /// A [Fault] that ends the job.
+  /// The job failed. Contains a [Fault].
   public static final int FAILED = 2;
 
-  /// Distinct, generated, queue, depth, milliseconds.
+  /// A progress report: distinct states, generated states, queue length, depth and milliseconds.
   public static final int PROGRESS = 3;
 
-  /// The outcome of a check.
+  /// The result of a check: its counts, then its [Outcome].
   public static final int RESULT = 4;
 
-  /// Number of the request, what was asked for.
+  /// A successful reply: the request's number, then the requested data.
   public static final int ANSWER = 5;
 
-  /// Number of the request, a [Fault], whether a state follows, that state.
+  /// A failed request: its number, a [Fault], and the index of the state that caused it, or -1.
   public static final int ERROR = 6;
 
-  /// What a service is told when it is ready, and the initial states of a search.
+  /// The start of a graph: the same data as in [#READY], then the initial states.
   public static final int BEGINNING = 7;
 
-  /// States that a search has taken up, until the frame ends: for each the truth of the predicates,
-  /// the state, its steps as the number of the action, from 1, and the state after it, then 0.
+  /// A batch of expanded states. Each has the values of the predicates, the state, and its steps as
+  /// pairs of an action number (from 1) and a successor, ended by 0.
   public static final int GRAPH = 8;
 
-  /// A state where a predicate has no value, and the [Fault].
+  /// A state in which a predicate cannot be evaluated, and the [Fault].
   public static final int UNEVALUATED = 9;
 
   private Reply() {}

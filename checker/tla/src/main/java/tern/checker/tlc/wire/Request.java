@@ -1,24 +1,26 @@
 package tern.checker.tlc.wire;
 
-/// The first byte of a frame to the child.
+/// The kinds of frame that the parent sends to the child JVM. The kind is the frame's first byte.
 public final class Request {
-  /// Model-check: a [SpecHead], number of workers, whether to look for deadlocks, whether to tell
-  /// the graph, if so the names of predicates.
+  /// Starts a model check. Contains a [SpecHead], the number of workers, whether to check for
+  /// deadlocks, whether to send the graph and, if so, the names of the predicates.
   public static final int CHECK = 1;
 
-  /// Serve: a [SpecHead], number of threads.
+  /// Starts a service that answers requests. Contains a [SpecHead] and the number of threads.
   public static final int SERVE = 2;
 
-  /// Number of the request: all initial states.
+  /// Requests all initial states. Contains the request's number.
   public static final int INITIAL = 3;
 
-  /// Number of the request, number of states, the states.
+  /// Requests the successors of states. Contains the request's number, the count of states, and the
+  /// states.
   public static final int EXPAND = 4;
 
-  /// Number of the request, name of an operator.
+  /// Requests the value of a constant or an operator. Contains the request's number and the name.
   public static final int EVALUATE = 5;
 
-  /// Number of the request, index of the trace, its greatest length, the seed.
+  /// Requests a random behaviour. Contains the request's number, the behaviour's index, its maximum
+  /// length, and the random seed.
   public static final int WALK = 6;
 
   private Request() {}

@@ -5,12 +5,12 @@ import java.util.List;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
-/// Where a spec is.
+/// The location of a spec, as sent to the child JVM.
 ///
-/// @param directories where its modules are
-/// @param module the root module
-/// @param config the configuration, a file `NAME.cfg` in the child's working directory, without the
-///   suffix
+/// @param directories the directories that contain its modules
+/// @param module the name of the root module
+/// @param config the name of the configuration file in the child's working directory, without the
+///   suffix `.cfg`
 public record SpecHead(List<String> directories, String module, String config) {
 
   public SpecHead {
