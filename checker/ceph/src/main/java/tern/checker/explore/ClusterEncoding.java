@@ -59,18 +59,18 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
           && pair.at(1) instanceof Str word) {
         return new Named(word.text(), pair.at(2));
       }
-      throw new IllegalArgumentException("not a word and a value");
+      throw new IllegalArgumentException("expected a pair of a tag and a value");
     }
 
     Value at(int place) {
       if (value instanceof Tuple parts) {
         return parts.at(place);
       }
-      throw new IllegalArgumentException("not a tuple");
+      throw new IllegalArgumentException("expected a tuple");
     }
 
     IllegalArgumentException unknown() {
-      return new IllegalArgumentException("no such thing: " + word);
+      return new IllegalArgumentException("unknown tag: " + word);
     }
   }
 

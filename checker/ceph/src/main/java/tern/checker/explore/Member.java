@@ -45,7 +45,7 @@ public sealed interface Member {
         case Note.Stands(var now) -> new AtRank(mds, now, gone, blacklisted);
         case Note.Goes(var c) -> new AtRank(mds, standing, gone.add(c), blacklisted);
         case Note.IsBlacklisted(var c) -> new AtRank(mds, standing, gone, blacklisted.add(c));
-        default -> throw new IllegalStateException("not to a rank: " + note);
+        default -> throw new IllegalStateException("a rank does not accept this note: " + note);
       };
     }
   }
@@ -71,7 +71,8 @@ public sealed interface Member {
       return switch (note) {
         case Note.AsksFor(var r, var wanted) -> new AtMonitor(monitor.ask(r, wanted), instances);
         case Note.Lives(var r, var now) -> new AtMonitor(monitor, instances.put(r, now));
-        default -> throw new IllegalStateException("not to the monitor: " + note);
+        default ->
+            throw new IllegalStateException("the monitor does not accept this note: " + note);
       };
     }
   }
@@ -118,7 +119,7 @@ public sealed interface Member {
         case Note.IsUp(var r, var up) ->
             new AtClient(client, state, called, up ? down.remove(r) : down.add(r));
         case Note.Dies _ -> this;
-        default -> throw new IllegalStateException("not to a client: " + note);
+        default -> throw new IllegalStateException("a client does not accept this note: " + note);
       };
     }
   }

@@ -50,7 +50,11 @@ public record KillPins(
       for (var cell : matrix.cells()) {
         boolean expected = known.contains(cell.pair());
         if (cell.isReached() == expected) {
-          differences.add(cell.pair() + (expected ? ": can be reached" : ": cannot be reached"));
+          differences.add(
+              cell.pair()
+                  + (expected
+                      ? ": reachable, but expected to be unreachable"
+                      : ": unreachable, but expected to be reachable"));
         }
       }
     });
@@ -58,10 +62,11 @@ public record KillPins(
       var known = complaints.getOrDefault(cell.pair(), List.of());
       cell.complaints().stream()
           .filter(complaint -> !known.contains(complaint))
-          .forEach(complaint -> differences.add(cell.pair() + ": " + complaint));
+          .forEach(complaint -> differences.add(cell.pair() + ": unexpected: " + complaint));
       known.stream()
           .filter(complaint -> !cell.complaints().contains(complaint))
-          .forEach(complaint -> differences.add(cell.pair() + ": no more " + complaint));
+          .forEach(
+              complaint -> differences.add(cell.pair() + ": expected but not found: " + complaint));
     }
     return differences;
   }

@@ -28,7 +28,7 @@ public record MatrixText(
     var lines = new ArrayList<String>();
     Wish wish = model.rules().exports().head();
     lines.add(
-        "%s %s: who owns %s in the end, A the exporter r%s or B the importer r%s"
+        "%s %s: final owner of %s, by kill point (A = exporter r%s, B = importer r%s)"
             .formatted(name, protocol, wish.dir(), wish.from(), wish.to()));
     lines.add("");
     lines.addAll(table());
@@ -73,7 +73,7 @@ public record MatrixText(
   }
 
   private static String label(int number) {
-    return number == 0 ? "lives" : Integer.toString(number);
+    return number == 0 ? "none" : Integer.toString(number);
   }
 
   private static String word(Cell cell) {
@@ -104,11 +104,11 @@ public record MatrixText(
                 combinations == 1 ? "" : "s",
                 matrix.states(),
                 unreached == 0
-                    ? "each can be reached"
-                    : "%d cannot be reached (%s)".formatted(unreached, UNREACHED)));
+                    ? "all reachable"
+                    : "%d unreachable (shown as %s)".formatted(unreached, UNREACHED)));
     boolean right = matrix.cells().stream().allMatch(cell -> cell.complaints().isEmpty());
     if (right && unreached < combinations) {
-      lines.add("Every owner is one that the protocol promises, and no property is violated.");
+      lines.add("In this model, every final owner is as expected, and no property is violated.");
     }
     for (var cell : matrix.cells()) {
       if (!cell.complaints().isEmpty()) {
@@ -121,10 +121,10 @@ public record MatrixText(
     if (differences.isEmpty()) {
       lines.add(
           pins.unreached().isPresent()
-              ? "All of it is as spec/killpoints.json has it."
-              : "Nothing is known beforehand of this model.");
+              ? "The results match spec/killpoints.json."
+              : "No expected results are recorded for this model.");
     } else {
-      lines.add("Not as it should be:");
+      lines.add("Unexpected results:");
       differences.forEach(difference -> lines.add("  " + difference));
     }
     return lines;

@@ -19,7 +19,7 @@ public final class Custody {
   static final Machine FILE =
       new Machine(
           "file",
-          "Which message about caps on replicas meets what a rank has of the file",
+          "Messages about caps on replicas, by the state of the file at the receiving rank",
           Stream.of(
               Holding.REPLICA, CAPPED, AMBIGUOUS, Holding.OWNER, Holding.FREEZING, Holding.FROZEN),
           Stream.of(

@@ -26,7 +26,7 @@ public final class End {
   static final Machine RANK =
       new Machine(
           "rank",
-          "Which message from a client meets which session of a rank",
+          "Messages from a client, by the state of its session at the receiving rank",
           sessions(),
           calls(Call.FromClient.class));
 
@@ -35,7 +35,7 @@ public final class End {
   static final Machine CLIENT =
       new Machine(
           "client",
-          "Which message from a rank meets which session and cap of a client",
+          "Messages from a rank, by the state of the receiving client's session and cap",
           standings(),
           calls(Call.OfSession.class, Call.OfCap.class, Call.Reconnect.class));
 

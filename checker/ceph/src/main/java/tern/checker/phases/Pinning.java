@@ -32,7 +32,7 @@ public final class Pinning {
   static final Machine GIVER =
       new Machine(
           "giver",
-          "Which message about pins meets what its rank has of the inode",
+          "Remote auth pin requests and releases, by the state of the inode at the receiving rank",
           Stream.of(Holding.REPLICA, Holding.OWNER, Holding.FREEZING, Holding.FROZEN, READONLY),
           Stream.of(PIN, FINISH));
 
@@ -40,7 +40,7 @@ public final class Pinning {
   static final Machine ASKER =
       new Machine(
           "asker",
-          "Which answer about pins meets which request",
+          "Replies to remote auth pin requests, by the state of the exporter's request",
           Stream.of(WAITS, REFUSED, OUTLIVES, EXPORTED_ANEW),
           Stream.of(ACK, NACK, NOT_MINE));
 

@@ -54,7 +54,7 @@ public enum Role {
   }
 
   Role(Stream<String> phases) {
-    var title = "Which message meets which phase of the " + this;
+    var title = "Messages received in each phase of the " + this;
     this.machine = new Machine(toString(), title, phases, Mail.titles());
   }
 

@@ -62,11 +62,11 @@ final class Chaos {
         watch.awaitCalm();
         done += watch.owner(wish.dir()).equals(wish.to()) ? 1 : 0;
         if (i < 3) {
-          out.accept("handover %d: %s; %s".formatted(i + 1, words(wish), owner(wish.dir())));
+          out.accept("migration %d: %s; %s".formatted(i + 1, words(wish), owner(wish.dir())));
         }
       }
     }
-    out.accept("handovers of %s under load: %,d".formatted(plan.first(), done));
+    out.accept("migrations of %s under load: %,d".formatted(plan.first(), done));
   }
 
   /// All else, shuffled.
@@ -150,7 +150,7 @@ final class Chaos {
       int millis = random.nextInt(700);
       fleet.sleep(millis);
       victim = anyRank();
-      told = "kill %d: %s, %d ms after that".formatted(++kills, victim, millis);
+      told = "kill %d: %s, %d ms after the previous kill".formatted(++kills, victim, millis);
       restart(victim);
     }
     recover(told);
@@ -165,7 +165,7 @@ final class Chaos {
       throw e;
     }
     out.accept(
-        "%s; at rest after %.1f s, %s"
+        "%s; recovered after %.1f s, %s"
             .formatted(told, (System.nanoTime() - start) / 1e9, owner(plan.first())));
   }
 
@@ -174,7 +174,8 @@ final class Chaos {
     var when = stir();
     fleet.signal(Names.of(victim), "STOP");
     fleet.await(
-        "the monitor to miss " + Names.of(victim), () -> watch.isPublished(victim, State.FAILED));
+        "the monitor to mark " + Names.of(victim) + " as failed",
+        () -> watch.isPublished(victim, State.FAILED));
     fleet.signal(Names.of(victim), "CONT");
     recover("pause: %s, %s".formatted(Names.of(victim), when));
   }
@@ -197,7 +198,10 @@ final class Chaos {
 
   private void publish(Event event) {
     fleet.insist(
-        Names.MONITOR, new Order.Take(event, 0), "the monitor's " + Steps.title(event), _ -> true);
+        Names.MONITOR,
+        new Order.Take(event, 0),
+        "the monitor to take " + Steps.title(event),
+        _ -> true);
   }
 
   /// In a directory that may be migrating, so that some changes are refused.

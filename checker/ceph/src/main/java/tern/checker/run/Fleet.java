@@ -122,7 +122,7 @@ final class Fleet implements AutoCloseable {
         .filter(line -> !line.startsWith("\t") && !line.contains(" refuses a message "))
         .reduce((_, last) -> last)
         .orElse(
-            "%s has ended without a word, with exit code %d"
+            "%s exited with code %d and no error message"
                 .formatted(name, process(name).exitValue()));
   }
 
@@ -145,7 +145,7 @@ final class Fleet implements AutoCloseable {
   Answer ask(String to, Operation operation) {
     var answers = new ArrayList<Answer>();
     caller.ask(to, operation, answers::add);
-    await("an answer of " + to, () -> !answers.isEmpty());
+    await("a reply from " + to, () -> !answers.isEmpty());
     return answers.getFirst();
   }
 

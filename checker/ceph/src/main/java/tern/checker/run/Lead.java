@@ -106,7 +106,7 @@ public final class Lead {
       before = cluster;
       cluster = next;
     }
-    return ending(before, events.size() + " steps, each with the model's value");
+    return ending(before, events.size() + " steps, each matching the model's state");
   }
 
   /// What is said to a client that is gone has no process: the monitor stands for it.
@@ -135,7 +135,8 @@ public final class Lead {
       }
       throw e;
     }
-    throw new RunFailure(place(event) + " has survived " + Steps.title(event));
+    throw new RunFailure(
+        place(event) + " did not abort in " + Steps.title(event) + ", but the model does");
   }
 
   private void take(int index, Cluster next) {
@@ -150,7 +151,7 @@ public final class Lead {
       default -> {
         if (order(place(event), event).digest() != Steps.digest(event, next)) {
           throw new RunFailure(
-              "after " + Steps.title(event) + " the process has another value than the model");
+              "after " + Steps.title(event) + " the state of the process differs from the model");
         }
         if (event instanceof Event.AtRank at && next.mds().get(at.r()).get().halted()) {
           halt(at.r(), index);

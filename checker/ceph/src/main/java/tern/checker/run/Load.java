@@ -168,7 +168,7 @@ final class Load {
     } else if (!file.wrong) {
       file.wrong = true;
       wrong.add(
-          "%s had write %s after write %d was acknowledged"
+          "%s contained write %s, although write %d had been acknowledged"
               .formatted(Path.of(file.dir.path(), file.name), text, file.acknowledged));
     }
   }

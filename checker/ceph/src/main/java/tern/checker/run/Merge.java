@@ -142,7 +142,7 @@ final class Merge {
   private Event seeing(Rank r, Predicate<MdsMap> wanted) {
     int index = cluster.maps().get(r).get().indexWhere(wanted);
     if (index < 0) {
-      throw new RunFailure(Names.of(r) + " sees a map that was not sent to it");
+      throw new RunFailure(Names.of(r) + " handled an MDS map that was not sent to it");
     }
     return Enabled.map(mds(r), index + 1);
   }
@@ -208,7 +208,8 @@ final class Merge {
     int skipped = line.down().indexOf(call);
     int left = orphans.getOrDefault(key, 0);
     if (skipped < 0 || skipped > left) {
-      throw new RunFailure(event.c() + " hears what " + Names.of(event.r()) + " has not said next");
+      throw new RunFailure(
+          event.c() + " received a message that is not the next one from " + Names.of(event.r()));
     }
     orphans.put(key, Math.max(0, left - skipped - 1));
     unsent += skipped;
@@ -268,7 +269,7 @@ final class Merge {
 
   private void compare(String what, boolean equal) {
     if (!equal) {
-      throw new RunFailure(what + " has another value than in the model");
+      throw new RunFailure(what + " differs from the model");
     }
     compared++;
   }

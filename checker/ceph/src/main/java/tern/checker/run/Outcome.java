@@ -60,12 +60,12 @@ public final class Outcome {
             .divergence()
             .map(where -> "DIVERGES " + where)
             .orElse(
-                "%,d steps, all the kernel's; %,d values equal to the model's"
+                "%,d steps, all allowed by the kernel; %,d process states match the model"
                     .formatted(replay.events().size(), replay.compared())));
     if (replay.treeChanges() + replay.unsent() > 0) {
       rows.put(
           "not in spec",
-          "changes of the tree: %,d; messages to clients cut off by a kill: %,d"
+          "directory tree changes: %,d; messages to clients lost in a kill: %,d"
               .formatted(replay.treeChanges(), replay.unsent()));
     }
     rows.put(
@@ -77,7 +77,7 @@ public final class Outcome {
     if (!millis.isEmpty()) {
       rows.put(
           "frozen",
-          "median %.1f ms, 90 %% within %.1f ms, longest %.1f ms"
+          "per migration: median %.1f ms, 90 %% within %.1f ms, longest %.1f ms"
               .formatted(
                   millis.get(millis.size() / 2),
                   millis.get((millis.size() * 9 - 1) / 10),
@@ -85,14 +85,14 @@ public final class Outcome {
     }
     if (!freezes.phases().isEmpty()) {
       rows.put(
-          "died in",
+          "killed in",
           freezes.phases().entrySet().stream()
-              .map(it -> it.getKey() + " " + it.getValue())
+              .map(it -> it.getKey() + ": " + it.getValue())
               .collect(joining(", ")));
     }
     return Stream.concat(
             rows.entrySet().stream().map(row -> "%-12s%s".formatted(row.getKey(), row.getValue())),
-            Stream.of(isWell() ? "All is well." : "NOT WELL."))
+            Stream.of(isWell() ? "All checks passed." : "At least one check FAILED."))
         .toList();
   }
 

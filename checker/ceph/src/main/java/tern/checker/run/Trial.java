@@ -65,7 +65,7 @@ public final class Trial {
           plan.watched()
               .toVector()
               .map(d -> d + " at " + Names.of(trial.watch.owner(d)))
-              .mkString("one each: ", ", ", ""),
+              .mkString("one per directory: ", ", ", ""),
           replay,
           freezes);
     }
@@ -90,7 +90,7 @@ public final class Trial {
       load.setRunning(true);
       script.accept(new Chaos(plan, fleet, watch, out));
       load.setRunning(false);
-      fleet.await("the last writes", load::isIdle);
+      fleet.await("the last writes to complete", load::isIdle);
       watch.ranks().map(Names::of).forEach(this::writeBack);
       watch.awaitCalm();
       watch.audit();

@@ -95,7 +95,7 @@ final class Watch {
     long start = System.nanoTime();
     try {
       fleet.await(
-          "rest",
+          "the cluster to become idle",
           () ->
               names.forAll(name -> seen.containsKey(name) && seen.get(name).asked() - start > 0)
                   && unrest().isEmpty());
@@ -118,11 +118,11 @@ final class Watch {
     int bulletin = Math.max(1, status(Names.MONITOR).map(Status::seen).orElse(0));
     return names
         .find(name -> status(name).filter(it -> it.idle() && it.seen() == bulletin).isEmpty())
-        .map(name -> name + " is not done")
+        .map(name -> name + " is busy or lacks the latest MDS map")
         .orElse(() ->
             ranks()
                 .find(r -> !List.of("active", "stopped").contains(state(r)))
-                .map(r -> Names.of(r) + " is in " + state(r)))
+                .map(r -> Names.of(r) + " is in state " + state(r)))
         .orElse(() ->
             dirs.find(d -> serving(d).size() != 1)
                 .map(d -> serving(d).size() + " ranks serve " + d));

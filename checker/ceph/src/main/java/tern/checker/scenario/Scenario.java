@@ -57,7 +57,8 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
 
   private Scenario given(Model other) {
     if (!happened.isEmpty()) {
-      throw new IllegalStateException("what is given comes before what happens");
+      throw new IllegalStateException(
+          "call allowing, repairedBy and killingAt before the first call of when");
     }
     return start(other);
   }
@@ -68,7 +69,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
       case Outcome.Happened(var next) -> new Scenario(model, cluster, next, happened.append(event));
       case Outcome.Disabled(var guard) ->
           throw new AssertionError(
-              "step %d, %s, cannot happen: %s; what can: %s"
+              "step %d, %s, is not enabled, because it requires %s; enabled: %s"
                   .formatted(
                       happened.size() + 1, event, guard, cluster.enabled(model).mkString(", ")));
     };
@@ -103,7 +104,8 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// No assertion is reached and no property violated.
   public Scenario thenNothingIsWrong() {
     if (!wrong().isEmpty()) {
-      throw new AssertionError("nothing should be wrong; found: " + wrong());
+      throw new AssertionError(
+          "no assertion should fail and no property should be violated; found: " + wrong());
     }
     return this;
   }

@@ -139,7 +139,8 @@ public final class TestSource {
         case Dir dir -> dir(dir.path());
         case Client client -> client(client);
         case Integer number -> number.toString();
-        default -> throw new IllegalStateException("no parameter of an event: " + component);
+        default ->
+            throw new IllegalStateException("unsupported type of event parameter: " + component);
       };
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);

@@ -28,7 +28,11 @@ public final class SpecValidator {
     if (!spec.initialStates().contains(new ClusterCodec().encode(cluster))) {
       return Optional.of(
           new Mismatch(
-              1, 0, "the spec begins in another state than the kernel", List.of(), List.of()));
+              1,
+              0,
+              "the kernel's initial state is not an initial state of the spec",
+              List.of(),
+              List.of()));
     }
     for (int first = 0; first < steps.size(); first += BATCH) {
       var batch = steps.subList(first, Math.min(steps.size(), first + BATCH));
@@ -53,7 +57,7 @@ public final class SpecValidator {
     return new Mismatch(
         line,
         step,
-        Actions.text(taken.action()) + " is a step of the kernel, but not of the spec",
+        Actions.text(taken.action()) + " is allowed by the kernel, but not by the spec",
         allowed.stream().map(it -> Actions.text(it.action())).distinct().toList(),
         allowed.stream()
             .filter(it -> it.action().equals(taken.action()))

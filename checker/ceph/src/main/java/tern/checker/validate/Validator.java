@@ -128,7 +128,7 @@ public final class Validator {
       throw new BadTrace(
           trace.file(),
           line.line(),
-          "more than %,d states explain the trace up to here: log actions, their parameters, or more of the state"
+          "the trace is too ambiguous: more than %,d states match it up to this line; log the actions, their parameters, or more of the state"
               .formatted(MOST_CANDIDATES));
     }
     return distinct;
@@ -150,7 +150,7 @@ public final class Validator {
       var guard =
           event(line).map(it -> last().apply(model, it)).orElse(null)
                   instanceof Cluster.Outcome.Disabled(var conjunct)
-              ? ", it needs " + conjunct
+              ? ", because it requires " + conjunct
               : "";
       return new Mismatch(
           line.line(), steps + 1, line.call() + " is not enabled" + guard, allowed, List.of());
@@ -171,7 +171,11 @@ public final class Validator {
             .map(it -> "after " + text(it.event()))
             .getOrElse("without a step");
     return new Mismatch(
-        line.line(), steps + 1, "the nearest state, " + how + "," + apart, allowed, differences);
+        line.line(),
+        steps + 1,
+        "the closest state of the model, " + how + "," + apart,
+        allowed,
+        differences);
   }
 
   private String text(Event event) {

@@ -82,8 +82,8 @@ final class KillMatrixTest {
     assertEquals(List.of(), differences(pins, cell(4, 1, 0), cell(4, 2, 3, Owner.EXPORTER)));
     assertEquals(
         List.of(
-            "4 ExportPrepSent x 1 ImportDiscovering: can be reached",
-            "4 ExportPrepSent x 2 ImportDiscoverAckSent: cannot be reached"),
+            "4 ExportPrepSent x 1 ImportDiscovering: reachable, but expected to be unreachable",
+            "4 ExportPrepSent x 2 ImportDiscoverAckSent: unreachable, but expected to be reachable"),
         differences(pins, cell(4, 1, 2, Owner.EXPORTER), cell(4, 2, 0)));
     assertEquals(List.of(), differences(KillPins.NONE, cell(4, 2, 0)));
   }
@@ -98,9 +98,9 @@ final class KillMatrixTest {
             1,
             Map.of(Owner.EXPORTER, 1),
             new TreeSet<>(Set.of("AuthBitInv", "AuditInv")));
-    assertEquals(List.of("10 ExportLogged: AuditInv"), differences(pins, wrong));
+    assertEquals(List.of("10 ExportLogged: unexpected: AuditInv"), differences(pins, wrong));
     assertEquals(
-        List.of("10 ExportLogged: no more AuthBitInv"),
+        List.of("10 ExportLogged: expected but not found: AuthBitInv"),
         differences(pins, cell(10, 0, 1, Owner.EXPORTER)));
   }
 

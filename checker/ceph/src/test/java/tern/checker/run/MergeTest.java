@@ -36,7 +36,7 @@ class MergeTest {
   void anotherValue() {
     assertEquals("", divergence(new Note.OfRank(EXPORT, 1, Option.none())));
     assertEquals(
-        "after step 1, r0 has another value than in the model",
+        "after step 1, r0 differs from the model",
         divergence(new Note.OfRank(EXPORT, 1, Option.some(7))));
   }
 
@@ -53,13 +53,13 @@ class MergeTest {
                     new Event.ClientHandleSession(new Client("c1"), Rank.ROOT),
                     Option.some(new Call.SessionOpen()),
                     0))
-            .contains("has not said"));
+            .contains("is not the next one from r0"));
   }
 
   @Test
   void anotherJournal() {
     assertEquals(
-        "after step 1, the journal of r0 has another value than in the model",
+        "after step 1, the journal of r0 differs from the model",
         divergence(new Note.Opened(Rank.ROOT, 0, 7)));
   }
 }

@@ -27,8 +27,8 @@ final class ScenarioTest {
         assertThrows(AssertionError.class, () -> exported().when(new Event.RemoteWaiter(R0, A)));
     var message = String.valueOf(error.getMessage());
     assertTrue(message.startsWith("step 2, RemoteWaiter"), message);
-    assertTrue(message.contains("cannot happen: Spend(\"WAITERS\")"), message);
-    assertTrue(message.contains("what can: HandleExportDiscover"), message);
+    assertTrue(message.contains("is not enabled, because it requires Spend(\"WAITERS\")"), message);
+    assertTrue(message.contains("enabled: HandleExportDiscover"), message);
   }
 
   @Test
