@@ -6,11 +6,12 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Budget.Kind;
 
-/// Budgets as purses: how much is left of each kind, in their order.
+/// Converts between the kernel's [Budget] and the engine's list of counters, which has one counter
+/// for each [Kind].
 final class Budgets {
   private static final List<Kind> KINDS = List.of(Kind.values());
 
-  /// Everything can be afforded.
+  /// A budget that allows every kind of optional event.
   static final Budget PLENTY =
       KINDS.stream().reduce(Budget.NONE, (budget, kind) -> budget.with(kind, 1), (_, last) -> last);
 
@@ -28,9 +29,10 @@ final class Budgets {
     return budget;
   }
 
-  /// The kind of cost that an event has, or [Move#FREE].
+  /// Returns the index of the counter that an event spends, or [Move#FREE].
   ///
-  /// @param failing whether it is the second half of a failure
+  /// @param failing whether the event completes a failure that has already been paid for: a rank's
+  ///   halt and the monitor's declaration of the failure together spend one unit
   static int cost(Event event, boolean failing) {
     var kind = Budget.spentBy(event, failing);
     return kind == null ? Move.FREE : KINDS.indexOf(kind);

@@ -24,7 +24,8 @@ import tern.kernel.session.Client;
 import tern.words.codec.EventCodec;
 import tern.words.codec.TypeCodec;
 
-/// What a [ClusterSystem] is made of as bytes: what it is, and the value that the spec gives it.
+/// Encodes the nodes, messages and events of a [ClusterSystem] as bytes, for checkpoints. Each is
+/// stored as a tag for its kind, followed by its TLA+ value.
 public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   private static final String RANK = "rank";
   private static final String MONITOR = "monitor";
@@ -47,7 +48,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   private final TypeCodec<Call> calls = new TypeCodec<>(Call.class);
   private final EventCodec events = new EventCodec();
 
-  /// A value with a word that says what it is.
+  /// A TLA+ value with a tag that identifies its kind.
   private record Named(String word, Value value) {
     byte[] toBytes() {
       return ValueEncoder.encode(Value.tuple(Value.of(word), value));

@@ -16,7 +16,8 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.session.Client;
 
-/// The kernel's properties as questions about a [ClusterSystem].
+/// Converts the kernel's properties to [Question]s, which the explorer evaluates on a
+/// [ClusterSystem].
 public final class ClusterQuestions {
   private final Model model;
 
@@ -24,7 +25,7 @@ public final class ClusterQuestions {
     this.model = model;
   }
 
-  /// All properties, in the kernel's order.
+  /// Returns a question for each property, in the order of [Invariants#all].
   public static List<Question<Cluster, Member>> all(Model model) {
     var questions = new ClusterQuestions(model);
     return Invariants.all().map(questions::of).asJava();
@@ -108,7 +109,7 @@ public final class ClusterQuestions {
     };
   }
 
-  /// What a property looks at of a rank.
+  /// The part of a rank's state that a property reads.
   private record RankView(Rank rank, Object view) {}
 
   private static final Object NOT_LOOKED_AT = "the monitor, or a client";

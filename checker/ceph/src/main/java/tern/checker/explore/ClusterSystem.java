@@ -36,9 +36,13 @@ import tern.kernel.invariant.RestInvariants;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// A model of the kernel as a system: a node for each rank, the monitor, and each client; links
-/// from each rank to each other, from the monitor to each rank, and between ranks and clients; the
-/// budget as the purse.
+/// Presents a [Model] of Ceph's migration protocol as a [NodeSystem], so that the engine can
+/// explore or fuzz it.
+///
+/// The nodes are the ranks, the monitor and the clients, in that order. There is a channel from
+/// each rank to every other rank, from the monitor to each rank, and in both directions between
+/// each rank and each client. The model's bounds are the budget for optional moves.
+/// [ClusterQuestions] supplies the properties to check.
 public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, Event> {
   private final Model model;
   private final List<Rank> ranks;
@@ -46,14 +50,15 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final Lines lines;
   private final Cluster initial;
 
-  /// Moves are computed for the kinds of cost of which this has something.
+  /// Optional moves are generated only for the kinds that are not zero in this budget.
   private final Budget possible;
 
   public ClusterSystem(Model model) {
     this(model, Budgets.PLENTY);
   }
 
-  /// The same system, which spends no time on moves that the model's bounds never allow.
+  /// Returns a system with the same state graph as the constructor's, but faster: it does not
+  /// generate the optional moves whose bound in the model is zero.
   public static ClusterSystem withinBounds(Model model) {
     return new ClusterSystem(model, model.bounds());
   }
@@ -182,7 +187,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// The monitor learns at once of the end of an instance, and of the next one.
+  /// Notifies the monitor, within the same step, if the rank's incarnation has halted, stopped or
+  /// booted.
   private Vector<Effect<Input>> life(Mds before, Mds next) {
     var now = Instance.of(next);
     return now == Instance.of(before)
@@ -203,7 +209,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// The end of all links to a node.
+  /// Returns the effects that empty every channel into a node.
   private Vector<Effect<Input>> linksInto(int node) {
     return Vector.range(0, links.size())
         .filter(link -> links.get(link).to() == node)
@@ -260,8 +266,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         .map(r -> new Effect.Send<>(link(monitor(), ranks.indexOf(r)), new Input.Published(map)));
   }
 
-  /// Who is not up any more, or up again, is told at once, for its end depends on that. So are the
-  /// clients, which look for its address.
+  /// Notifies each rank that the new map marks as up or down, within the same step, because that
+  /// decides whether the rank can halt. The clients are also notified, because they look up the
+  /// rank's address.
   private Vector<Effect<Input>> standings(Monitor before, Monitor next) {
     var changed =
         Vector.ofAll(ranks).filter(r -> standing(before.map(), r) != standing(next.map(), r));
@@ -286,7 +293,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return value.told((Note) note);
   }
 
-  /// The name of the assertion that a rank or a client has died of.
+  /// Returns the name of the assertion on which a rank or a client has aborted, if any.
   @Override
   public Optional<String> failure(Member value) {
     return switch (value) {
@@ -296,8 +303,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// Of the monitor: that nobody has failed or recovers. An instance that has not begun has a map
-  /// before it.
+  /// Whether the node has no work in progress. The monitor is quiet if no rank is failed or
+  /// recovering in its map. An incarnation that has not booted needs no check, because a map is in
+  /// flight to it.
   @Override
   public boolean isQuiet(Member value) {
     return switch (value) {
@@ -307,7 +315,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// What a client says to a rank that has stopped nobody hears.
+  /// Whether the channel leads from a client to a stopped rank, which reads no messages from
+  /// clients.
   @Override
   public boolean ignores(int link, Member value) {
     return links.get(link).from() > monitor()
@@ -315,7 +324,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         && at.mds().state() == MdsMap.State.STOPPED;
   }
 
-  /// A rank has halted, or has failed in the monitor's map: for good where nothing is owed.
+  /// Whether the node is a rank that has halted, or the monitor with a failed rank in its map. In a
+  /// state with no fair step enabled, that rank never recovers.
   @Override
   public boolean isDown(Member value) {
     return switch (value) {
@@ -340,7 +350,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// The data of a tree wait until a client connects, which none has to.
+  /// Whether the node is a rank whose import is held back until a client connects, which no client
+  /// is obliged to do. Only models that inject the session race hold imports back.
   @Override
   public boolean isHeldUp(Member value) {
     return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());

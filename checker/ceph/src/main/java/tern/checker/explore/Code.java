@@ -14,11 +14,13 @@ import tern.kernel.Kernel;
 import tern.tla.Sha256;
 import tern.words.codec.ClusterCodec;
 
-/// The code that decides which states there are and how they are numbered and written.
+/// Identifies the version of the code that determines which states are reachable, and how they are
+/// numbered and encoded. A checkpoint is resumed only by the version that wrote it.
 public final class Code {
   private Code() {}
 
-  /// A hash of its classes: of the whole kernel, and of what explores it.
+  /// Returns a hash of the class files of the kernel, the engine, the TLA+ values and codecs, and
+  /// this package.
   public static String hash() {
     try {
       var digest = Sha256.create();
@@ -35,7 +37,7 @@ public final class Code {
     }
   }
 
-  /// Adds a package that comes from where `member` does, a directory or a jar.
+  /// Adds the files of a package to the digest, from the directory or jar that contains `member`.
   private static void add(Class<?> member, String name, MessageDigest digest)
       throws IOException, URISyntaxException {
     var place = Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -10,12 +10,12 @@ import tern.kernel.client.Reaction.Say;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// The links between ranks and clients, which come after all others: for each client and each rank
-/// one up and one down.
+/// The channels between ranks and clients, which are numbered after all other channels. Each client
+/// and rank have two: *up* to the rank, and *down* to the client.
 ///
-/// @param ranks the ranks, whose nodes are the first
-/// @param clients the clients, whose nodes come after that of the monitor
-/// @param first the number of the first link
+/// @param ranks the ranks, which are the first nodes
+/// @param clients the clients, whose nodes follow the monitor's
+/// @param first the index of the first of these channels
 record Lines(List<Rank> ranks, List<Client> clients, int first) {
   List<Link> links() {
     var links = new ArrayList<Link>();
@@ -36,12 +36,12 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
     return node(clients.indexOf(c));
   }
 
-  /// The client at a node.
+  /// Returns the client with this node index.
   Client client(int node) {
     return clients.get(node - ranks.size() - 1);
   }
 
-  /// Whether a node is a client's.
+  /// Whether a node index belongs to a client.
   boolean isClient(int node) {
     return node > ranks.size();
   }
@@ -57,12 +57,13 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
     return up(c, r) + 1;
   }
 
-  /// What a client says.
+  /// Returns the effect that sends a client's message to a rank.
   Effect<Input> say(Client c, Say said) {
     return new Effect.Send<>(up(c, said.to()), new Input.Said(said.call()));
   }
 
-  /// What a rank says. That another instance calls ends the connection with the one before.
+  /// Returns the effects that send a rank's message to a client. A reconnect request from a new
+  /// incarnation also discards the client's messages to the previous incarnation.
   List<Effect<Input>> tell(Rank r, Client c, Call call) {
     var said = new Effect.Send<Input>(down(c, r), new Input.Said(call));
     return call instanceof Call.Reconnect
@@ -70,19 +71,20 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
         : List.of(said);
   }
 
-  /// What every client is told.
+  /// Returns the effects that deliver a note to every client.
   List<Effect<Input>> tellAll(Note note) {
     return clients.stream().<Effect<Input>>map(c -> new Effect.Tell<>(node(c), note)).toList();
   }
 
-  /// What every rank is told.
+  /// Returns the effects that deliver a note to every rank.
   List<Effect<Input>> tellRanks(Note note) {
     return ranks.stream()
         .<Effect<Input>>map(r -> new Effect.Tell<>(ranks.indexOf(r), note))
         .toList();
   }
 
-  /// A client goes away: nothing is under way any more, and each rank will notice.
+  /// Returns the effects of a client's disappearance: its channels are emptied, and every rank is
+  /// notified.
   List<Effect<Input>> hangUp(Client c) {
     var effects = new ArrayList<Effect<Input>>();
     for (var r : ranks) {

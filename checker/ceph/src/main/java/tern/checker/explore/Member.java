@@ -11,26 +11,32 @@ import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Monitor;
 import tern.kernel.session.Client;
 
-/// A node of a cluster: what the kernel has of it, and what decides at it how a failure or a return
-/// goes on that has begun elsewhere. The latter follows from the former of the other nodes.
+/// The local state of one node of a [ClusterSystem]: a rank, the monitor or a client.
+///
+/// Besides the kernel's state, a node holds copies of the few facts about other nodes that its
+/// steps depend on, such as whether a rank is up. [Note]s keep the copies current. The copies are
+/// determined by the kernel's state, so they add no states to the graph.
 public sealed interface Member {
-  /// The same after it was told something.
+  /// Returns this node's state after it has received a note.
+  ///
+  /// @throws IllegalStateException if the note is meant for a different kind of node
   Member told(Note note);
 
-  /// A rank.
+  /// The state of a rank's node.
   ///
-  /// @param standing what the monitor's map says of it, as far as it is up or not: ACTIVE, STOPPED
-  ///   or FAILED
-  /// @param gone the clients that are gone
+  /// @param mds the kernel's state of the rank
+  /// @param standing the rank's status in the monitor's map: ACTIVE if it is up in any state,
+  ///   otherwise STOPPED or FAILED
+  /// @param gone the clients that have disappeared
   /// @param blacklisted the clients that are blacklisted, whether or not the rank knows it
   record AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone, TreeSet<Client> blacklisted)
       implements Member {
-    /// One in a cluster without a blacklisted client.
+    /// Creates the node of a rank in a cluster without blacklisted clients.
     public AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone) {
       this(mds, standing, gone, TreeSet.empty());
     }
 
-    /// One that the monitor's map says to be up.
+    /// Creates the node of a rank that is up in the monitor's map.
     static AtRank up(Mds mds) {
       return new AtRank(mds, MdsMap.State.ACTIVE, TreeSet.empty());
     }
@@ -50,11 +56,13 @@ public sealed interface Member {
     }
   }
 
-  /// The monitor.
+  /// The state of the monitor's node.
   ///
-  /// @param instances how the instance of each rank stands
+  /// @param monitor the kernel's state of the monitor
+  /// @param instances the status of each rank's current incarnation
   record AtMonitor(Monitor monitor, TreeMap<Rank, Instance> instances) implements Member {
-    /// With the next map; where that speaks of another instance, it has not begun.
+    /// Returns this node with a new monitor state. A rank to which the new map assigns a new
+    /// incarnation is marked as not booted.
     AtMonitor with(Monitor next) {
       var begun =
           instances.map(
@@ -77,10 +85,12 @@ public sealed interface Member {
     }
   }
 
-  /// A client.
+  /// The state of a client's node.
   ///
-  /// @param called how many instances of a rank call of which it has not heard yet; none where that
-  ///   is 0
+  /// @param client the client's identity
+  /// @param state the kernel's state of the client
+  /// @param called for each rank, the number of its reconnect requests that the client has not yet
+  ///   received; ranks with none are absent
   /// @param down the ranks that are not up in the monitor's map
   record AtClient(
       Client client, ClientState state, TreeMap<Rank, Integer> called, TreeSet<Rank> down)
@@ -90,7 +100,7 @@ public sealed interface Member {
       this(client, state, called, TreeSet.empty());
     }
 
-    /// One that nobody calls, with all ranks up.
+    /// Creates the node of a client that has no pending reconnect requests, and sees all ranks up.
     static AtClient quiet(Client client, ClientState state) {
       return new AtClient(client, state, TreeMap.empty(), TreeSet.empty());
     }
@@ -99,13 +109,13 @@ public sealed interface Member {
       return new AtClient(client, next, called, down);
     }
 
-    /// After it has heard that an instance of a rank calls.
+    /// Returns this node after it has received a reconnect request from a rank.
     AtClient heard(Rank r) {
       int left = called.get(r).get() - 1;
       return new AtClient(client, state, left == 0 ? called.remove(r) : called.put(r, left), down);
     }
 
-    /// After it has gone away.
+    /// Returns this node after the client has disappeared.
     AtClient gone(ClientState next) {
       return new AtClient(client, next, TreeMap.empty(), down);
     }

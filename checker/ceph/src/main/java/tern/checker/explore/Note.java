@@ -7,27 +7,29 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Instance;
 import tern.kernel.session.Client;
 
-/// What one node of a cluster tells another at once.
+/// A notification from one node of a [ClusterSystem] to another. Unlike a message, a note is never
+/// in flight: [Member#told] applies it within the sender's step.
 public sealed interface Note {
-  /// To the monitor: the rank asks for a state.
+  /// Notifies the monitor that a rank requests a new state in the MDS map.
   record AsksFor(Rank rank, MdsMap.State wanted) implements Note {}
 
-  /// To the monitor: so the rank's instance stands from now on.
+  /// Notifies the monitor that a rank's incarnation has booted, stopped or halted.
   record Lives(Rank rank, Instance instance) implements Note {}
 
-  /// To a rank: what the monitor's map says of it, as far as it is up or not.
+  /// Notifies a rank of its new status in the monitor's map: ACTIVE if it is up, otherwise STOPPED
+  /// or FAILED.
   record Stands(MdsMap.State standing) implements Note {}
 
-  /// To a rank: a client is gone.
+  /// Notifies a rank that a client has disappeared.
   record Goes(Client client) implements Note {}
 
-  /// To a rank: a client is blacklisted.
+  /// Notifies a rank that a client has been blacklisted.
   record IsBlacklisted(Client client) implements Note {}
 
-  /// To a client: a rank is up in the monitor's map from now on, or is not.
+  /// Notifies a client that a rank has gone up or down in the monitor's map.
   record IsUp(Rank rank, boolean up) implements Note {}
 
-  /// To a client: another instance of the rank calls.
+  /// Notifies a client that a new incarnation of a rank has sent it a reconnect request.
   record Calls(Rank rank) implements Note {}
 
   /// Notifies a client that an incarnation that issued caps to it has failed.

@@ -1,4 +1,15 @@
-/// The kernel as a system of nodes and channels, for the engine to explore.
+/// Connects Ceph's protocol to the engine. [ClusterSystem] presents a model of the kernel as nodes
+/// and channels, and [ClusterQuestions] supplies its properties.
+///
+/// ```java
+/// var graph =
+///     new Explorer(threads)
+///         .explore(
+///             new ClusterSystem(model),
+///             ClusterQuestions.all(model),
+///             Limits.NONE,
+///             ExploreProgress.NONE);
+/// ```
 ///
 /// Stable: programs written against this package work with every later release.
 @NullMarked

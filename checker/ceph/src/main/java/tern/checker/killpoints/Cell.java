@@ -10,12 +10,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// What becomes of the tree where ranks die at a pair of points.
+/// The result of exploring a model in which ranks crash at one pair of kill points.
 ///
-/// @param states how many there are in all
-/// @param dead in how many of them all have died that are to
-/// @param ends how often each owner is found where all have died and nothing is owed
-/// @param wrong what is violated where all have died: properties, assertions, and words of its own
+/// @param states the number of reachable states
+/// @param dead the number of states in which every rank with a kill point has crashed
+/// @param ends for each owner of the subtree, the number of those states in which no fair step is
+///   enabled
+/// @param wrong the properties, assertions and checks of [KillRun] that fail after the crashes
 public record Cell(
     Pair pair, int states, int dead, Map<Owner, Integer> ends, SortedSet<String> wrong) {
   public Cell {
@@ -29,17 +30,17 @@ public record Cell(
     return copy;
   }
 
-  /// Whether all that are to die do, in some behaviour.
+  /// Whether some behaviour reaches all kill points of the pair.
   public boolean isReached() {
     return dead > 0;
   }
 
-  /// The owners that the protocol allows.
+  /// Returns the final owners that the protocol allows, such as `A/B`.
   public String expected() {
     return words(OutcomeMatrix.owners(pair));
   }
 
-  /// The owners that there are.
+  /// Returns the final owners that were found, such as `A/B`.
   public String owners() {
     return words(ends.keySet());
   }
@@ -48,7 +49,8 @@ public record Cell(
     return owners.stream().map(Owner::toString).collect(Collectors.joining("/"));
   }
 
-  /// What is not as it should be.
+  /// Returns the problems found: an owner that is not allowed, the lack of a final state, and the
+  /// failed checks.
   public List<String> complaints() {
     var complaints = new ArrayList<String>();
     ends.keySet().stream()

@@ -12,15 +12,15 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.journal.Replay.Standing;
 
-/// A state in which nothing is owed any more: who owns the tree that was to change hands.
+/// Determines the owner of the exported subtree in a final state, in which no fair step is enabled.
 ///
-/// Of a rank that runs, its subtree map tells; of one that has not come back, its durable journal.
-/// Who is in doubt stands behind who is sure.
+/// A running rank is judged by its subtree map, and a rank that has not recovered by its durable
+/// journal. An ambiguous claim counts only if no rank has an unambiguous claim.
 ///
-/// @param wish which tree, from whom, to whom
+/// @param wish the export: its subtree, exporter and importer
 record End(Model model, Wish wish, Cluster cluster) {
 
-  /// Whether the instance that the exporter, or the importer, began with has died.
+  /// Whether the rank's first incarnation has crashed.
   boolean isDead(Rank rank) {
     return at(rank).halted() || at(rank).incarnation() > 1;
   }
@@ -29,7 +29,7 @@ record End(Model model, Wish wish, Cluster cluster) {
     return cluster.mds().get(rank).get();
   }
 
-  /// Whether the exporter's journal says for good that the tree is gone.
+  /// Whether the exporter's durable journal records that it has given up the subtree.
   boolean exportIsDurable() {
     return !at(wish.from()).durable().containsKey(wish.dir());
   }
@@ -70,7 +70,7 @@ record End(Model model, Wish wish, Cluster cluster) {
     return m.holds(d) ? Authority.authorityOf(model.rules().tree(), m, d) : DirAuth.UNDEF;
   }
 
-  /// Whether every rank is what it was at the start, active; if one is not, it never will be.
+  /// Whether every rank is active again. A rank that is not active in a final state never will be.
   boolean isWhole() {
     return cluster.monitor().map().state().values().forAll(state -> state == State.ACTIVE);
   }

@@ -6,21 +6,22 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import tern.kernel.cluster.Model;
 
-/// What becomes of a tree at some pairs of kill points.
+/// The results for a list of pairs of kill points, one cell for each pair.
 public record KillMatrix(List<Cell> cells) {
   public KillMatrix {
     cells = List.copyOf(cells);
   }
 
-  /// Is told what goes on.
+  /// Receives progress reports while the matrix is computed.
   @FunctionalInterface
   public interface Progress {
-    /// Told of the pair that is looked at, how many have been before, and how many states this one
-    /// has so far.
+    /// Reports the pair being explored, the number of pairs already done, and the number of states
+    /// found so far for this pair.
     void at(Pair pair, int done, long states);
   }
 
-  /// Looks at some pairs of a model in which one export is wished for and nobody dies but here.
+  /// Explores the model once for each pair. The model must request exactly one export, and allow no
+  /// crashes except at the kill points.
   public static KillMatrix of(Model model, List<Pair> pairs, int threads, Progress progress) {
     var cells = new ArrayList<Cell>();
     for (var pair : pairs) {
@@ -31,14 +32,14 @@ public record KillMatrix(List<Cell> cells) {
     return new KillMatrix(cells);
   }
 
-  /// The pairs that no behaviour comes to.
+  /// Returns the pairs that no behaviour reaches.
   public SortedSet<Pair> unreached() {
     var unreached = new TreeSet<Pair>();
     cells.stream().filter(cell -> !cell.isReached()).map(Cell::pair).forEach(unreached::add);
     return unreached;
   }
 
-  /// How many states were looked at.
+  /// Returns the total number of states explored.
   public long states() {
     return cells.stream().mapToLong(Cell::states).sum();
   }

@@ -12,16 +12,16 @@ import java.util.TreeSet;
 import tern.checker.model.LocatedJson;
 import tern.checker.model.Manifest.Protocol;
 
-/// What is known beforehand, from `spec/killpoints.json`: the pairs that no behaviour comes to, and
-/// what is not as it should be at which pair.
+/// The expected results from `spec/killpoints.json`: the unreachable pairs of kill points, and the
+/// known problems at each pair.
 ///
-/// @param unreached empty if nothing is known
+/// @param unreached the unreachable pairs, or empty if no expectation is recorded
 public record KillPins(
     Optional<SortedSet<Pair>> unreached, SortedMap<Pair, List<String>> complaints) {
-  /// Nothing is known.
+  /// No expectations, for a model that the file does not describe.
   public static final KillPins NONE = new KillPins(Optional.empty(), new TreeMap<>());
 
-  /// Reads what is known under a protocol; a [tern.tla.UserError] says what is wrong with the file.
+  /// Reads the expectations for a protocol. Throws a [tern.tla.UserError] if the file is invalid.
   public static KillPins read(Path file, String protocol) {
     var fields = LocatedJson.read(file).object("unreached", "complaints");
     var under =
@@ -43,7 +43,7 @@ public record KillPins(
     return new KillPins(Optional.of(unreached), complaints);
   }
 
-  /// How what was found at some pairs differs from this, in sentences.
+  /// Returns one line for each difference between the matrix and these expectations.
   List<String> differences(KillMatrix matrix) {
     var differences = new ArrayList<String>();
     unreached.ifPresent(known -> {
@@ -71,7 +71,7 @@ public record KillPins(
     return differences;
   }
 
-  /// Pairs by the exporter's point.
+  /// Groups the importer's kill points by the exporter's kill point.
   static Map<Integer, List<Integer>> byExporter(SortedSet<Pair> pairs) {
     var rows = new TreeMap<Integer, List<Integer>>();
     pairs.forEach(

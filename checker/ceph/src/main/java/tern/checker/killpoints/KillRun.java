@@ -16,12 +16,13 @@ import tern.kernel.Rules.Wish;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Every behaviour in which ranks die at a pair of kill points.
+/// Explores every behaviour in which ranks crash at one pair of kill points, and checks the final
+/// owner of the subtree.
 final class KillRun {
-  /// What an end is that has another owner than the exporter's durable journal says.
+  /// The problem reported for a final state whose owner contradicts the exporter's durable journal.
   static final String AGAINST_JOURNAL = "owner against EExport";
 
-  /// What an end is in which some rank has not come back.
+  /// The problem reported for a final state in which a rank has not recovered.
   static final String NOT_BACK = "a rank is not back";
 
   private final Model model;
@@ -45,8 +46,8 @@ final class KillRun {
     this.violated = violated(graph);
   }
 
-  /// What becomes of the tree of `model`, in which one export is wished for and nobody dies but
-  /// here.
+  /// Explores `model` with a pair of kill points. The model must request exactly one export, and
+  /// allow no other crashes.
   static Cell cell(Model model, Pair pair, int threads, ExploreProgress progress) {
     return new KillRun(model.killingAt(pair.points()), pair, threads, progress).look();
   }
@@ -97,7 +98,7 @@ final class KillRun {
     return owing[0];
   }
 
-  /// An end; a state in which a rank has died of an assertion is none.
+  /// Counts and checks a final state, unless it is an assertion failure.
   private void count(End end) {
     if (!end.cluster().isAlive()) {
       return;

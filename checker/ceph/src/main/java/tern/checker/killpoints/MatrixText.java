@@ -10,20 +10,20 @@ import tern.kernel.Rules.Wish;
 import tern.kernel.cluster.Model;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// A matrix for a reader, and as JSON.
+/// Formats a [KillMatrix] as text or as JSON.
 ///
-/// @param name the model's
-/// @param protocol the protocol's
+/// @param name the name of the model
+/// @param protocol the name of the protocol
 public record MatrixText(
     String name, String protocol, Model model, KillMatrix matrix, KillPins pins) {
   private static final String UNREACHED = "-";
 
-  /// Whether all of it is as the protocol promises, and as it is pinned.
+  /// Whether the reachable pairs and the problems found are exactly the expected ones.
   public boolean isAsExpected() {
     return pins.differences(matrix).isEmpty();
   }
 
-  /// The matrix, what its words mean, and what is not as it should be.
+  /// Returns the report: the matrix, a legend of the kill points, and any problems.
   public List<String> lines() {
     var lines = new ArrayList<String>();
     Wish wish = model.rules().exports().head();
@@ -45,7 +45,7 @@ public record MatrixText(
     return table.lines();
   }
 
-  /// The cells of the matrix; the first row and the first column are heads.
+  /// Returns the matrix as rows of text. The first row and the first column are headings.
   public List<List<String>> rows() {
     var rows = new TreeMap<Integer, TreeMap<Integer, Cell>>();
     matrix
@@ -130,7 +130,7 @@ public record MatrixText(
     return lines;
   }
 
-  /// All of it as one object.
+  /// Returns the report as one JSON object.
   public String json() {
     var json = JsonNodeFactory.instance.objectNode().put("model", name).put("protocol", protocol);
     json.put("states", matrix.states()).put("asExpected", isAsExpected());

@@ -3,32 +3,33 @@ package tern.checker.killpoints;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What the protocol promises of a tree whose exporter or importer dies, in its own words and not
-/// from the kernel: the tree changes hands when the exporter's EExport is durable. Until then it is
-/// the exporter's, from then on the importer's, whoever dies, and whoever sees it.
+/// The expected owner of a subtree after its exporter or importer crashes, stated independently of
+/// the kernel. Ownership changes when the exporter's EExport becomes durable. The subtree belongs
+/// to the exporter before that and to the importer afterwards, whichever rank crashes or notices
+/// the crash.
 ///
-/// The points are those of `mds_kill_export_at` and `mds_kill_import_at`.
+/// Kill points are numbered as in Ceph's options `mds_kill_export_at` and `mds_kill_import_at`.
 final class OutcomeMatrix {
-  /// EExport is submitted there, and may turn out durable or not.
+  /// The exporter's kill point at which EExport is submitted, and may or may not become durable.
   private static final int EXPORT_SUBMITTED = 10;
 
-  /// The exporter may have heard that the importer has the tree, or die unheard.
+  /// The importer's kill point at which its ack is sent, and may or may not reach the exporter.
   private static final int ACK_SENT = 8;
 
   private OutcomeMatrix() {}
 
-  /// Who may own the tree in the end.
+  /// Returns the final owners that the protocol allows.
   static Set<Owner> owners(Pair pair) {
     return pair.exporter() > 0 ? exporterDies(pair.exporter()) : importerDies(pair.importer());
   }
 
-  /// Of an exporter that dies, its journal alone decides.
+  /// Returns the allowed owners if the exporter crashes, which depend only on its journal.
   private static Set<Owner> exporterDies(int point) {
     return around(point, EXPORT_SUBMITTED);
   }
 
-  /// An exporter that lives goes back unless it has heard that the importer has the tree; then it
-  /// goes on.
+  /// Returns the allowed owners if only the importer crashes. The exporter completes the export if
+  /// it has received the importer's ack, and otherwise reverts it.
   private static Set<Owner> importerDies(int point) {
     return around(point, ACK_SENT);
   }

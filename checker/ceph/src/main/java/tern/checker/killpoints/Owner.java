@@ -1,6 +1,6 @@
 package tern.checker.killpoints;
 
-/// Who owns the tree in the end.
+/// The final owner of the exported subtree.
 public enum Owner {
   EXPORTER("A"),
   IMPORTER("B"),

@@ -7,18 +7,19 @@ import java.util.List;
 import tern.kernel.KillPoint;
 import tern.kernel.KillPoint.Role;
 
-/// Where an exporter dies and where an importer does, by Ceph's numbers; 0 where it does not.
+/// A kill point of the exporter and a kill point of the importer, numbered as in Ceph. 0 means that
+/// the rank does not crash.
 public record Pair(int exporter, int importer) implements Comparable<Pair> {
-  /// How many points an exporter has.
+  /// The number of kill points of an exporter.
   public static final int EXPORTER_POINTS = KillPoint.of(Role.EXPORTER).size();
 
-  /// How many points an importer has.
+  /// The number of kill points of an importer.
   public static final int IMPORTER_POINTS = KillPoint.of(Role.IMPORTER).size();
 
   private static final Comparator<Pair> BY_NUMBERS =
       Comparator.comparingInt(Pair::exporter).thenComparingInt(Pair::importer);
 
-  /// Every point alone and every two of them.
+  /// Returns each kill point alone, and each combination of an exporter's and an importer's point.
   public static List<Pair> all() {
     var all = new ArrayList<Pair>();
     for (int exporter = 0; exporter <= EXPORTER_POINTS; exporter++) {
@@ -30,7 +31,7 @@ public record Pair(int exporter, int importer) implements Comparable<Pair> {
     return all;
   }
 
-  /// The points.
+  /// Returns the kill points that these numbers stand for.
   public TreeSet<KillPoint> points() {
     return KillPoint.at(Role.EXPORTER, exporter).addAll(KillPoint.at(Role.IMPORTER, importer));
   }
@@ -40,7 +41,7 @@ public record Pair(int exporter, int importer) implements Comparable<Pair> {
     return BY_NUMBERS.compare(this, other);
   }
 
-  /// `10 ExportLogged x 8 ImportAckSent`
+  /// Returns text such as `10 ExportLogged x 8 ImportAckSent`.
   @Override
   public String toString() {
     return points().toVector().map(point -> point.number() + " " + point).mkString(" x ");

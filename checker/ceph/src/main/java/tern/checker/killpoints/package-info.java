@@ -1,5 +1,6 @@
-/// Ranks that die at the kill points of the migrator, alone and two by two, and who owns the tree
-/// then: what is found against what the protocol promises.
+/// Implements `tern killpoints`. It crashes the exporter, the importer or both at the kill points
+/// of Ceph's migrator, in the model, and compares the final owner of the subtree with the expected
+/// owner.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -4,22 +4,24 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// A message that arrives while the receiver is in a phase: with the dirfrag that the message
-/// names, or with some dirfrag if it names none; with who is at the other end of a connection.
+/// A cell of the coverage matrix: one kind of message arriving while the receiver is in one phase.
+///
+/// The phase is the receiver's phase for the dirfrag that the message names, or for any dirfrag if
+/// it names none. For a message between a rank and a client, it is the phase of their session.
 public record Cell(Machine machine, String phase, String mail) implements Comparable<Cell> {
   private static final Comparator<Cell> ORDER =
       Comparator.comparingInt((Cell cell) -> Machine.all().indexOf(cell.machine))
           .thenComparingInt(cell -> cell.machine.phases().indexOf(cell.phase))
           .thenComparingInt(cell -> cell.machine.mails().indexOf(cell.mail));
 
-  /// One of the cells that there are.
+  /// Checks that the machine has this phase and this kind of message.
   public Cell {
     if (!machine.phases().contains(phase) || !machine.mails().contains(mail)) {
       throw new IllegalArgumentException("no such cell: " + mail + " at " + machine + " " + phase);
     }
   }
 
-  /// Every cell of all machines, row by row.
+  /// Returns every cell of every machine, row by row.
   public static List<Cell> all() {
     var all = new ArrayList<Cell>();
     for (var machine : Machine.all()) {

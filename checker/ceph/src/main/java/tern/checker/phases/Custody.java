@@ -9,13 +9,13 @@ import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rules;
 
-/// A file on which ranks with no more than a replica may have caps, by what the rank that hears of
-/// them has of it. The phases are what the handlers ask for.
+/// Classifies the messages about caps on a replicated file by the file's state at the receiving
+/// rank. The phases are the cases that the message handlers distinguish.
 public final class Custody {
   private static final String CAPPED = "replica, cap";
   private static final String AMBIGUOUS = "replica, cap, ambiguous owner";
 
-  /// The file of a dirfrag.
+  /// The state machine of a dirfrag's file at one rank.
   static final Machine FILE =
       new Machine(
           "file",
@@ -30,7 +30,8 @@ public final class Custody {
 
   private Custody() {}
 
-  /// What a rank hears of another; nothing if it is not about such caps.
+  /// Returns the cell for a message that rank `m` receives, or empty if the message is not about
+  /// caps on replicas.
   public static Optional<Cell> at(Rules rules, Mds m, Message message) {
     return switch (message) {
       case Message.MGatherCaps it -> Optional.of(cell(rules, m, it.dir(), it));

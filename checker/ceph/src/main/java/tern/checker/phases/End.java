@@ -12,17 +12,17 @@ import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// The two ends of a connection between a rank and a client: what each is there, by what it has
-/// with the other. The messages are those that the other end may say, by the types of [Call].
+/// Classifies the messages between a rank and a client by the state of the session at the receiving
+/// end. The kinds of message are the subtypes of [Call].
 public final class End {
   private static final String MARKED = ", marked";
   private static final String AWAITED = ", awaited";
   private static final String CAP = ", cap";
   private static final String AUTH_CAP = ", cap that counts";
 
-  /// The rank: the state of the client's session, and whether an import marks it, or a rank that
-  /// has come back waits for the client. None stands for a session that is closed, too: nobody
-  /// keeps one.
+  /// The rank's end. A phase is the state of the client's session, plus whether an import has
+  /// marked it or a recovering rank awaits the client's reconnect. [Machine#NONE] includes closed
+  /// sessions, because ranks do not keep them.
   static final Machine RANK =
       new Machine(
           "rank",
@@ -30,8 +30,8 @@ public final class End {
           sessions(),
           calls(Call.FromClient.class));
 
-  /// The client: how its session with the rank stands, and whether it has the cap from there on the
-  /// file that the message names, or on any if it names none.
+  /// The client's end. A phase is the state of its session with the rank, plus whether it holds a
+  /// cap from that rank on the file that the message names, or on any file if it names none.
   static final Machine CLIENT =
       new Machine(
           "client",
@@ -65,7 +65,7 @@ public final class End {
         : Stream.of(type);
   }
 
-  /// What a rank hears of a client.
+  /// Returns the cell for a message that rank `m` receives from a client.
   public static Cell atRank(Mds m, Client c, Call call) {
     return new Cell(RANK, session(m, c), call.getClass().getSimpleName());
   }
@@ -81,7 +81,7 @@ public final class End {
         .getOrElse(Machine.NONE);
   }
 
-  /// What a client hears of a rank.
+  /// Returns the cell for a message that a client receives from a rank.
   public static Cell atClient(ClientState k, Rank r, Call call) {
     var standing = k.sessions().get(r);
     var phase = standing.map(it -> it + cap(k, r, dirs(k, call))).getOrElse(Machine.NONE);

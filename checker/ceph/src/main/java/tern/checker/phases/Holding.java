@@ -6,7 +6,7 @@ import static tern.kernel.cache.Freezing.isFrozen;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 
-/// What a rank has of a dirfrag or an inode, as the phases of machines say it.
+/// The names of the phases that describe a rank's copy of a dirfrag or an inode.
 final class Holding {
   static final String REPLICA = "replica";
   static final String OWNER = "owner";
@@ -15,9 +15,9 @@ final class Holding {
 
   private Holding() {}
 
-  /// That of the owner.
+  /// Returns the phase at the authority: frozen, freezing or neither.
   ///
-  /// @param d the dirfrag, or the one in which the inode is
+  /// @param d the dirfrag, or the dirfrag that contains the inode
   static String owned(Mds m, Dir d) {
     return isFrozen(m, d) ? FROZEN : isFreezing(m, d) ? FREEZING : OWNER;
   }

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Something that is in a phase when a message comes: a migration or recovery at a rank, one end of
-/// a connection between a rank and a client, a file with caps, or the request of an export with
-/// pins.
+/// A state machine with a coverage matrix of phases by messages. There is one for each [Role] of a
+/// rank, for each end of a client session, for a file with caps, and for each side of a remote auth
+/// pin request.
 ///
-/// @param title what a table of it says, as a sentence without its full stop
-/// @param phases in the order in which a table has them, [#NONE] first
-/// @param mails the messages that may come to it, in the order in which a table has them
+/// @param title the caption of the matrix, without a full stop
+/// @param phases the phases in the order of the rows, [#NONE] first
+/// @param mails the kinds of message that the machine can receive, in the order of the columns
 public record Machine(String name, String title, List<String> phases, List<String> mails) {
-  /// The phase of what is not there.
+  /// The phase in which the migration, session, file or request does not exist.
   public static final String NONE = "∅";
 
   public Machine {
@@ -20,12 +20,12 @@ public record Machine(String name, String title, List<String> phases, List<Strin
     mails = List.copyOf(mails);
   }
 
-  /// One that has these phases, and [#NONE].
+  /// Creates a machine whose phases are [#NONE] and the given ones.
   Machine(String name, String title, Stream<String> phases, Stream<String> mails) {
     this(name, title, Stream.concat(Stream.of(NONE), phases).toList(), mails.toList());
   }
 
-  /// All of them.
+  /// Returns all machines.
   public static List<Machine> all() {
     return Stream.concat(
             Arrays.stream(Role.values()).map(Role::machine),

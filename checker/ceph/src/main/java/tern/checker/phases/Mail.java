@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 import tern.kernel.Dir;
 import tern.kernel.Message;
 
-/// The messages of a migration and those of a recovery, some of them split by what they say.
+/// The kinds of migration and recovery message in the coverage matrix. Some message types are split
+/// by their content, such as an ack that accepts or declines.
 public enum Mail {
   DISCOVER("Discover"),
   DISCOVER_ACK("DiscoverAck"),
@@ -34,12 +35,13 @@ public enum Mail {
     this.title = title;
   }
 
-  /// The titles of all of them.
+  /// Returns the column headings of all kinds.
   static Stream<String> titles() {
     return Arrays.stream(values()).map(Mail::toString);
   }
 
-  /// Which of them a message is, and for which dirfrag; nothing for what is none of them.
+  /// Returns the kind of a message and its dirfrag, or empty if it is not a migration or recovery
+  /// message.
   public static Optional<Named> of(Message message) {
     return switch (message) {
       case Message.MExportDirDiscover m -> named(DISCOVER, m.dir());
@@ -89,10 +91,11 @@ public enum Mail {
     return Optional.of(new Named(mail, Optional.empty()));
   }
 
-  /// A message and the dirfrag that it names; one of a recovery is about all of them.
+  /// A kind of message, and the dirfrag that the message names. A recovery message concerns all
+  /// dirfrags, and names none.
   public record Named(Mail mail, Optional<Dir> dir) {}
 
-  /// As the matrix heads its column.
+  /// Returns the heading of this kind's column in the matrix.
   @Override
   public String toString() {
     return title;

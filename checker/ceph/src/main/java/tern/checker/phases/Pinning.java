@@ -13,7 +13,8 @@ import tern.kernel.Rank;
 import tern.kernel.Rules;
 import tern.kernel.exporting.Export;
 
-/// The request of an export that has pins at other ranks. The phases are what the handlers ask for.
+/// Classifies the messages by which an exporter takes auth pins at other ranks. The phases are the
+/// cases that the message handlers distinguish.
 public final class Pinning {
   private static final String READONLY = "read-only";
   private static final String WAITS = "waits";
@@ -27,8 +28,8 @@ public final class Pinning {
   private static final String NACK = "AuthPinAck, refused";
   private static final String NOT_MINE = "AuthPinAck, not mine";
 
-  /// The rank whose inodes are to be pinned: how the one stands by which it answers, or of those
-  /// that are pinned the first.
+  /// The rank that is asked to pin inodes. Its phase is the state of the inode that decides its
+  /// reply, or on release the worst state among the pinned inodes.
   static final Machine GIVER =
       new Machine(
           "giver",
@@ -36,7 +37,8 @@ public final class Pinning {
           Stream.of(Holding.REPLICA, Holding.OWNER, Holding.FREEZING, Holding.FROZEN, READONLY),
           Stream.of(PIN, FINISH));
 
-  /// The rank that exports: whether its export waits for this answer, and how the request stands.
+  /// The exporter that asked for the pins. Its phase tells whether the export is waiting for this
+  /// reply, or the request has outlived its export.
   static final Machine ASKER =
       new Machine(
           "asker",
@@ -44,13 +46,14 @@ public final class Pinning {
           Stream.of(WAITS, REFUSED, OUTLIVES, EXPORTED_ANEW),
           Stream.of(ACK, NACK, NOT_MINE));
 
-  /// From the best to the worst.
+  /// The states of an inode, from the most to the least favourable for pinning.
   private static final List<String> STANDINGS =
       List.of(Holding.OWNER, Holding.FREEZING, Holding.FROZEN, Holding.REPLICA, Machine.NONE);
 
   private Pinning() {}
 
-  /// What a rank hears of another; nothing if it is not about such pins.
+  /// Returns the cell for a message that rank `m` receives, or empty if the message is not about an
+  /// export's remote auth pins.
   public static Optional<Cell> at(Rules rules, Mds m, Rank from, Message message) {
     return switch (message) {
       case Message.MMDSExportAuthPin it ->
@@ -87,7 +90,7 @@ public final class Pinning {
     return m.readonly() ? READONLY : standing(rules, m, has);
   }
 
-  /// The worst of how some inodes stand.
+  /// Returns the least favourable state among the inodes.
   private static String standing(Rules rules, Mds m, TreeSet<Dir> inodes) {
     return inodes.toVector().map(x -> standing(rules, m, x)).maxBy(STANDINGS::indexOf).get();
   }

@@ -13,10 +13,10 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// The state machines that a rank runs: one for each dirfrag that it hands over or takes, and one
-/// as a whole while it comes back.
+/// The state machines of a rank: one for each dirfrag that it exports or imports, and one for its
+/// own recovery.
 public enum Role {
-  /// The rank hands the tree over.
+  /// The rank exports a subtree.
   EXPORTER(
       Export.Locking.class,
       Export.Discovering.class,
@@ -28,7 +28,7 @@ public enum Role {
       Export.Notifying.class,
       Export.Cancelling.class),
 
-  /// The rank takes the tree.
+  /// The rank imports a subtree.
   IMPORTER(
       Import.Discovering.class,
       Import.Discovered.class,
@@ -39,7 +39,7 @@ public enum Role {
       Import.Finishing.class,
       Import.Aborting.class),
 
-  /// The rank has taken over for one that failed.
+  /// The rank recovers after its previous incarnation failed.
   RECOVERER(State.REPLAY, State.RESOLVE, State.RECONNECT, State.REJOIN);
 
   @SuppressWarnings("ImmutableEnumChecker") // its lists are copies
@@ -58,18 +58,18 @@ public enum Role {
     this.machine = new Machine(toString(), title, phases, Mail.titles());
   }
 
-  /// It, as a machine that messages come to: its phases are in the order of the normal path; last
-  /// is the one that a failure leads to.
+  /// Returns the machine of this role. Its phases are in the order of a successful run, followed by
+  /// the phase that a failure leads to, if there is one.
   public Machine machine() {
     return machine;
   }
 
-  /// The phases of that, [Machine#NONE] first.
+  /// Returns the phases of this role, [Machine#NONE] first.
   public List<String> phases() {
     return machine.phases();
   }
 
-  /// The phase that a rank is in with a dirfrag.
+  /// Returns the rank's phase in this role for a dirfrag.
   public String phase(Mds mds, Dir dir) {
     return switch (this) {
       case EXPORTER -> phase(mds.exports().get(dir));
@@ -86,7 +86,8 @@ public enum Role {
     return mds.state().isRecovering() ? mds.state().name() : Machine.NONE;
   }
 
-  /// Whether a rank is in the same phases now as it was.
+  /// Whether two states of a rank have equal exports, imports or recovery phases, depending on this
+  /// role.
   public boolean isAlike(Mds was, Mds is) {
     return switch (this) {
       case EXPORTER -> was.exports().equals(is.exports());
@@ -95,7 +96,7 @@ public enum Role {
     };
   }
 
-  /// Whether one export of a dirfrag has ended in a step, and another one has begun.
+  /// Whether a step both ended an export of the dirfrag and started another.
   public boolean beginsAnew(Mds was, Mds is, Dir dir) {
     return this == EXPORTER
         && was.exports()
@@ -103,7 +104,8 @@ public enum Role {
             .exists(old -> is.exports().get(dir).exists(now -> now.tid() != old.tid()));
   }
 
-  /// The phases that a rank is in with some dirfrag; [#Machine.NONE] alone if with none.
+  /// Returns the rank's phases in this role over all dirfrags, or only [Machine#NONE] if there are
+  /// none.
   public Set<String> allPhases(Mds mds) {
     var all =
         switch (this) {
@@ -114,7 +116,7 @@ public enum Role {
     return all.isEmpty() ? Set.of(Machine.NONE) : all;
   }
 
-  /// The dirfrags of all its migrations in this role.
+  /// Returns the dirfrags that the rank is migrating in this role.
   public List<Dir> dirs(Mds mds) {
     return switch (this) {
       case EXPORTER -> mds.exports().keySet().toJavaList();
@@ -123,7 +125,7 @@ public enum Role {
     };
   }
 
-  /// What a rank does in this role, one by one, as `exporting /a: WARNING`.
+  /// Describes each of the rank's activities in this role, such as `exporting /a: WARNING`.
   public List<String> tell(Mds mds) {
     return switch (this) {
       case EXPORTER -> tell(mds, "exporting");

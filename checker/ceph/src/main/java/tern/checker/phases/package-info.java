@@ -1,4 +1,5 @@
-/// The phases of a migration and of a recovery, and the phases that each rank is in.
+/// The phases of migrations, recoveries and sessions, and the kinds of message that can arrive in
+/// each. They are the rows and columns of the coverage matrices.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -16,7 +16,8 @@ import tern.runtime.Operation;
 import tern.runtime.TreeChange;
 import tern.runtime.daemon.Order;
 
-/// What is done to a cluster under load. Each round ends when the cluster is at rest again.
+/// Injects migrations and faults into a cluster under load. Each round ends when the cluster is
+/// idle again.
 final class Chaos {
   private final Plan plan;
   private final Fleet fleet;
@@ -33,13 +34,14 @@ final class Chaos {
     random = new Random(plan.seed());
   }
 
-  /// What the plan says.
+  /// Runs the plan's migrations, and then its faults.
   void run() {
     handovers();
     failures();
   }
 
-  /// Lets one process of r0 recover, migrate, and see others recover.
+  /// Restarts each rank in turn between exports, so that one process of r0 runs the code for
+  /// recovery, for migration and for a peer's recovery. [WarmStart] trains its cache on this.
   void rehearse() {
     for (var r : watch.ranks()) {
       stir();
@@ -52,7 +54,7 @@ final class Chaos {
     watch.awaitCalm();
   }
 
-  /// Hands the first directory from rank to rank.
+  /// Migrates the plan's first directory from rank to rank, without faults.
   private void handovers() {
     int done = 0;
     for (int i = 0; i < plan.handovers(); i++) {
@@ -69,7 +71,7 @@ final class Chaos {
     out.accept("migrations of %s under load: %,d".formatted(plan.first(), done));
   }
 
-  /// All else, shuffled.
+  /// Runs the plan's kills, pauses, stops and directory changes in random order.
   private void failures() {
     var rounds = new ArrayList<Runnable>();
     rounds.addAll(Collections.<Runnable>nCopies(plan.kills(), this::kill));
@@ -106,8 +108,9 @@ final class Chaos {
     return "r%s owns %s".formatted(watch.owner(d), d);
   }
 
-  /// Begins several exports at once. A process that has just started is ten times slower than a
-  /// warm one, so the wait that follows is spread from 1 to 300 ms.
+  /// Starts several exports together, waits for a random time, and returns a description for the
+  /// log. A process that has just started is ten times slower than a warm one, so the wait ranges
+  /// from 1 to 300 ms.
   private String stir() {
     var wishes =
         plan.watched()
@@ -132,8 +135,9 @@ final class Chaos {
     fleet.start(name);
   }
 
-  /// Every fourth kill hits an owner that serves: during a freeze no write is in progress, and none
-  /// can be lost. Of the others, some fall into the recovery from the one before.
+  /// Kills and restarts a rank. Every fourth kill hits an owner that is serving writes, because a
+  /// kill during a freeze finds no write in progress that could be lost. Some of the other kills
+  /// hit the recovery from the previous kill.
   private void kill() {
     if (kills == plan.kills()) {
       return;
@@ -204,7 +208,8 @@ final class Chaos {
         _ -> true);
   }
 
-  /// In a directory that may be migrating, so that some changes are refused.
+  /// Creates, renames and removes a directory. Its parent may be migrating, so some of these
+  /// changes are refused.
   private void mkdir() {
     var name =
         pick(plan.watched().toVector()).get().path().replaceFirst("/$", "")

@@ -28,7 +28,8 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// The processes of a run, and the one thread's way of talking to them: whoever waits, waits here.
+/// Starts, kills and sends requests to the processes of a run. A run has a single thread, and all
+/// of its waits go through this class, which polls the sockets meanwhile.
 final class Fleet implements AutoCloseable {
   private final Path home;
   private final Function<String, Jvm> jvms;
@@ -37,13 +38,13 @@ final class Fleet implements AutoCloseable {
   private final Map<String, Process> processes = new LinkedHashMap<>();
   private Runnable meanwhile = () -> {};
 
-  /// Prepares the directory; nothing runs yet.
+  /// Writes the cluster's configuration to `home`, but starts no process.
   Fleet(Setup setup, Path home, Function<String, Jvm> jvms) throws IOException {
     this.home = home;
     this.jvms = jvms;
     patience = Duration.ofSeconds(45).plusMillis(100L * setup.slowDisk());
     setup.write(home);
-    // Processes that are killed leave messages cut off.
+    // Ignore warnings, because killed processes leave truncated messages.
     caller =
         new Site(
                 setup.model(),
@@ -58,7 +59,7 @@ final class Fleet implements AutoCloseable {
     return caller;
   }
 
-  /// What is done again and again during every wait.
+  /// Sets the task that runs repeatedly during every wait.
   void meanwhile(Runnable chore) {
     meanwhile = chore;
   }
@@ -88,14 +89,14 @@ final class Fleet implements AutoCloseable {
     return process(name).pid();
   }
 
-  /// `kill -9`.
+  /// Kills a process with `kill -9`, and waits for it to exit.
   void kill(String name) {
     process(name).destroyForcibly().onExit().join();
     processes.remove(name);
     caller.poll(0);
   }
 
-  /// Lets a process end in an orderly way.
+  /// Shuts a process down cleanly by closing its standard input.
   void dismiss(String name) throws IOException {
     process(name).getOutputStream().close();
     process(name).onExit().join();
@@ -110,12 +111,13 @@ final class Fleet implements AutoCloseable {
     }
   }
 
-  /// The processes that have ended by themselves.
+  /// Returns the names of the processes that have exited without being killed.
   List<String> ended() {
     return processes.keySet().stream().filter(name -> !process(name).isAlive()).toList();
   }
 
-  /// The last line of one, without a stack trace.
+  /// Returns the last line of an exited process's error output, ignoring stack frames and warnings
+  /// about refused messages.
   String lastWords(String name) {
     return TextFiles.peek(errors(name))
         .lines()
@@ -149,7 +151,8 @@ final class Fleet implements AutoCloseable {
     return answers.getFirst();
   }
 
-  /// Repeats an order until the process has carried it out and stands so.
+  /// Repeats an order until the process has carried it out and reports a status that satisfies
+  /// `wanted`.
   Status insist(String to, Order order, String what, Predicate<Status> wanted) {
     var found = new ArrayList<Status>();
     await(

@@ -12,8 +12,8 @@ import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;
 import tern.runtime.Access;
 
-/// Read off the replayed steps: how long nobody could write to a directory in each handover before
-/// the first failure, and in which phases ranks have died.
+/// Statistics from the replayed steps: how long a directory was unwritable in each migration before
+/// the first crash, and the phases in which ranks crashed.
 final class Freezes {
   private final Dir dir;
   private final int handovers;
@@ -57,7 +57,7 @@ final class Freezes {
     return phase.getClass().getSimpleName().toUpperCase(Locale.ROOT);
   }
 
-  /// The shortest first.
+  /// Returns the duration of each freeze in milliseconds, in ascending order.
   List<Double> millis() {
     return millis.stream().sorted().toList();
   }

@@ -12,13 +12,11 @@ import java.util.stream.Stream;
 import tern.kernel.Mds;
 import tern.runtime.daemon.Daemon;
 
-/// How the processes of a run are started.
-///
-/// @param classPath the runtime, the kernel and Vavr: nothing else
-/// @param options for the JVM
+/// The JVM settings for the processes of a run.
 public record Jvm(List<Path> classPath, List<String> options) {
-  /// Processes that live for seconds gain nothing from the second compiler. A large tree needs it,
-  /// and room, so that few handovers meet a collection.
+  /// Returns the settings for a small or a large directory tree. Processes that live for seconds
+  /// gain nothing from the C2 compiler. A large tree needs C2, and a large young generation, so
+  /// that few migrations coincide with a garbage collection.
   public static Jvm of(boolean small) {
     var jvm =
         new Jvm(

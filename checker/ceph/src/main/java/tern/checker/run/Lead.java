@@ -22,17 +22,17 @@ import tern.runtime.daemon.Status;
 import tern.tla.UserError;
 import tern.words.causality.Breach;
 
-/// Leads real processes along a trace. Messages cross sockets, entries are synced when the trace
-/// completes them, and `Halt` or a kill point is `kill -9`. After each step the process must have
-/// the model's value.
+/// Makes real processes take the steps of a trace, one by one. Messages cross sockets, a journal
+/// entry is synced at the step that completes it, and `Halt` or a kill point is `kill -9`. After
+/// each step, the state of the process must equal its state in the model.
 public final class Lead {
   private static final Order LOOK = new Order.Look(TreeSet.empty());
 
-  /// How it has ended.
+  /// The result of running a trace.
   ///
-  /// @param faithful whether the processes did what the model does
-  /// @param violated the assertions and properties that fail at the end
-  /// @param words the same for a reader
+  /// @param faithful whether the processes behaved like the model
+  /// @param violated the names of the assertions and properties that fail at the end
+  /// @param words a one-line description of the result
   public record Ending(boolean faithful, List<String> violated, String words) {}
 
   private final Model model;
@@ -50,9 +50,10 @@ public final class Lead {
     cluster = Cluster.initial(model);
   }
 
-  /// Runs the events, as far as the model allows them, in an empty directory.
+  /// Runs the events on new processes, up to the first event that the model does not allow.
   ///
-  /// @param out takes a line for each step
+  /// @param home an empty directory for the files of the processes
+  /// @param out receives one line for each step
   public static Ending along(
       Model model, List<Event> events, Path home, Jvm jvm, Consumer<String> out)
       throws IOException {
@@ -109,7 +110,8 @@ public final class Lead {
     return ending(before, events.size() + " steps, each matching the model's state");
   }
 
-  /// What is said to a client that is gone has no process: the monitor stands for it.
+  /// Returns the name of the process that takes an event. `DropCall` discards a message to a client
+  /// that may have no process, so it is attributed to the monitor.
   private static String place(Event event) {
     return event instanceof Event.DropCall ? Names.MONITOR : Steps.place(event);
   }
@@ -189,7 +191,8 @@ public final class Lead {
     fleet.ask(rank, new Order.Save(entries).operation());
   }
 
-  /// As many entries reach the disk as survive in the trace.
+  /// Kills and restarts a rank, after syncing as many journal entries as survive this crash in the
+  /// trace.
   private void halt(Rank r, int index) {
     var name = Names.of(r);
     save(

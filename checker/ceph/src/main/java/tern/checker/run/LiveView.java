@@ -10,7 +10,7 @@ import tern.harness.Plain;
 import tern.tla.Progress;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Shows a run while it goes on: in a line of the terminal, and as JSON for the page.
+/// Shows a run in progress, in a status line on the terminal and as JSON for the browser page.
 public final class LiveView implements AutoCloseable {
   private static final int KEPT = 200;
 
@@ -26,7 +26,7 @@ public final class LiveView implements AutoCloseable {
     this.out = out;
   }
 
-  /// Prints what has happened.
+  /// Prints a line of the log, and keeps it for the page.
   public synchronized void tell(String line) {
     print(line);
     lines.add(line);
@@ -41,7 +41,7 @@ public final class LiveView implements AutoCloseable {
     out.flush();
   }
 
-  /// Shows how it stands.
+  /// Updates the status line and the snapshot for the page.
   public synchronized void show(Picture now) {
     picture = now;
     progress.show(now::toString);
@@ -54,7 +54,7 @@ public final class LiveView implements AutoCloseable {
     words.forEach(this::print);
   }
 
-  /// What the page asks for.
+  /// Returns the current snapshot, the recent log lines and the verdict as JSON, for the page.
   public synchronized String json() {
     var json =
         JsonMapper.shared()
@@ -72,12 +72,13 @@ public final class LiveView implements AutoCloseable {
     return json;
   }
 
-  /// Gives a browser half a minute to open the page.
+  /// Waits up to 30 seconds for a browser to open the page.
   public void awaitViewer() {
     watched.completeOnTimeout(false, 30, TimeUnit.SECONDS).join();
   }
 
-  /// A page that is open gets the time to fetch the verdict.
+  /// Clears the status line. If the page is open, waits up to three seconds for it to fetch the
+  /// verdict.
   @Override
   public void close() {
     progress.close();

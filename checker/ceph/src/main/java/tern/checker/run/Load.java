@@ -21,12 +21,12 @@ import tern.runtime.local.Caller;
 import tern.runtime.local.FileStorage;
 import tern.runtime.wire.Bytes;
 
-/// Writers that read a file, check it, and write the next number to it. A file must have the last
-/// number that was acknowledged, or a later one whose answer was lost.
+/// The write load of a run. Each writer reads a file, checks it, and writes the next number to it.
+/// A file must contain the last acknowledged number, or a later number whose reply was lost.
 final class Load {
   static final int WRITERS = 8;
 
-  /// The files in each of the other directories.
+  /// The number of files in each watched directory except the first.
   private static final int FEW = 20;
 
   private static final long RETRY_NANOS = 10_000_000;
@@ -59,7 +59,7 @@ final class Load {
   private int busy;
   private long writes;
 
-  /// Makes the files.
+  /// Creates the files, each containing 0.
   Load(Plan plan, Path home, Caller caller) throws IOException {
     this.caller = caller;
     root = Setup.files(home);
@@ -98,12 +98,13 @@ final class Load {
     return files.size();
   }
 
-  /// A line for each file that was found wrong.
+  /// Returns a description of each file that had wrong contents.
   List<String> wrong() {
     return List.copyOf(wrong);
   }
 
-  /// Gives idle writers work: three times in four in the first directory.
+  /// Retries failed requests, and assigns a file to each idle writer. Three in four writes go to
+  /// the plan's first directory.
   void proceed() {
     while (!retries.isEmpty() && System.nanoTime() - retries.element().since() > RETRY_NANOS) {
       retries.remove().again().run();
@@ -173,7 +174,8 @@ final class Load {
     }
   }
 
-  /// Checks the files on the disk, once all are written back.
+  /// Checks the contents of the files on disk. Call this after the ranks have written all files
+  /// back.
   void readBack() throws IOException {
     for (var file : files) {
       check(file, Files.readString(path(file)));

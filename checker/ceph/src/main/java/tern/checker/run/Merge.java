@@ -31,12 +31,14 @@ import tern.runtime.daemon.Setup;
 import tern.runtime.wire.Wire;
 import tern.words.causality.Breach;
 
-/// Replays the notes of all processes on the kernel's [Cluster], and checks its properties.
+/// Replays the steps that the processes logged on the kernel's [Cluster], and checks the
+/// properties.
 ///
-/// What no process can note is put in as the model's events: `Halt` when a successor has the
-/// journal, `SurviveJournal` until the model's journal is the one that it has found, `BootStart`
-/// for an instance that died before it began, and `DropStale` and `DropCall` as soon as they are
-/// enabled.
+/// The replay inserts the events that no process can log:
+/// - `Halt`, when a replacement process has opened the journal;
+/// - `SurviveJournal`, until the model's journal equals the journal that the replacement found;
+/// - `BootStart`, for an incarnation that died before it booted;
+/// - `DropStale` and `DropCall`, as soon as they are enabled.
 final class Merge {
   private final boolean everyState;
   private final Freezes freezes;
@@ -61,12 +63,13 @@ final class Merge {
     cluster = Cluster.initial(model);
   }
 
-  /// What the replay has come to.
+  /// The result of a replay.
   ///
-  /// @param compared values of processes that were equal to the model's
-  /// @param checked states in which the properties were evaluated
-  /// @param unsent messages to clients that a kill cut off in the middle of a step
-  /// @param divergence where the processes did what the kernel does not
+  /// @param compared the number of process states that were compared with the model and matched
+  /// @param checked the number of states in which the properties were evaluated
+  /// @param unsent the number of messages to clients that were lost because a kill interrupted a
+  ///   step
+  /// @param divergence the first point at which the processes behaved differently from the kernel
   record Result(
       List<Event> events,
       int compared,
@@ -76,7 +79,7 @@ final class Merge {
       List<String> violations,
       Optional<String> divergence) {}
 
-  /// An abort ends the model's behaviour.
+  /// Replays the log. An assertion failure is terminal in the model, so later lines are ignored.
   Result replay(List<NoteLog.Line> lines) {
     Optional<String> divergence = Optional.empty();
     try {
@@ -134,7 +137,8 @@ final class Merge {
     }
   }
 
-  /// A rank that aborts keeps its old map.
+  /// Whether the rank's current map has a different epoch from `epoch`. A rank that aborts while it
+  /// handles a map logs its old epoch, which does not identify the map that it handled.
   private boolean hasSeen(Event.AtRank event, int epoch) {
     return mds(event.r()).map().epoch() != epoch;
   }
@@ -199,8 +203,9 @@ final class Merge {
     }
   }
 
-  /// In the model a step is atomic, and all that a rank says to a client arrives. A kill between
-  /// the note and the socket is the one thing that the model has no event for.
+  /// Checks that `call` is the client's next message from the rank, and discards earlier messages
+  /// that the rank logged but was killed before sending. The model has no event for that loss: its
+  /// steps are atomic, and every message from a rank to a client arrives.
   private void hear(Event.Listening event, Call call) {
     var key = Tuple.of(event.c(), event.r());
     var lines = cluster.calls().get(event.c()).get();

@@ -35,12 +35,12 @@ public final class Outcome {
         && replay.divergence().isEmpty();
   }
 
-  /// The replayed steps as NDJSON.
+  /// Returns the replayed steps as an NDJSON trace.
   public String trace(TraceHead head) {
     return EventLog.text(head, replay.events());
   }
 
-  /// For a reader.
+  /// Returns the verdict as lines of text.
   public List<String> lines() {
     var rows = new LinkedHashMap<String, String>();
     var wrong = load.wrong();
@@ -96,7 +96,7 @@ public final class Outcome {
         .toList();
   }
 
-  /// For a program: one JSON object.
+  /// Returns the verdict as one JSON object.
   public String json() {
     var all =
         JsonNodeFactory.instance

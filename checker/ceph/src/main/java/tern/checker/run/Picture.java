@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A moment of a run, for the live view.
+/// A snapshot of a running cluster, for the live view.
 ///
-/// @param rate the writes of the last second
+/// @param rate the number of writes in the last second
 public record Picture(List<Box> ranks, long rate) {
   /// A rank with the directories that it serves, and those that it has frozen.
   public record Box(String name, String state, List<String> serves, List<String> frozen) {

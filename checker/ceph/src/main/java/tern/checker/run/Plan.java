@@ -13,16 +13,16 @@ import tern.kernel.cluster.Shape;
 import tern.kernel.session.Client;
 import tern.runtime.daemon.Setup;
 
-/// What a run is to do.
+/// The load and the faults of a run.
 ///
-/// @param files how many are in the first directory that migrates
-/// @param handovers how often that migrates before anything fails
-/// @param kills of ranks
-/// @param pauses of ranks, until the monitor gives them up
+/// @param files the number of files in the first directory that can migrate
+/// @param handovers how often that directory migrates before the first fault
+/// @param kills how often a rank is killed
+/// @param pauses how often a rank is suspended until the monitor marks it as failed
 /// @param stops how often the last rank stops and starts again
-/// @param monitorKills of the monitor
-/// @param mkdirs how often a directory is made, renamed and removed
-/// @param seed of the choices; timing differs from run to run
+/// @param monitorKills how often the monitor is killed
+/// @param mkdirs how often a directory is created, renamed and removed
+/// @param seed the seed of the random choices; timing still differs from run to run
 public record Plan(
     Setup setup,
     int files,
@@ -35,8 +35,9 @@ public record Plan(
     long seed) {
   private static final int FAN_OUT = 16;
 
-  /// The tree `/a` of so many dirfrags, `/b` with `/b/n` in it, and `/c`; any may go to any rank,
-  /// and each client has a capability in each.
+  /// Returns the default topology: a subtree `/a` with the given number of dirfrags, and the
+  /// directories `/b`, `/b/n` and `/c`. Each of these four can migrate to any rank, and each client
+  /// has a cap in each of them.
   public static Shape shape(int ranks, int dirfrags, int clients) {
     var tree = new ArrayList<>(List.of(new Dir("/a")));
     var parent =
@@ -71,12 +72,13 @@ public record Plan(
                 Vector.rangeClosed(1, clients).map(i -> Tuple.of(new Client("c" + i), holding))));
   }
 
-  /// The directories that are watched and written to: those that may migrate, and the root.
+  /// Returns the directories that are monitored and written to: the root, and every directory that
+  /// can migrate.
   TreeSet<Dir> watched() {
     return setup.shape().exports().map(Rules.Wish::dir).add(Dir.ROOT);
   }
 
-  /// The first that may migrate.
+  /// Returns the first directory that can migrate, or the root if there is none.
   Dir first() {
     return watched().remove(Dir.ROOT).headOption().getOrElse(Dir.ROOT);
   }

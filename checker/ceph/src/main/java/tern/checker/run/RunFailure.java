@@ -1,6 +1,7 @@
 package tern.checker.run;
 
-/// The cluster has done what ends a run: a process has aborted, or nothing moves any more.
+/// A failure of the cluster that ends a run: a process aborted, the cluster is stuck, or it
+/// diverged from the model.
 final class RunFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -7,7 +7,8 @@ import tern.runtime.wire.Wire;
 import tern.words.codec.EventCodec;
 import tern.words.story.KernelMachine;
 
-/// Events as traces name them.
+/// Describes the events of a run: their names in traces, their processes, and the expected state
+/// digests.
 final class Steps {
   private static final EventCodec EVENTS = new EventCodec();
 
@@ -17,7 +18,7 @@ final class Steps {
     return KernelMachine.call(EVENTS, event).toString();
   }
 
-  /// The process that takes an event.
+  /// Returns the name of the process that takes an event.
   static String place(Event event) {
     return switch (event) {
       case Event.AtRank at -> Names.of(at.r());
@@ -26,7 +27,7 @@ final class Steps {
     };
   }
 
-  /// The digest that this process must have in a cluster.
+  /// Returns the digest of the state that the event's process has in `cluster`.
   static int digest(Event event, Cluster cluster) {
     return Wire.digest(
         switch (event) {

@@ -39,10 +39,10 @@ public final class Trial {
     load = new Load(plan, home, fleet.caller());
   }
 
-  /// Runs a plan. The directory keeps journals, files, notes and `merged.log`.
+  /// Runs a plan, and leaves the journals, files, step logs and `merged.log` in `home`.
   ///
-  /// @param out takes a line for each round
-  /// @param view takes twenty pictures a second
+  /// @param out receives one line for each round
+  /// @param view receives twenty snapshots a second
   public static Outcome run(
       Plan plan, Path home, Jvm jvm, Consumer<String> out, Consumer<Picture> view)
       throws IOException {
@@ -71,7 +71,7 @@ public final class Trial {
     }
   }
 
-  /// Tells what has ended it early.
+  /// Starts the processes and runs `script` under load. Returns the reason if the run ended early.
   Optional<String> run(Consumer<Chaos> script) throws IOException {
     var shape = plan.setup().shape();
     out.accept(
@@ -131,7 +131,8 @@ public final class Trial {
     }
   }
 
-  /// A rank that was given up gets a successor. An abort ends the run, as it ends the model.
+  /// Restarts a rank that exited because the monitor marked it as failed. An assertion failure ends
+  /// the run instead, as it is terminal in the model.
   private void replace(String name) {
     var words = fleet.lastWords(name);
     if (words.contains("aborts on assertion")) {

@@ -15,14 +15,15 @@ import tern.runtime.Names;
 import tern.runtime.daemon.Setup;
 import tern.tla.Cleanup;
 
-/// Lets processes start from the JDK's ahead-of-time cache, which a short run trains. That takes
-/// some seconds, so it is done only where many will start.
+/// Speeds up process starts with the JDK's ahead-of-time cache. Training the cache in a short run
+/// takes some seconds, so it is only done if many processes will start.
 public final class WarmStart {
   private static final int WORTHWHILE = 30;
 
   private WarmStart() {}
 
-  /// The quickest way to start so many processes.
+  /// Returns `plain` with a newly trained cache if that pays off for `starts` process starts, and
+  /// otherwise `plain` itself.
   public static Jvm of(Jvm plain, int starts) throws IOException {
     if (starts < WORTHWHILE) {
       return plain;
@@ -60,7 +61,7 @@ public final class WarmStart {
     }
   }
 
-  /// The cache takes no classes from a directory.
+  /// Packs a class directory into a jar, because the cache only accepts classes from jars.
   private static Path jar(Path classes, Path jar) throws IOException {
     try (var out = new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)));
         var files = Files.walk(classes)) {

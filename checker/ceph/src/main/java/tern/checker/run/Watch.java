@@ -17,11 +17,11 @@ import tern.runtime.Names;
 import tern.runtime.daemon.Order;
 import tern.runtime.daemon.Status;
 
-/// What the processes say of themselves, asked again and again.
+/// Polls the processes of a run, and keeps the latest status of each.
 final class Watch {
   private static final long INTERVAL_NANOS = 20_000_000;
 
-  /// A large tree is compared with the model at one rest in so many.
+  /// With a large tree, the ranks are compared with the model only once in this many idle periods.
   private static final int AUDITED = 10;
 
   private record Seen(long asked, Status status) {}
@@ -85,12 +85,13 @@ final class Watch {
             status(Names.of(r)).filter(it -> it.access().get(d).contains(Access.HERE)).isPresent());
   }
 
-  /// Who serves a directory, or [Rank#NONE].
+  /// Returns the rank that serves a directory, or [Rank#NONE] unless exactly one rank does.
   Rank owner(Dir d) {
     return serving(d).singleOption().getOrElse(Rank.NONE);
   }
 
-  /// Waits until all are idle under the same map, and one rank serves each directory.
+  /// Waits until all processes are idle and have the same MDS map, and exactly one rank serves each
+  /// directory.
   void awaitCalm() {
     long start = System.nanoTime();
     try {
@@ -109,7 +110,7 @@ final class Watch {
     }
   }
 
-  /// Has each rank note a digest of its value.
+  /// Makes each rank log a digest of its state, which the replay compares with the model.
   void audit() {
     ranks().forEach(r -> fleet.ask(Names.of(r), new Order.Audit().operation()));
   }
@@ -136,7 +137,7 @@ final class Watch {
             .orElse("down");
   }
 
-  /// Each rank, for the live view.
+  /// Returns a snapshot of each rank, for the live view.
   List<Picture.Box> boxes() {
     return ranks()
         .map(

@@ -1,5 +1,5 @@
-/// `tern run`: a cluster of real processes on this machine, under load and failures or led along a
-/// trace, and the replay of what it did on the kernel.
+/// Implements `tern run`. It runs Tern's own servers as real processes on this machine, either
+/// under load and faults or along a given trace, and checks their steps against the kernel.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -2,17 +2,17 @@ package tern.checker.scenario;
 
 import tern.harness.Plain;
 
-/// Text in Java source, in which a backslash and a `u` begin a character wherever they stand, even
-/// in a comment.
+/// Escapes text for generated Java source. A backslash followed by `u` starts a Unicode escape
+/// anywhere in the source, even in a comment.
 final class JavaText {
   private JavaText() {}
 
-  /// A text as a part of one line of a comment.
+  /// Escapes text for use within one line of a comment.
   static String comment(String text) {
     return Plain.of(text).replace("\\", "\\\\");
   }
 
-  /// The literal of a text.
+  /// Returns a string literal with the given value.
   static String literal(String text) {
     var literal = new StringBuilder("\"");
     text.chars()

@@ -18,19 +18,26 @@ import tern.kernel.cluster.Shapes;
 import tern.kernel.session.Client;
 import tern.words.causality.Breach;
 
-/// A schedule that is taken event by event on the kernel, and what is to be wrong at its end.
+/// A test that applies a fixed sequence of events to the kernel, and checks the resulting state.
 ///
-/// It names all that it depends on: the shape, the budgets, the repairs, the kill points, each
-/// event with its parameters. There is no chance in it, so it means the same for ever. What is not
-/// as it says is an [AssertionError].
+/// Start with [#given(String)], configure the model with [#allowing], [#repairedBy] and
+/// [#killingAt], apply events with [#when], and check the result with the `then` methods. A
+/// scenario is immutable, so chain the calls. An event that is not enabled, or a failed check,
+/// throws an [AssertionError].
 ///
-/// @param model what the events happen in
-/// @param before the cluster before the last event
-/// @param cluster the cluster after it
-/// @param happened the events so far
+/// A scenario is deterministic. It names everything that it depends on: the shape, the budgets, the
+/// repairs, the kill points, and each event with its parameters.
+///
+/// @param model the model in which the events are applied
+/// @param before the state before the last event
+/// @param cluster the state after the last event
+/// @param happened the events applied so far
 public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Event> happened) {
 
-  /// The start of a named shape, in which the environment may do nothing and no repair is in force.
+  /// Starts a scenario in the initial state of a shape, with all budgets at zero and no repairs.
+  ///
+  /// @param shape the name of a topology of ranks, directories and clients in [Shapes], such as
+  ///   `"one"`
   public static Scenario given(String shape) {
     return start(Model.of(Shapes.named(shape), Budget.NONE, TreeSet.empty()));
   }
@@ -40,17 +47,24 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
     return new Scenario(model, initial, initial, Vector.empty());
   }
 
-  /// With another budget; before any event.
+  /// Returns a scenario that allows up to `times` optional events of a kind, such as exports or
+  /// crashes.
+  ///
+  /// @throws IllegalStateException if an event has already been applied
   public Scenario allowing(Kind kind, int times) {
     return given(model.within(model.bounds().with(kind, times)));
   }
 
-  /// With one more repair in force; before any event.
+  /// Returns a scenario in which this repair is also enabled.
+  ///
+  /// @throws IllegalStateException if an event has already been applied
   public Scenario repairedBy(Repair repair) {
     return given(model.repairedBy(model.repairs().add(repair)));
   }
 
-  /// With one more kill point at which ranks die; before any event.
+  /// Returns a scenario in which a rank also crashes when it reaches this kill point.
+  ///
+  /// @throws IllegalStateException if an event has already been applied
   public Scenario killingAt(KillPoint point) {
     return given(model.killingAt(model.kills().add(point)));
   }
@@ -63,7 +77,9 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
     return start(other);
   }
 
-  /// After one more event, which must be possible.
+  /// Applies an event, and returns the resulting scenario.
+  ///
+  /// @throws AssertionError if the event is not enabled; the message lists the enabled events
   public Scenario when(Event event) {
     return switch (cluster.apply(model, event)) {
       case Outcome.Happened(var next) -> new Scenario(model, cluster, next, happened.append(event));
@@ -75,12 +91,12 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
     };
   }
 
-  /// A rank has died of this assertion.
+  /// Asserts that the rank has aborted on this assertion, and returns this scenario.
   public Scenario thenDies(Rank rank, Assertion assertion) {
     return thenDies("r" + rank, cluster.mds().get(rank).get().assertion(), assertion);
   }
 
-  /// A client has died of this assertion.
+  /// Asserts that the client has aborted on this assertion, and returns this scenario.
   public Scenario thenDies(Client client, Assertion assertion) {
     return thenDies(client.toString(), cluster.clients().get(client).get().assertion(), assertion);
   }
@@ -93,7 +109,8 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
     return this;
   }
 
-  /// This property does not hold now, or does not allow the last event.
+  /// Asserts that the current state or the last step violates the named property, and returns this
+  /// scenario.
   public Scenario thenViolates(String property) {
     if (!wrong().contains(property)) {
       throw new AssertionError(property + " should be violated; found: " + wrong());
@@ -101,7 +118,8 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
     return this;
   }
 
-  /// No assertion is reached and no property violated.
+  /// Asserts that no rank or client has aborted, and that neither the current state nor the last
+  /// step violates a property. Returns this scenario.
   public Scenario thenNothingIsWrong() {
     if (!wrong().isEmpty()) {
       throw new AssertionError(

@@ -26,16 +26,18 @@ import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 import tern.words.causality.Breach;
 
-/// Traces as the source of a JUnit test, in the words of [Scenario].
+/// Generates the source of a JUnit test class that replays traces with [Scenario].
 public final class TestSource {
 
-  /// One trace.
+  /// A trace that becomes one test method.
   ///
-  /// @param title of what it is, for the comment
-  /// @param shape the name of its model's shape
+  /// @param title the text of the method's doc comment
+  /// @param shape the name of the model's shape, as passed to [Scenario#given(String)]
+  /// @param model the model that supplies the budgets, repairs and kill points
+  /// @param path the trace
   public record Case(String title, String shape, Model model, Path<Cluster, Event> path) {}
 
-  /// The classes that a test imports as needed.
+  /// The simple names of the classes that a generated test may import.
   private static final Set<String> TYPES =
       Set.of(
           "Assertion",
@@ -58,15 +60,17 @@ public final class TestSource {
 
   private TestSource() {}
 
-  /// Whether the class of a test can have this name: not if the test needs another of that name.
+  /// Whether a generated class may have this name, which must not clash with a class that it may
+  /// import.
   public static boolean isFree(String name) {
     return !TYPES.contains(name);
   }
 
-  /// The source of a class with a test for each trace.
+  /// Returns the source of a class with one test method for each trace. Each method expects the
+  /// assertion failures and violations that its trace ends in.
   ///
-  /// @param home its package, empty for none
-  /// @param name its name
+  /// @param home the package of the class, or the empty string for the unnamed package
+  /// @param name the simple name of the class
   public static String of(String home, String name, List<Case> cases) {
     var source = new TestSource();
     cases.forEach(source::method);
@@ -118,7 +122,7 @@ public final class TestSource {
     methods.append("\n        .").append(call);
   }
 
-  /// The simple name of a type, which is imported.
+  /// Adds an import for a type, and returns its simple name.
   private String type(Class<?> type) {
     imports.add(type.getName().replace('$', '.'));
     return type.getSimpleName();
@@ -161,7 +165,8 @@ public final class TestSource {
     return path.equals("/") ? type + ".ROOT" : constant(path, type, JavaText.literal(path));
   }
 
-  /// The constant with a value, of which the name reminds: `/a/b` is `A_B`.
+  /// Declares a constant unless it exists, and returns its name, which is derived from `like`:
+  /// `/a/b` gives `A_B`.
   private String constant(String like, String type, String argument) {
     var constant = new Constant(type, "new %s(%s)".formatted(type, argument));
     var word = like.replaceFirst("^/", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
@@ -175,7 +180,8 @@ public final class TestSource {
     return free;
   }
 
-  /// What is to be wrong at the end: each death and each property that is violated.
+  /// Returns the `then` calls for the end of a trace: one for each assertion failure and each
+  /// violated property.
   private List<String> expectations(Case it) {
     var expectations = new ArrayList<String>();
     for (var mds : it.path().last().mds().values()) {
@@ -203,7 +209,8 @@ public final class TestSource {
     return expectations.isEmpty() ? List.of("thenNothingIsWrong()") : expectations;
   }
 
-  /// `r1DiesOfHandleExportCancelUnknown`, with a number if there is one of this name already.
+  /// Returns a name for the test method, such as `r1DiesOfHandleExportCancelUnknown`. A number is
+  /// appended if the name is taken.
   private String name(Case it) {
     var last = it.path().last();
     var death =

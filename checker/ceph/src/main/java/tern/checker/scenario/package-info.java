@@ -1,5 +1,6 @@
-/// The vocabulary of tests that are a trace: given a model, when these events happen, then this is
-/// wrong. `tern replay --as-test` writes such tests; so can a person.
+/// A fluent API for tests that replay a trace on the kernel: given a model, when these events
+/// happen, then these assertions or properties fail. `tern replay --as-test` generates such tests,
+/// and you can also write them by hand.
 ///
 /// ```java
 /// Scenario.given("one")

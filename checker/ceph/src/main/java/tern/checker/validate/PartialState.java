@@ -11,8 +11,9 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.trace.Fields;
 
-/// Compares a state with as much of one as a trace has. Of a record or a function only the given
-/// keys count; sets, the lengths of sequences and empty values must be equal.
+/// Compares a full state with the partial state that a trace logged. For a record or a function,
+/// only the logged keys are compared. Sets, the lengths of sequences, and empty values must be
+/// equal.
 final class PartialState {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
@@ -39,7 +40,7 @@ final class PartialState {
     return Value.function(kept);
   }
 
-  /// The keys of a JSON object are strings, those of ranks too.
+  /// Converts a numeric string key to a number, because JSON stores keys such as ranks as strings.
   private static Value number(Value key) {
     return key instanceof Str name && NUMBER.matcher(name.text()).matches()
         ? Value.of(Integer.parseInt(name.text()))

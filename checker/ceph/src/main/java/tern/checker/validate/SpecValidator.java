@@ -12,16 +12,17 @@ import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
 
-/// Asks TLC whether the spec allows steps of the kernel.
+/// Checks with TLC that the spec allows a sequence of the kernel's steps.
 public final class SpecValidator {
-  /// How many steps a trace may have.
+  /// The maximum number of steps in a trace that is checked against the spec.
   public static final int MOST_STEPS = 100_000;
 
   private static final int BATCH = 256;
 
   private SpecValidator() {}
 
-  /// The first step that the spec does not allow, with the same action and the same next state.
+  /// Returns the first step for which the spec has no transition with the same action and the same
+  /// next state, if any.
   public static Optional<Mismatch> run(SpecService spec, Model model, List<Validator.Taken> steps) {
     var events = new EventCodec();
     var cluster = Cluster.initial(model);

@@ -24,10 +24,10 @@ import tern.words.codec.EventCodec;
 import tern.words.codec.Names;
 import tern.words.story.KernelMachine;
 
-/// Follows a trace on the kernel. A line that leaves out its action or parameters may be several
-/// steps, so all states that explain the trace so far are kept.
+/// Checks a partial trace against the kernel. A line that omits its action or parameters can match
+/// several steps, so the validator tracks every state that is consistent with the trace so far.
 public final class Validator {
-  /// How many states may explain a trace at once.
+  /// The maximum number of states that may be consistent with a trace at one line.
   public static final int MOST_CANDIDATES = 10_000;
 
   private final Model model;
@@ -38,10 +38,10 @@ public final class Validator {
   private List<Candidate> candidates;
   private int steps;
 
-  /// A step that explains a line.
+  /// An event of the kernel, and the number of the trace line that it matches.
   public record Taken(int line, Event event) {}
 
-  /// A state, and the steps to it, the last one first.
+  /// A state that is consistent with the trace, and the steps that lead to it, most recent first.
   private record Candidate(Cluster cluster, io.vavr.collection.List<Taken> past) {
     Candidate after(Step line, Event event, Cluster next) {
       return new Candidate(next, past.prepend(new Taken(line.line(), event)));
@@ -60,7 +60,8 @@ public final class Validator {
         List.of(new Candidate(Cluster.initial(model), io.vavr.collection.List.empty()));
   }
 
-  /// Follows all lines; a [BadTrace] says where one names what the model has not, or too little.
+  /// Checks the whole trace, and returns the first mismatch, if any. Throws [BadTrace] if a line
+  /// names something that the model lacks, or if the trace is too ambiguous.
   public Optional<Mismatch> run() {
     for (var line : trace.steps()) {
       var call = line.call();
@@ -83,7 +84,7 @@ public final class Validator {
   private List<Candidate> successors(Step line) {
     var call = line.call();
     var event = event(line);
-    // Without an action, a line may tell of a step that the model does not see.
+    // A line without an action may record a step that does not change the model's state.
     var next = new ArrayList<Candidate>(call == null ? candidates : List.of());
     for (var from : candidates) {
       if (event.isEmpty()) {
@@ -101,7 +102,7 @@ public final class Validator {
     return next;
   }
 
-  /// The event of a line that names it with all parameters.
+  /// Returns the event of a line, or empty unless the line gives the action and all its parameters.
   private Optional<Event> event(Step line) {
     var call = line.call();
     return call == null || call.action().equals(Call.INIT)
@@ -182,17 +183,17 @@ public final class Validator {
     return KernelMachine.call(events, event).toString();
   }
 
-  /// How many lines were explained.
+  /// Returns the number of steps of the trace that have been matched.
   public int steps() {
     return steps;
   }
 
-  /// Steps of the kernel that explain them.
+  /// Returns one sequence of kernel steps that matches the lines accepted so far.
   public List<Taken> explanation() {
     return candidates.getFirst().past.reverse().toJavaList();
   }
 
-  /// The state after those.
+  /// Returns the state after the steps of [#explanation].
   public Cluster last() {
     return candidates.getFirst().cluster;
   }

@@ -6,7 +6,7 @@ import java.util.function.BiFunction;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 
-/// A system with a mistake: other steps than it should have.
+/// A state machine with an injected bug: `mistake` alters the steps of the correct machine.
 record Altered<S, E>(
     StateMachine<S, E> right, BiFunction<S, List<Step<S, E>>, List<Step<S, E>>> mistake)
     implements StateMachine<S, E> {

@@ -5,7 +5,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcSpec;
 
-/// A comparison from start to end.
+/// Runs a complete comparison of a state graph with a spec.
 final class Compared {
   private Compared() {}
 
@@ -19,7 +19,7 @@ final class Compared {
     }
   }
 
-  /// The same with a TLC that other comparisons use, too.
+  /// Compares a graph with a spec, using a pool of TLC processes that other comparisons share.
   static <S, E> Outcome compare(
       StateGraph<S, E> graph,
       Translation<S, E> translation,

@@ -30,7 +30,8 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.harness.StateMachine;
 
-/// Two jugs in Java and in TLA+, each with and without mistakes.
+/// Tests the graph comparison on the water jug puzzle, with bugs injected into its Java version or
+/// its TLA+ version.
 class ConformanceTest {
   private static final List<Question<Water, Water>> QUESTIONS =
       List.of(Jugs.TYPE, Jugs.SOLVED, Jugs.NO_ONE);

@@ -18,7 +18,8 @@ import tern.checker.tlc.TlcPool;
 import tern.kernel.KillPoint;
 import tern.words.codec.SmallModel;
 
-/// A rank dies at the same place, with the same things done, in the kernel and in the spec.
+/// Tests that the kernel and the spec have the same state graph when a rank crashes at each kill
+/// point.
 class KillPointConformanceTest {
   private static final TlcPool TLC = new TlcPool(TlcJar.bundled());
 
@@ -27,7 +28,8 @@ class KillPointConformanceTest {
     TLC.close();
   }
 
-  /// The importer comes to its last point only if the exporter dies, too.
+  /// Returns a model that reaches the kill point. The importer reaches its last kill point only if
+  /// the exporter also crashes.
   private static SmallModel model(KillPoint point) {
     var model = SmallModel.of("bystander").with("Exports", 1);
     return switch (point) {

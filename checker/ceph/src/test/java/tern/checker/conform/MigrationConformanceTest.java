@@ -26,7 +26,8 @@ import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
 import tern.words.codec.SmallModel;
 
-/// The kernel and the spec of the protocol, each with and without a mistake.
+/// Tests the graph comparison on the migration protocol, with bugs injected into the kernel or the
+/// spec.
 class MigrationConformanceTest {
   private static final SmallModel MODEL = SmallModel.of("one").with("Exports", 1).with("Pins", 1);
   private static final String NOTHING = "";
@@ -69,7 +70,7 @@ class MigrationConformanceTest {
     return assertInstanceOf(Mismatch.Steps.class, different.mismatch()).extra();
   }
 
-  /// The spec with another text instead of one that occurs once in a module.
+  /// Copies the spec, and replaces a text that occurs exactly once in one module.
   private Path altered(String module, String text, String instead) throws IOException {
     try (var files = Files.list(SmallModel.SPEC)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {

@@ -12,10 +12,10 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 
-/// A model of the kernel whose states are not taken apart: its steps are those of [Cluster].
+/// A model of the kernel as a plain state machine over [Cluster], without the split into nodes.
 record WholeCluster(Model model) implements StateMachine<Cluster, Event> {
 
-  /// The properties of single states, each asked about the state as a whole.
+  /// Returns the state properties, each evaluated on the whole cluster.
   static List<Question<Cluster, Cluster>> questions(Model model) {
     return Invariants.all()
         .filter(property -> property.kind() != Property.Kind.PROP)

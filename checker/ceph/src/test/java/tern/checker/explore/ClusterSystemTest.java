@@ -22,7 +22,8 @@ import tern.kernel.invariant.Property;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
 
-/// Taken apart into nodes, links and a purse, a cluster does what it does as a whole.
+/// Tests that a cluster split into nodes, channels and a budget has the same transitions and
+/// property values as the kernel's whole `Cluster`.
 class ClusterSystemTest {
   private static Model model(String name, String... changes) {
     var file = ModelFile.find(SmallModel.SPEC.resolve("models"), name);

@@ -18,7 +18,7 @@ import tern.runtime.daemon.Note;
 import tern.runtime.daemon.NoteLog;
 import tern.runtime.daemon.Setup;
 
-/// The replay refuses notes that the kernel does not explain.
+/// Tests that the replay reports logged steps that the kernel does not allow.
 class MergeTest {
   private static final Dir A = new Dir("/a");
   private static final Setup SETUP =

@@ -34,7 +34,7 @@ final class TestSourceTest {
 
   @TempDir private Path directory = Path.of("");
 
-  /// A trace of the test's resources as a case.
+  /// Reads a trace from the test resources as a case.
   private static TestSource.Case trace(String file, String shape, SmallModel bounds) {
     var model = bounds.model();
     var trace = TraceFile.read(CHECKER.resolve("src/test/resources/traces").resolve(file));
@@ -42,7 +42,7 @@ final class TestSourceTest {
     return new TestSource.Case(file, shape, model, KernelMachine.path(replay.behaviour()));
   }
 
-  /// A trace of the model `cancel`.
+  /// Reads a trace of the model `cancel`.
   private static TestSource.Case cancel(String file) {
     return trace(
         file,
@@ -65,7 +65,7 @@ final class TestSourceTest {
             .with("Drains", 2));
   }
 
-  /// The class that the source makes.
+  /// Compiles the source, and loads its class.
   private Class<?> compiled(String name, String source) throws Exception {
     var file = directory.resolve(name + ".java");
     Files.writeString(file, source);
@@ -150,7 +150,7 @@ final class TestSourceTest {
     run(sound);
   }
 
-  /// The same events under another model.
+  /// Applies the events of a case in a different model.
   private static tern.checker.engine.Path<Cluster, Event> again(Model model, TestSource.Case it) {
     var cluster = it.path().initial();
     var steps = new ArrayList<Step<Cluster, Event>>();

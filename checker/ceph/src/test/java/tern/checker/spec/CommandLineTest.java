@@ -29,9 +29,10 @@ import tern.tla.Cleanup;
 import tern.tla.config.Config;
 import tern.words.codec.ModelCodec;
 
-/// The models run with TLC's own command line, as the module MCMigration tells.
+/// Tests that the models run from TLC's own command line, as the module `MCMigration` describes.
 ///
-/// `-Dtlc.states=30000` runs all models of the default set; without it those with up to 200 states.
+/// By default only the models with up to 200 states run. `-Dtlc.states=30000` runs all models of
+/// the default set.
 final class CommandLineTest {
   private static final Path MODELS = Path.of(System.getProperty("tern.home"), "spec", "models");
   private static final Manifest MANIFEST = Manifest.read(MODELS.resolve("manifest.json"));
@@ -57,7 +58,7 @@ final class CommandLineTest {
     assertHolds(states(model), tlc("-config", model + ".cfg", "MCMigration"));
   }
 
-  /// As all models did in the first release.
+  /// Runs a model file that sets every bound, as all models of the first release did.
   @Test
   @Execution(ExecutionMode.CONCURRENT)
   void aModelMayNameEveryBound() throws Exception {
@@ -100,7 +101,7 @@ final class CommandLineTest {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                // Such small models end before the second compiler has earned its time.
+                // These small models finish before the C2 compiler would pay off.
                 "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + directory,
                 "-DTLA-Library=..",

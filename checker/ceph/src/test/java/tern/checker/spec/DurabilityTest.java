@@ -21,7 +21,7 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
 import tern.tla.config.Config;
 
-/// An acknowledged update survives handovers and crashes: `AcknowledgedInv`.
+/// Tests with TLC that an acknowledged update survives migrations and crashes (`AcknowledgedInv`).
 ///
 /// `-Ddurability.models=a,b` checks the repaired protocol on other models.
 @Execution(ExecutionMode.CONCURRENT)

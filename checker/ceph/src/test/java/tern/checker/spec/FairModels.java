@@ -4,17 +4,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 import tern.checker.liveness.FairSource;
 
-/// What TLC is asked about the module `Liveness`, and the kernel's graph with it: both must say the
-/// same.
+/// The liveness test cases that are checked both by TLC, on the module `Liveness`, and by Tern, on
+/// the kernel's graph. The two must agree.
 public final class FairModels {
   private FairModels() {}
 
-  /// Models in which every migration, recovery and stop ends under `sound`.
+  /// Returns models in which every migration, recovery and stop ends under `sound`.
   public static Stream<String> allEnd() {
     return Stream.of("handover", "bystander", "stopping-exporter", "waits", "exporter-recovers");
   }
 
-  /// Models, and what must be fair in them so that a property holds under `sound`.
+  /// Returns triples of a model, a source of fair steps, and a property that fails under `sound` if
+  /// that source is not fair.
   public static Stream<Arguments> twins() {
     return Stream.of(
         Arguments.of("handover", FairSource.CHANNELS, "ExportEndsProp"),
@@ -31,8 +32,8 @@ public final class FairModels {
         Arguments.of("waits", FairSource.MONITOR, "ExportEndsProp"));
   }
 
-  /// Models under `seed`, and whether a property holds there: in `drain` an import is left behind,
-  /// in `late` a rank dies.
+  /// Returns triples of a model, a property, and whether the property holds under `seed`. In
+  /// `drain` an import is left behind, and in `late` a rank aborts.
   public static Stream<Arguments> seeds() {
     return Stream.of(
         Arguments.of("drain", "ExportEndsProp", true),
@@ -41,7 +42,8 @@ public final class FairModels {
         Arguments.of("late", "ImportEndsProp", false));
   }
 
-  /// The definition of the module that leaves a kind of sources out.
+  /// Returns the name of the specification in `Liveness` that omits the fairness of one kind of
+  /// source.
   static String specWithout(FairSource kind) {
     var name = kind.toString();
     return "Without" + Character.toUpperCase(name.charAt(0)) + name.substring(1);

@@ -17,7 +17,8 @@ import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
 import tern.tla.config.Config;
 
-/// What must come about in time, on a small model, and that it needs what it is said to need.
+/// Tests with TLC that the liveness properties hold on small models, and that each fairness
+/// assumption is necessary.
 class LivenessTest {
   private static final List<String> ENDS =
       List.of("ExportEndsProp", "ImportEndsProp", "RecoveryEndsProp", "StopEndsProp");

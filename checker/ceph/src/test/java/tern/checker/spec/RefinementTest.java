@@ -20,7 +20,7 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
 import tern.tla.config.Config;
 
-/// The ladder of refinements: Migration, Handover, Ownership.
+/// Tests with TLC that `Migration` refines `Handover`, and that `Handover` refines `Ownership`.
 final class RefinementTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home"), "spec");
 

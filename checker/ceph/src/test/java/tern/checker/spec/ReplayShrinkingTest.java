@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import tern.checker.model.ModelFile;
 
-/// The replay properties on a kernel that differs from the spec in one handler: it has a repair
-/// that the spec lacks.
+/// Tests that the replay properties find, shrink and print a mismatch. The kernel is given one
+/// repair that the spec lacks, so they differ in one handler.
 final class ReplayShrinkingTest {
   private static final ModelFile CANCEL = Specs.model("cancel");
   private static final Replays REPLAYS =

@@ -22,8 +22,8 @@ import tern.words.codec.EventCodec;
 import tern.words.codec.ModelCodec;
 import tern.words.story.Actions;
 
-/// Draws random traces of one model from TLC or from the kernel, and replays them on the other
-/// side.
+/// Generates random traces of one model with TLC or with the kernel, and replays them on the other
+/// of the two.
 final class Replays implements AutoCloseable {
   private static final int LENGTH = 120;
 
@@ -38,7 +38,8 @@ final class Replays implements AutoCloseable {
     this(file, ModelCodec.decode(file.config().constants()));
   }
 
-  /// @param model the kernel's side, which a test may make differ from `file`
+  /// Starts TLC on `file`, and runs the kernel on `model`, which a test may make differ from
+  /// `file`.
   Replays(ModelFile file, Model model) {
     this.file = file;
     this.model = model;
@@ -63,7 +64,8 @@ final class Replays implements AutoCloseable {
     return new Trace.Sample(new Trace(file, steps), this::kernelSteps);
   }
 
-  /// Ranks fail only now and then: otherwise few traces would get as far as the journals.
+  /// Chooses a random event, and only rarely a rank failure. Otherwise few traces would get as far
+  /// as journalling.
   private static Event choose(Vector<Event> events, Random random) {
     var living = events.reject(event -> event instanceof Event.Failing);
     var choice = living.isEmpty() || random.nextInt(20) == 0 ? events : living;
@@ -82,7 +84,7 @@ final class Replays implements AutoCloseable {
     return clusters.decode(state).steps(model).map(it -> step(it.event(), it.next())).asJava();
   }
 
-  /// Requires that the kernel takes every step of a trace and reaches the same states.
+  /// Asserts that the kernel can take every step of a trace, and reaches the same states.
   void onKernel(Trace trace) {
     var cluster = Cluster.initial(model);
     for (int i = 0; i < trace.steps().size(); i++) {
@@ -104,7 +106,7 @@ final class Replays implements AutoCloseable {
     }
   }
 
-  /// Requires that the spec allows every step of a trace, by the same action.
+  /// Asserts that the spec allows every step of a trace, with the same action.
   void onSpec(Trace trace) {
     var allowed = tlc.validate(trace.steps().stream().map(TraceStep::state).toList());
     for (int i = 0; i < allowed.size(); i++) {

@@ -16,15 +16,15 @@ import tern.checker.tlc.TlcSpec;
 import tern.kernel.Repair;
 import tern.tla.config.Config;
 
-/// The spec with one of its models, for tests that run TLC.
+/// Loads the spec and its models, for tests that run TLC.
 final class Specs {
   private static final Path HOME = Path.of(System.getProperty("tern.home"), "spec");
   private static final Manifest MANIFEST = Manifest.read(HOME.resolve("models/manifest.json"));
 
   private Specs() {}
 
-  /// Some models that together come to each of these actions, by the manifest: as far as they do,
-  /// those of the default set.
+  /// Returns a few models that together reach all the given actions, according to the manifest.
+  /// Models of the default set are preferred.
   static List<ModelFile> reaching(Set<String> actions) {
     var left = new TreeSet<>(actions);
     var chosen = new ArrayList<ModelFile>();
@@ -41,7 +41,7 @@ final class Specs {
     return chosen;
   }
 
-  /// Those of the actions that a model comes to.
+  /// Returns the subset of `actions` that a model reaches.
   private static Set<String> common(ModelFile model, Set<String> actions) {
     var common = new TreeSet<>(actions);
     common.retainAll(MANIFEST.entry(model.name()).orElseThrow().reaches());
@@ -56,7 +56,7 @@ final class Specs {
     return new TlcSpec(HOME.resolve(module + ".tla"), config.text());
   }
 
-  /// The same model with every repair.
+  /// Returns the configuration of a model with all repairs enabled.
   static Config sound(ModelFile model) {
     return model.config().set("Repairs = " + allRepairs());
   }

@@ -22,7 +22,7 @@ import tern.words.why.Ending;
 
 /// A behaviour of the spec or of the kernel, as a sample for jqwik.
 ///
-/// @param steps the first one holds the initial state
+/// @param steps the steps, of which the first holds the initial state
 record Trace(ModelFile model, List<TraceStep> steps) {
 
   /// A sample that shrinks by dropping runs of steps. The remaining actions are taken again by the
@@ -42,7 +42,7 @@ record Trace(ModelFile model, List<TraceStep> steps) {
           .map(rest -> new Sample(follow(rest), successors));
     }
 
-    /// Takes each of the actions that is enabled when its turn comes.
+    /// Takes the actions in order, and skips any that is not enabled.
     private Trace follow(List<ActionCall> actions) {
       var steps = new ArrayList<>(List.of(value.steps().getFirst()));
       for (var action : actions) {
@@ -64,7 +64,8 @@ record Trace(ModelFile model, List<TraceStep> steps) {
     return steps.stream().skip(1).map(TraceStep::action).toList();
   }
 
-  /// A failure that draws the first `count` steps as a sequence diagram, with `problem` below it.
+  /// Returns an error whose message shows the first `count` steps as a sequence diagram, with
+  /// `problem` below it.
   AssertionError failure(int count, String problem, List<?> details) {
     var moves =
         steps.subList(1, count + 1).stream()

@@ -77,7 +77,8 @@ class TraceReplayProperties {
     replays(trace.model()).onSpec(trace);
   }
 
-  /// Random traces may miss a rare action, so the kernel searches a shortest trace with each.
+  /// Checks a shortest kernel trace for each action against the spec, because random traces may
+  /// miss a rare action.
   @Example
   void theSpecAllowsATraceWithEachAction() {
     var missing = new TreeSet<>(ACTIONS);
@@ -93,7 +94,7 @@ class TraceReplayProperties {
     assertEquals(Set.of(), missing);
   }
 
-  /// A shortest trace for each of the actions that occurs in a model.
+  /// Returns a shortest trace for each of the actions that occurs in a model.
   private static List<Trace> shortest(ModelFile file, Set<String> actions) {
     var system = new ClusterSystem(ModelCodec.decode(file.config().constants()));
     var graph = new Explorer(1).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);

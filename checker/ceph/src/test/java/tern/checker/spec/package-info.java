@@ -1,3 +1,3 @@
-/// Tests of the spec by TLC.
+/// Tests that run TLC on the spec.
 @org.jspecify.annotations.NullMarked
 package tern.checker.spec;
