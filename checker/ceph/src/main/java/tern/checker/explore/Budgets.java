@@ -12,7 +12,7 @@ final class Budgets {
   private static final List<Kind> KINDS = List.of(Kind.values());
 
   /// A budget that allows every kind of optional event.
-  static final Budget PLENTY =
+  static final Budget ONE_OF_EACH =
       KINDS.stream().reduce(Budget.NONE, (budget, kind) -> budget.with(kind, 1), (_, last) -> last);
 
   private Budgets() {}

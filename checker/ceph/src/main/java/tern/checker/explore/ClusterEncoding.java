@@ -49,16 +49,16 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   private final EventCodec events = new EventCodec();
 
   /// A TLA+ value with a tag that identifies its kind.
-  private record Named(String word, Value value) {
+  private record Tagged(String tag, Value value) {
     byte[] toBytes() {
-      return ValueEncoder.encode(Value.tuple(Value.of(word), value));
+      return ValueEncoder.encode(Value.tuple(Value.of(tag), value));
     }
 
-    static Named of(byte[] bytes) {
+    static Tagged of(byte[] bytes) {
       if (ValueDecoder.decode(bytes) instanceof Tuple pair
           && pair.size() == 2
-          && pair.at(1) instanceof Str word) {
-        return new Named(word.text(), pair.at(2));
+          && pair.at(1) instanceof Str tag) {
+        return new Tagged(tag.text(), pair.at(2));
       }
       throw new IllegalArgumentException("expected a pair of a tag and a value");
     }
@@ -71,7 +71,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
     }
 
     IllegalArgumentException unknown() {
-      return new IllegalArgumentException("unknown tag: " + word);
+      return new IllegalArgumentException("unknown tag: " + tag);
     }
   }
 
@@ -79,41 +79,41 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   public byte[] ofNode(Member value) {
     return switch (value) {
       case Member.AtRank(var m, var standing, var gone, var blacklisted) ->
-          new Named(
+          new Tagged(
                   RANK,
                   Value.tuple(
                       ranks.encode(m), standings.encode(standing), names(gone), names(blacklisted)))
               .toBytes();
       case Member.AtClient(var c, var k, var called, var down) ->
-          new Named(
+          new Tagged(
                   CLIENT,
                   Value.tuple(
                       names.encode(c), clients.encode(k), byRank(called, counts), ranks(down)))
               .toBytes();
       case Member.AtMonitor(var m, var instances) ->
-          new Named(MONITOR, Value.tuple(monitors.encode(m), byRank(instances, lives))).toBytes();
+          new Tagged(MONITOR, Value.tuple(monitors.encode(m), byRank(instances, lives))).toBytes();
     };
   }
 
   @Override
   public Member node(byte[] bytes) {
-    var named = Named.of(bytes);
-    return switch (named.word) {
+    var tagged = Tagged.of(bytes);
+    return switch (tagged.tag) {
       case RANK ->
           new Member.AtRank(
-              ranks.decode(named.at(1)),
-              standings.decode(named.at(2)),
-              names(named.at(3)),
-              names(named.at(4)));
+              ranks.decode(tagged.at(1)),
+              standings.decode(tagged.at(2)),
+              names(tagged.at(3)),
+              names(tagged.at(4)));
       case CLIENT ->
           new Member.AtClient(
-              names.decode(named.at(1)),
-              clients.decode(named.at(2)),
-              byRank(named.at(3), counts),
-              ranks(named.at(4)));
+              names.decode(tagged.at(1)),
+              clients.decode(tagged.at(2)),
+              byRank(tagged.at(3), counts),
+              ranks(tagged.at(4)));
       case MONITOR ->
-          new Member.AtMonitor(monitors.decode(named.at(1)), byRank(named.at(2), lives));
-      default -> throw named.unknown();
+          new Member.AtMonitor(monitors.decode(tagged.at(1)), byRank(tagged.at(2), lives));
+      default -> throw tagged.unknown();
     };
   }
 
@@ -157,35 +157,35 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   public byte[] ofMessage(Input message) {
     return switch (message) {
       case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Blacklisted _ ->
-          new Named(NOTHING, Value.tuple()).toBytes();
-      case Input.Said(var call) -> new Named(SAID, calls.encode(call)).toBytes();
-      case Input.Mail(var mail) -> new Named(MAIL, messages.encode(mail)).toBytes();
-      case Input.Published(var map) -> new Named(MAP, maps.encode(map)).toBytes();
+          new Tagged(NOTHING, Value.tuple()).toBytes();
+      case Input.Said(var call) -> new Tagged(SAID, calls.encode(call)).toBytes();
+      case Input.Mail(var mail) -> new Tagged(MAIL, messages.encode(mail)).toBytes();
+      case Input.Published(var map) -> new Tagged(MAP, maps.encode(map)).toBytes();
     };
   }
 
   @Override
   public Input message(byte[] bytes) {
-    var named = Named.of(bytes);
-    return switch (named.word) {
+    var tagged = Tagged.of(bytes);
+    return switch (tagged.tag) {
       case NOTHING -> Input.NOTHING;
-      case SAID -> new Input.Said(calls.decode(named.value));
-      case MAIL -> new Input.Mail(messages.decode(named.value));
-      case MAP -> new Input.Published(maps.decode(named.value));
-      default -> throw named.unknown();
+      case SAID -> new Input.Said(calls.decode(tagged.value));
+      case MAIL -> new Input.Mail(messages.decode(tagged.value));
+      case MAP -> new Input.Published(maps.decode(tagged.value));
+      default -> throw tagged.unknown();
     };
   }
 
   @Override
   public byte[] ofEvent(Event event) {
     var call = events.encode(event);
-    return new Named(call.name(), Value.tuple(call.parameters())).toBytes();
+    return new Tagged(call.name(), Value.tuple(call.parameters())).toBytes();
   }
 
   @Override
   public Event event(byte[] bytes) {
-    var named = Named.of(bytes);
-    var parameters = named.value instanceof Tuple tuple ? tuple.elements() : List.<Value>of();
-    return events.decode(new ActionCall(named.word, parameters));
+    var tagged = Tagged.of(bytes);
+    var parameters = tagged.value instanceof Tuple tuple ? tuple.elements() : List.<Value>of();
+    return events.decode(new ActionCall(tagged.tag, parameters));
   }
 }

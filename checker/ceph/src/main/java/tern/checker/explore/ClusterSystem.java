@@ -47,14 +47,14 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final Model model;
   private final List<Rank> ranks;
   private final List<Link> links = new ArrayList<>();
-  private final Lines lines;
+  private final ClientLinks clientLinks;
   private final Cluster initial;
 
   /// Optional moves are generated only for the kinds that are not zero in this budget.
   private final Budget possible;
 
   public ClusterSystem(Model model) {
-    this(model, Budgets.PLENTY);
+    this(model, Budgets.ONE_OF_EACH);
   }
 
   /// Returns a system with the same state graph as the constructor's, but faster: it does not
@@ -76,8 +76,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       }
       links.add(new Link(monitor(), to, true));
     }
-    this.lines = new Lines(ranks, initial.clients().keySet().toJavaList(), links.size());
-    links.addAll(lines.links());
+    this.clientLinks =
+        new ClientLinks(ranks, initial.clients().keySet().toJavaList(), links.size());
+    links.addAll(clientLinks.links());
   }
 
   private int monitor() {
@@ -160,7 +161,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         switch (message) {
           case Input.Mail(var mail) -> Enabled.deliveries(m.rank(), ranks.get(from), mail);
           case Input.Published _ -> Vector.of(Enabled.map(m, place));
-          case Input.Said(var call) -> Vector.of(Enabled.hear(m.rank(), lines.client(from), call));
+          case Input.Said(var call) ->
+              Vector.of(Enabled.hear(m.rank(), clientLinks.client(from), call));
           case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Blacklisted _ ->
               Vector.empty();
         };
@@ -182,14 +184,14 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
                   at.with(next),
                   effects
                       .flatMap(effect -> effects(next.rank(), effect))
-                      .appendAll(life(at.mds(), next))
+                      .appendAll(notifyMonitor(at.mds(), next))
                       .asJava()));
     };
   }
 
   /// Notifies the monitor, within the same step, if the rank's incarnation has halted, stopped or
   /// booted.
-  private Vector<Effect<Input>> life(Mds before, Mds next) {
+  private Vector<Effect<Input>> notifyMonitor(Mds before, Mds next) {
     var now = Instance.of(next);
     return now == Instance.of(before)
         ? Vector.empty()
@@ -204,7 +206,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
                   link(ranks.indexOf(from), ranks.indexOf(to)), new Input.Mail(message)));
       case tern.kernel.Effect.Ask(var wanted) ->
           Vector.of(new Effect.Tell<>(monitor(), new Note.AsksFor(from, wanted)));
-      case tern.kernel.Effect.Say(var to, var call) -> Vector.ofAll(lines.tell(from, to, call));
+      case tern.kernel.Effect.Say(var to, var call) ->
+          Vector.ofAll(clientLinks.sendToClient(from, to, call));
       case tern.kernel.Effect.LoseMail _ -> linksInto(ranks.indexOf(from));
     };
   }
@@ -248,14 +251,21 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return switch (Clients.step(model.rules(), at.state(), event, call, at.down())) {
       case Reaction.Disabled _ -> Vector.empty();
       case Reaction.Died(var next) -> Vector.of(move(event, false, at.with(next), List.of()));
-      case Reaction.Gone(var next) -> Vector.of(move(event, false, at.gone(next), lines.hangUp(c)));
+      case Reaction.Gone(var next) ->
+          Vector.of(move(event, false, at.gone(next), clientLinks.disconnect(c)));
       case Reaction.Taken(var next, _) when event instanceof Event.BlacklistClient ->
-          Vector.of(move(event, false, at.with(next), lines.tellRanks(new Note.IsBlacklisted(c))));
+          Vector.of(
+              move(
+                  event, false, at.with(next), clientLinks.notifyRanks(new Note.IsBlacklisted(c))));
       case Reaction.Taken(var next, var said) -> {
         var after = call instanceof Call.Reconnect ? at.heard(((Event.Listening) event).r()) : at;
         var heard = said.reject(say -> after.called().containsKey(say.to()));
         yield Vector.of(
-            move(event, false, after.with(next), heard.map(say -> lines.say(c, say)).asJava()));
+            move(
+                event,
+                false,
+                after.with(next),
+                heard.map(say -> clientLinks.sendToRank(c, say)).asJava()));
       }
     };
   }
@@ -275,7 +285,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     return changed
         .<Effect<Input>>map(
             r -> new Effect.Tell<>(ranks.indexOf(r), new Note.Stands(standing(next.map(), r))))
-        .appendAll(changed.flatMap(r -> lines.tellAll(new Note.IsUp(r, next.map().isUp(r)))));
+        .appendAll(
+            changed.flatMap(r -> clientLinks.notifyClients(new Note.IsUp(r, next.map().isUp(r)))));
   }
 
   private static MdsMap.State standing(MdsMap map, Rank r) {
@@ -376,7 +387,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     }
     var net = initial.net();
     var maps = initial.maps();
-    for (int i = 0; i < lines.first(); i++) {
+    for (int i = 0; i < clientLinks.first(); i++) {
       var to = ranks.get(links.get(i).to());
       if (links.get(i).skips()) {
         maps = maps.put(to, Vector.ofAll(contents.get(i)).map(ClusterSystem::map));
@@ -406,8 +417,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
                     Tuple.of(
                         r,
                         new Calls.Line(
-                            said(contents.get(lines.up(c, r))),
-                            said(contents.get(lines.down(c, r))))))));
+                            said(contents.get(clientLinks.up(c, r))),
+                            said(contents.get(clientLinks.down(c, r))))))));
   }
 
   private static Vector<Call> said(List<Input> content) {

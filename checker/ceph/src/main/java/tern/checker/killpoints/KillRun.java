@@ -49,7 +49,7 @@ final class KillRun {
   /// Explores `model` with a pair of kill points. The model must request exactly one export, and
   /// allow no other crashes.
   static Cell cell(Model model, Pair pair, int threads, ExploreProgress progress) {
-    return new KillRun(model.killingAt(pair.points()), pair, threads, progress).look();
+    return new KillRun(model.killingAt(pair.points()), pair, threads, progress).summarise();
   }
 
   private static int[] violated(StateGraph<Cluster, Event> graph) {
@@ -59,14 +59,14 @@ final class KillRun {
         .toArray();
   }
 
-  private Cell look() {
+  private Cell summarise() {
     for (int state = 0; state < graph.size(); state++) {
       cursor.go(state);
-      var end = new End(model, wish, cursor.state());
+      var end = new FinalState(model, wish, cursor.state());
       if (areDead(end)) {
         dead++;
-        judge(state);
-        if (!isOwing()) {
+        recordViolations(state);
+        if (!hasFairStep()) {
           count(end);
         }
       }
@@ -74,12 +74,12 @@ final class KillRun {
     return new Cell(pair, graph.size(), dead, ends, wrong);
   }
 
-  private boolean areDead(End end) {
+  private boolean areDead(FinalState end) {
     return (pair.exporter() == 0 || end.isDead(wish.from()))
         && (pair.importer() == 0 || end.isDead(wish.to()));
   }
 
-  private void judge(int state) {
+  private void recordViolations(int state) {
     var names = graph.verdicts();
     for (int question : violated) {
       if (!graph.isTrue(question, state)) {
@@ -92,14 +92,14 @@ final class KillRun {
     }
   }
 
-  private boolean isOwing() {
-    var owing = new boolean[1];
-    cursor.forEachStep((_, owed, _) -> owing[0] |= owed);
-    return owing[0];
+  private boolean hasFairStep() {
+    var found = new boolean[1];
+    cursor.forEachStep((_, fair, _) -> found[0] |= fair);
+    return found[0];
   }
 
   /// Counts and checks a final state, unless it is an assertion failure.
-  private void count(End end) {
+  private void count(FinalState end) {
     if (!end.cluster().isAlive()) {
       return;
     }
@@ -108,7 +108,7 @@ final class KillRun {
     if (owner != (end.exportIsDurable() ? Owner.IMPORTER : Owner.EXPORTER)) {
       wrong.add(AGAINST_JOURNAL);
     }
-    if (!end.isWhole()) {
+    if (!end.allRanksActive()) {
       wrong.add(NOT_BACK);
     }
   }

@@ -21,15 +21,15 @@ import tern.runtime.daemon.Order;
 final class Chaos {
   private final Plan plan;
   private final Fleet fleet;
-  private final Watch watch;
+  private final StatusPoller poller;
   private final Consumer<String> out;
   private final Random random;
   private int kills;
 
-  Chaos(Plan plan, Fleet fleet, Watch watch, Consumer<String> out) {
+  Chaos(Plan plan, Fleet fleet, StatusPoller poller, Consumer<String> out) {
     this.plan = plan;
     this.fleet = fleet;
-    this.watch = watch;
+    this.poller = poller;
     this.out = out;
     random = new Random(plan.seed());
   }
@@ -42,27 +42,27 @@ final class Chaos {
 
   /// Restarts each rank in turn between exports, so that one process of r0 runs the code for
   /// recovery, for migration and for a peer's recovery. [WarmStart] trains its cache on this.
-  void rehearse() {
-    for (var r : watch.ranks()) {
-      stir();
+  void warmUp() {
+    for (var r : poller.ranks()) {
+      startExports();
       restart(Names.of(r));
       for (int i = 0; i < 3; i++) {
-        watch.awaitCalm();
-        stir();
+        poller.awaitIdle();
+        startExports();
       }
     }
-    watch.awaitCalm();
+    poller.awaitIdle();
   }
 
   /// Migrates the plan's first directory from rank to rank, without faults.
   private void handovers() {
     int done = 0;
     for (int i = 0; i < plan.handovers(); i++) {
-      for (var wish : pick(wishes(plan.first()))) {
+      for (var wish : pick(exports(plan.first()))) {
         fleet.sleep(50);
         fleet.ask(Names.of(wish.from()), export(wish));
-        watch.awaitCalm();
-        done += watch.owner(wish.dir()).equals(wish.to()) ? 1 : 0;
+        poller.awaitIdle();
+        done += poller.owner(wish.dir()).equals(wish.to()) ? 1 : 0;
         if (i < 3) {
           out.accept("migration %d: %s; %s".formatted(i + 1, words(wish), owner(wish.dir())));
         }
@@ -87,8 +87,8 @@ final class Chaos {
     return some.isEmpty() ? Option.none() : Option.some(some.get(random.nextInt(some.size())));
   }
 
-  private Vector<Rules.Wish> wishes(Dir d) {
-    var owner = watch.owner(d);
+  private Vector<Rules.Wish> exports(Dir d) {
+    var owner = poller.owner(d);
     return plan.setup()
         .shape()
         .exports()
@@ -105,29 +105,29 @@ final class Chaos {
   }
 
   private String owner(Dir d) {
-    return "r%s owns %s".formatted(watch.owner(d), d);
+    return "r%s owns %s".formatted(poller.owner(d), d);
   }
 
   /// Starts several exports together, waits for a random time, and returns a description for the
   /// log. A process that has just started is ten times slower than a warm one, so the wait ranges
   /// from 1 to 300 ms.
-  private String stir() {
-    var wishes =
+  private String startExports() {
+    var exports =
         plan.watched()
             .toVector()
             .filter(d -> d.equals(plan.first()) || random.nextBoolean())
-            .flatMap(d -> pick(wishes(d)));
-    wishes.forEach(wish -> fleet.caller().ask(Names.of(wish.from()), export(wish), _ -> {}));
+            .flatMap(d -> pick(exports(d)));
+    exports.forEach(wish -> fleet.caller().ask(Names.of(wish.from()), export(wish), _ -> {}));
     double millis = Math.pow(300 + 4.0 * plan.setup().slowDisk(), Math.sqrt(random.nextDouble()));
     fleet.sleep(millis);
-    return wishes.isEmpty()
+    return exports.isEmpty()
         ? "with nothing to export"
         : "%.0f ms into the export of %s"
-            .formatted(millis, wishes.map(Rules.Wish::dir).mkString(", "));
+            .formatted(millis, exports.map(Rules.Wish::dir).mkString(", "));
   }
 
   private String anyRank() {
-    return Names.of(pick(watch.ranks()).get());
+    return Names.of(pick(poller.ranks()).get());
   }
 
   private void restart(String name) {
@@ -143,65 +143,66 @@ final class Chaos {
       return;
     }
     boolean serving = kills % 4 == 0;
-    var victim = serving ? Names.of(watch.owner(plan.first())) : anyRank();
+    var victim = serving ? Names.of(poller.owner(plan.first())) : anyRank();
     fleet.sleep(serving ? 100 : 20);
-    var told =
+    var description =
         "kill %d: %s, %s"
-            .formatted(++kills, victim, serving ? "while it serves " + plan.first() : stir());
+            .formatted(
+                ++kills, victim, serving ? "while it serves " + plan.first() : startExports());
     restart(victim);
     while (kills > 4 && kills % 4 != 0 && kills < plan.kills() && random.nextInt(4) == 0) {
-      out.accept(told);
+      out.accept(description);
       int millis = random.nextInt(700);
       fleet.sleep(millis);
       victim = anyRank();
-      told = "kill %d: %s, %d ms after the previous kill".formatted(++kills, victim, millis);
+      description = "kill %d: %s, %d ms after the previous kill".formatted(++kills, victim, millis);
       restart(victim);
     }
-    recover(told);
+    recover(description);
   }
 
-  private void recover(String told) {
+  private void recover(String description) {
     long start = System.nanoTime();
     try {
-      watch.awaitCalm();
+      poller.awaitIdle();
     } catch (RunFailure e) {
-      out.accept(told);
+      out.accept(description);
       throw e;
     }
     out.accept(
         "%s; recovered after %.1f s, %s"
-            .formatted(told, (System.nanoTime() - start) / 1e9, owner(plan.first())));
+            .formatted(description, (System.nanoTime() - start) / 1e9, owner(plan.first())));
   }
 
   private void pause() {
-    var victim = pick(watch.ranks()).get();
-    var when = stir();
+    var victim = pick(poller.ranks()).get();
+    var when = startExports();
     fleet.signal(Names.of(victim), "STOP");
     fleet.await(
         "the monitor to mark " + Names.of(victim) + " as failed",
-        () -> watch.isPublished(victim, State.FAILED));
+        () -> poller.isPublished(victim, State.FAILED));
     fleet.signal(Names.of(victim), "CONT");
     recover("pause: %s, %s".formatted(Names.of(victim), when));
   }
 
   private void killMonitor() {
-    var when = stir();
+    var when = startExports();
     restart(Names.MONITOR);
     recover("kill of the monitor, " + when);
   }
 
   private void stop() {
-    var last = watch.ranks().last();
-    var when = stir();
+    var last = poller.ranks().last();
+    var when = startExports();
     publish(new Event.PublishStopping(last));
-    fleet.await(Names.of(last) + " to stop", () -> watch.isPublished(last, State.STOPPED));
-    watch.awaitCalm();
+    fleet.await(Names.of(last) + " to stop", () -> poller.isPublished(last, State.STOPPED));
+    poller.awaitIdle();
     publish(new Event.PublishStarting(last));
     recover("stop and start: %s, %s".formatted(Names.of(last), when));
   }
 
   private void publish(Event event) {
-    fleet.insist(
+    fleet.retryUntil(
         Names.MONITOR,
         new Order.Take(event, 0),
         "the monitor to take " + Steps.title(event),
@@ -216,7 +217,7 @@ final class Chaos {
             + "/new"
             + random.nextInt(10);
     var renamed = new Dir(name + "x");
-    stir();
+    startExports();
     recover(
         Vector.of(
                 TreeChange.make(new Dir(name)),
@@ -224,7 +225,10 @@ final class Chaos {
                 TreeChange.remove(renamed))
             .foldLeft(
                 "",
-                (told, change) -> told.contains("refused") ? told : told + ", " + reshape(change))
+                (description, change) ->
+                    description.contains("refused")
+                        ? description
+                        : description + ", " + reshape(change))
             .substring(2));
   }
 

@@ -33,16 +33,16 @@ import tern.tla.UserError;
 final class Fleet implements AutoCloseable {
   private final Path home;
   private final Function<String, Jvm> jvms;
-  private final Duration patience;
+  private final Duration timeout;
   private final Caller caller;
   private final Map<String, Process> processes = new LinkedHashMap<>();
-  private Runnable meanwhile = () -> {};
+  private Runnable whileWaiting = () -> {};
 
   /// Writes the cluster's configuration to `home`, but starts no process.
   Fleet(Setup setup, Path home, Function<String, Jvm> jvms) throws IOException {
     this.home = home;
     this.jvms = jvms;
-    patience = Duration.ofSeconds(45).plusMillis(100L * setup.slowDisk());
+    timeout = Duration.ofSeconds(45).plusMillis(100L * setup.slowDisk());
     setup.write(home);
     // Ignore warnings, because killed processes leave truncated messages.
     caller =
@@ -60,8 +60,8 @@ final class Fleet implements AutoCloseable {
   }
 
   /// Sets the task that runs repeatedly during every wait.
-  void meanwhile(Runnable chore) {
-    meanwhile = chore;
+  void whileWaiting(Runnable task) {
+    whileWaiting = task;
   }
 
   void start(String name) {
@@ -97,7 +97,7 @@ final class Fleet implements AutoCloseable {
   }
 
   /// Shuts a process down cleanly by closing its standard input.
-  void dismiss(String name) throws IOException {
+  void shutDown(String name) throws IOException {
     process(name).getOutputStream().close();
     process(name).onExit().join();
     processes.remove(name);
@@ -118,7 +118,7 @@ final class Fleet implements AutoCloseable {
 
   /// Returns the last line of an exited process's error output, ignoring stack frames and warnings
   /// about refused messages.
-  String lastWords(String name) {
+  String lastErrorLine(String name) {
     return TextFiles.peek(errors(name))
         .lines()
         .filter(line -> !line.startsWith("\t") && !line.contains(" refuses a message "))
@@ -131,11 +131,11 @@ final class Fleet implements AutoCloseable {
   void await(String what, BooleanSupplier done) {
     long start = System.nanoTime();
     while (!done.getAsBoolean()) {
-      if (System.nanoTime() - start > patience.toNanos()) {
-        throw new RunFailure("stuck: waited %d s for %s".formatted(patience.toSeconds(), what));
+      if (System.nanoTime() - start > timeout.toNanos()) {
+        throw new RunFailure("stuck: waited %d s for %s".formatted(timeout.toSeconds(), what));
       }
       caller.poll(1);
-      meanwhile.run();
+      whileWaiting.run();
     }
   }
 
@@ -153,7 +153,7 @@ final class Fleet implements AutoCloseable {
 
   /// Repeats an order until the process has carried it out and reports a status that satisfies
   /// `wanted`.
-  Status insist(String to, Order order, String what, Predicate<Status> wanted) {
+  Status retryUntil(String to, Order order, String what, Predicate<Status> wanted) {
     var found = new ArrayList<Status>();
     await(
         what,

@@ -69,11 +69,11 @@ public final class Lead {
             model.bounds().unmounts() > 0);
     try (var fleet = new Fleet(setup, home, _ -> jvm)) {
       setup.names().forEach(fleet::start);
-      fleet.meanwhile(() ->
+      fleet.whileWaiting(() ->
           fleet
               .ended()
               .forEach(name -> {
-                var words = fleet.lastWords(name);
+                var words = fleet.lastErrorLine(name);
                 throw words.contains("aborts on assertion")
                     ? new RunFailure(words)
                     : new UserError(words);
@@ -178,13 +178,13 @@ public final class Lead {
       }
     }
     awaitReady(to);
-    var status = fleet.insist(to, new Order.Take(event, epoch), Steps.title(event), _ -> true);
+    var status = fleet.retryUntil(to, new Order.Take(event, epoch), Steps.title(event), _ -> true);
     bulletin = Math.max(bulletin, status.seen());
     return status;
   }
 
   private void awaitReady(String name) {
-    fleet.insist(name, LOOK, name + " to be ready", it -> it.idle() && it.seen() >= bulletin);
+    fleet.retryUntil(name, LOOK, name + " to be ready", it -> it.idle() && it.seen() >= bulletin);
   }
 
   private void save(String rank, int entries) {

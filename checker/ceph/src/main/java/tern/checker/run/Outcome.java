@@ -15,11 +15,15 @@ public final class Outcome {
   private final Load load;
   private final Optional<String> failure;
   private final String owners;
-  private final Merge.Result replay;
-  private final Freezes freezes;
+  private final LogReplay.Result replay;
+  private final FreezeStats freezes;
 
   Outcome(
-      Load load, Optional<String> failure, String owners, Merge.Result replay, Freezes freezes) {
+      Load load,
+      Optional<String> failure,
+      String owners,
+      LogReplay.Result replay,
+      FreezeStats freezes) {
     this.load = load;
     this.failure = failure;
     this.owners = owners;

@@ -22,7 +22,7 @@ public final class Trial {
 
   private final Plan plan;
   private final Fleet fleet;
-  private final Watch watch;
+  private final StatusPoller poller;
   private final Load load;
   private final Consumer<String> out;
   private final Consumer<Picture> view;
@@ -35,7 +35,7 @@ public final class Trial {
     this.fleet = fleet;
     this.out = out;
     this.view = view;
-    watch = new Watch(plan, fleet);
+    poller = new StatusPoller(plan, fleet);
     load = new Load(plan, home, fleet.caller());
   }
 
@@ -52,10 +52,10 @@ public final class Trial {
       trial = new Trial(plan, home, fleet, out, view);
       failure = trial.run(Chaos::run);
     }
-    var freezes = new Freezes(plan.first(), plan.handovers());
+    var freezes = new FreezeStats(plan.first(), plan.handovers());
     var file = home.resolve("merged.log");
     try (var log = new PrintWriter(Files.newBufferedWriter(file))) {
-      var replay = new Merge(plan.setup(), freezes, log).replay(NoteLog.merged(home));
+      var replay = new LogReplay(plan.setup(), freezes, log).replay(NoteLog.merged(home));
       if (log.checkError()) {
         throw new UserError("cannot write " + file);
       }
@@ -64,7 +64,7 @@ public final class Trial {
           failure,
           plan.watched()
               .toVector()
-              .map(d -> d + " at " + Names.of(trial.watch.owner(d)))
+              .map(d -> d + " at " + Names.of(trial.poller.owner(d)))
               .mkString("one per directory: ", ", ", ""),
           replay,
           freezes);
@@ -84,17 +84,17 @@ public final class Trial {
                 plan.files(),
                 plan.seed()));
     plan.setup().names().forEach(fleet::start);
-    fleet.meanwhile(this::proceed);
+    fleet.whileWaiting(this::proceed);
     try {
-      watch.awaitCalm();
+      poller.awaitIdle();
       load.setRunning(true);
-      script.accept(new Chaos(plan, fleet, watch, out));
+      script.accept(new Chaos(plan, fleet, poller, out));
       load.setRunning(false);
       fleet.await("the last writes to complete", load::isIdle);
-      watch.ranks().map(Names::of).forEach(this::writeBack);
-      watch.awaitCalm();
-      watch.audit();
-      view.accept(new Picture(watch.boxes(), 0));
+      poller.ranks().map(Names::of).forEach(this::writeBack);
+      poller.awaitIdle();
+      poller.audit();
+      view.accept(new Picture(poller.boxes(), 0));
       load.readBack();
       return Optional.empty();
     } catch (RunFailure e) {
@@ -107,7 +107,7 @@ public final class Trial {
       int before = left;
       left =
           fleet
-              .insist(
+              .retryUntil(
                   rank,
                   new Order.WriteBack(),
                   rank + " to write its files back",
@@ -118,14 +118,14 @@ public final class Trial {
 
   private void proceed() {
     load.proceed();
-    watch.proceed();
+    poller.proceed();
     long now = System.nanoTime();
     if (now - counts.getLast().nanos() > FRAME_NANOS) {
       var old = counts.size() < FRAMES ? counts.getFirst() : counts.removeFirst();
       counts.add(new Count(now, load.writes()));
       view.accept(
           new Picture(
-              watch.boxes(),
+              poller.boxes(),
               Math.round((load.writes() - old.writes()) * 1e9 / (now - old.nanos()))));
       fleet.ended().forEach(this::replace);
     }
@@ -134,7 +134,7 @@ public final class Trial {
   /// Restarts a rank that exited because the monitor marked it as failed. An assertion failure ends
   /// the run instead, as it is terminal in the model.
   private void replace(String name) {
-    var words = fleet.lastWords(name);
+    var words = fleet.lastErrorLine(name);
     if (words.contains("aborts on assertion")) {
       throw new RunFailure(words);
     }

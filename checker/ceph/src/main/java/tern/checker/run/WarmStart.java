@@ -56,8 +56,8 @@ public final class WarmStart {
             home,
             name -> name.equals(first) ? jvm.with("-XX:AOTCacheOutput=" + cache) : jvm)) {
       new Trial(new Plan(setup, 100, 0, 0, 0, 0, 0, 0, 0), home, fleet, _ -> {}, _ -> {})
-          .run(Chaos::rehearse);
-      fleet.dismiss(first);
+          .run(Chaos::warmUp);
+      fleet.shutDown(first);
     }
   }
 

@@ -18,7 +18,7 @@ import tern.kernel.journal.Replay.Standing;
 /// journal. An ambiguous claim counts only if no rank has an unambiguous claim.
 ///
 /// @param wish the export: its subtree, exporter and importer
-record End(Model model, Wish wish, Cluster cluster) {
+record FinalState(Model model, Wish wish, Cluster cluster) {
 
   /// Whether the rank's first incarnation has crashed.
   boolean isDead(Rank rank) {
@@ -71,7 +71,7 @@ record End(Model model, Wish wish, Cluster cluster) {
   }
 
   /// Whether every rank is active again. A rank that is not active in a final state never will be.
-  boolean isWhole() {
+  boolean allRanksActive() {
     return cluster.monitor().map().state().values().forAll(state -> state == State.ACTIVE);
   }
 }

@@ -18,7 +18,7 @@ import tern.runtime.daemon.Order;
 import tern.runtime.daemon.Status;
 
 /// Polls the processes of a run, and keeps the latest status of each.
-final class Watch {
+final class StatusPoller {
   private static final long INTERVAL_NANOS = 20_000_000;
 
   /// With a large tree, the ranks are compared with the model only once in this many idle periods.
@@ -35,7 +35,7 @@ final class Watch {
   private int rests;
   private long last = System.nanoTime();
 
-  Watch(Plan plan, Fleet fleet) {
+  StatusPoller(Plan plan, Fleet fleet) {
     this.plan = plan;
     this.fleet = fleet;
     names = plan.setup().names();
@@ -92,17 +92,17 @@ final class Watch {
 
   /// Waits until all processes are idle and have the same MDS map, and exactly one rank serves each
   /// directory.
-  void awaitCalm() {
+  void awaitIdle() {
     long start = System.nanoTime();
     try {
       fleet.await(
           "the cluster to become idle",
           () ->
               names.forAll(name -> seen.containsKey(name) && seen.get(name).asked() - start > 0)
-                  && unrest().isEmpty());
+                  && whyNotIdle().isEmpty());
     } catch (RunFailure e) {
       throw fleet.ended().isEmpty()
-          ? new RunFailure(e.getMessage() + unrest().map(why -> ": " + why).getOrElse(""))
+          ? new RunFailure(e.getMessage() + whyNotIdle().map(why -> ": " + why).getOrElse(""))
           : e;
     }
     if (!plan.setup().isSmall() && rests++ % AUDITED == 0) {
@@ -115,7 +115,7 @@ final class Watch {
     ranks().forEach(r -> fleet.ask(Names.of(r), new Order.Audit().operation()));
   }
 
-  private Option<String> unrest() {
+  private Option<String> whyNotIdle() {
     int bulletin = Math.max(1, status(Names.MONITOR).map(Status::seen).orElse(0));
     return names
         .find(name -> status(name).filter(it -> it.idle() && it.seen() == bulletin).isEmpty())

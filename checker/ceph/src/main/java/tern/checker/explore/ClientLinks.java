@@ -16,7 +16,7 @@ import tern.kernel.session.Client;
 /// @param ranks the ranks, which are the first nodes
 /// @param clients the clients, whose nodes follow the monitor's
 /// @param first the index of the first of these channels
-record Lines(List<Rank> ranks, List<Client> clients, int first) {
+record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
   List<Link> links() {
     var links = new ArrayList<Link>();
     for (int c = 0; c < clients.size(); c++) {
@@ -58,13 +58,13 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
   }
 
   /// Returns the effect that sends a client's message to a rank.
-  Effect<Input> say(Client c, Say said) {
+  Effect<Input> sendToRank(Client c, Say said) {
     return new Effect.Send<>(up(c, said.to()), new Input.Said(said.call()));
   }
 
   /// Returns the effects that send a rank's message to a client. A reconnect request from a new
   /// incarnation also discards the client's messages to the previous incarnation.
-  List<Effect<Input>> tell(Rank r, Client c, Call call) {
+  List<Effect<Input>> sendToClient(Rank r, Client c, Call call) {
     var said = new Effect.Send<Input>(down(c, r), new Input.Said(call));
     return call instanceof Call.Reconnect
         ? List.of(new Effect.Empty<>(up(c, r)), said, new Effect.Tell<>(node(c), new Note.Calls(r)))
@@ -72,12 +72,12 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
   }
 
   /// Returns the effects that deliver a note to every client.
-  List<Effect<Input>> tellAll(Note note) {
+  List<Effect<Input>> notifyClients(Note note) {
     return clients.stream().<Effect<Input>>map(c -> new Effect.Tell<>(node(c), note)).toList();
   }
 
   /// Returns the effects that deliver a note to every rank.
-  List<Effect<Input>> tellRanks(Note note) {
+  List<Effect<Input>> notifyRanks(Note note) {
     return ranks.stream()
         .<Effect<Input>>map(r -> new Effect.Tell<>(ranks.indexOf(r), note))
         .toList();
@@ -85,7 +85,7 @@ record Lines(List<Rank> ranks, List<Client> clients, int first) {
 
   /// Returns the effects of a client's disappearance: its channels are emptied, and every rank is
   /// notified.
-  List<Effect<Input>> hangUp(Client c) {
+  List<Effect<Input>> disconnect(Client c) {
     var effects = new ArrayList<Effect<Input>>();
     for (var r : ranks) {
       effects.add(new Effect.Empty<>(up(c, r)));

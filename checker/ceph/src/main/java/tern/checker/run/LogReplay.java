@@ -39,9 +39,9 @@ import tern.words.causality.Breach;
 /// - `SurviveJournal`, until the model's journal equals the journal that the replacement found;
 /// - `BootStart`, for an incarnation that died before it booted;
 /// - `DropStale` and `DropCall`, as soon as they are enabled.
-final class Merge {
+final class LogReplay {
   private final boolean everyState;
-  private final Freezes freezes;
+  private final FreezeStats freezes;
   private final PrintWriter log;
   private final List<Event> events = new ArrayList<>();
   private final Map<String, String> violations = new LinkedHashMap<>();
@@ -55,7 +55,7 @@ final class Merge {
   private int checked;
   private int unsent;
 
-  Merge(Setup setup, Freezes freezes, PrintWriter log) {
+  LogReplay(Setup setup, FreezeStats freezes, PrintWriter log) {
     this.freezes = freezes;
     this.log = log;
     everyState = setup.isSmall();
@@ -120,7 +120,7 @@ final class Merge {
         digest.forEach(it -> compare(Steps.place(event), it == Steps.digest(event, cluster)));
       }
       case Note.OfClient(var event, var heard, var digest) -> {
-        heard.forEach(call -> hear((Event.Listening) event, call));
+        heard.forEach(call -> skipUnsent((Event.Listening) event, call));
         take(event);
         compare(Steps.place(event), digest == Steps.digest(event, cluster));
       }
@@ -168,7 +168,7 @@ final class Merge {
       treeVersion++;
       model = new Model(model.shape(), model.bounds(), change.apply(model.rules()));
       cluster = with(cluster.mds().mapValues(change::apply), cluster.calls());
-      tell("", change.toString());
+      logLine("", change.toString());
       check(cluster);
     }
   }
@@ -185,7 +185,7 @@ final class Merge {
   }
 
   private void halt(Rank r) {
-    if (tries(new Event.Halt(r)).isEmpty()) {
+    if (tryTake(new Event.Halt(r)).isEmpty()) {
       cluster
           .calls()
           .forEach((c, lines) -> orphans.put(Tuple.of(c, r), lines.get(r).get().down().size()));
@@ -206,7 +206,7 @@ final class Merge {
   /// Checks that `call` is the client's next message from the rank, and discards earlier messages
   /// that the rank logged but was killed before sending. The model has no event for that loss: its
   /// steps are atomic, and every message from a rank to a client arrives.
-  private void hear(Event.Listening event, Call call) {
+  private void skipUnsent(Event.Listening event, Call call) {
     var key = Tuple.of(event.c(), event.r());
     var lines = cluster.calls().get(event.c()).get();
     var line = lines.get(event.r()).get();
@@ -218,7 +218,9 @@ final class Merge {
     }
     orphans.put(key, Math.max(0, left - skipped - 1));
     unsent += skipped;
-    line.down().take(skipped).forEach(lost -> tell("", "not sent to " + event.c() + ": " + lost));
+    line.down()
+        .take(skipped)
+        .forEach(lost -> logLine("", "not sent to " + event.c() + ": " + lost));
     cluster =
         with(
             cluster.mds(),
@@ -233,21 +235,22 @@ final class Merge {
     cluster
         .net()
         .forEach((p, row) ->
-            row.forEach((r, channel) -> channel.forEach(_ -> tries(new Event.DropStale(r, p)))));
+            row.forEach((r, channel) -> channel.forEach(_ -> tryTake(new Event.DropStale(r, p)))));
     cluster
         .calls()
         .forEach((c, lines) ->
-            lines.forEach((r, line) -> line.down().forEach(_ -> tries(new Event.DropCall(c, r)))));
+            lines.forEach(
+                (r, line) -> line.down().forEach(_ -> tryTake(new Event.DropCall(c, r)))));
   }
 
   private void take(Event event) {
-    tries(event)
+    tryTake(event)
         .ifPresent(guard -> {
           throw new RunFailure(Steps.title(event) + " is not enabled: " + guard);
         });
   }
 
-  private Optional<String> tries(Event event) {
+  private Optional<String> tryTake(Event event) {
     var before = cluster;
     switch (before.apply(model, event)) {
       case Cluster.Outcome.Disabled(var guard) -> {
@@ -256,7 +259,7 @@ final class Merge {
       case Cluster.Outcome.Happened(var next) -> cluster = next;
     }
     events.add(event);
-    tell(Integer.toString(events.size()), Steps.title(event));
+    logLine(Integer.toString(events.size()), Steps.title(event));
     freezes.step(nanos, event, before, cluster);
     if (everyState || !cluster.isAlive()) {
       check(before);
@@ -279,7 +282,7 @@ final class Merge {
     compared++;
   }
 
-  private void tell(String number, String what) {
+  private void logLine(String number, String what) {
     log.printf(Locale.ROOT, "%10.4f %8s  %s%n", nanos / 1e9, number, what);
   }
 }

@@ -14,14 +14,14 @@ import tern.runtime.Access;
 
 /// Statistics from the replayed steps: how long a directory was unwritable in each migration before
 /// the first crash, and the phases in which ranks crashed.
-final class Freezes {
+final class FreezeStats {
   private final Dir dir;
   private final int handovers;
   private final List<Double> millis = new ArrayList<>();
   private TreeMap<String, Integer> phases = TreeMap.empty();
   private long since = -1;
 
-  Freezes(Dir dir, int handovers) {
+  FreezeStats(Dir dir, int handovers) {
     this.dir = dir;
     this.handovers = handovers;
   }

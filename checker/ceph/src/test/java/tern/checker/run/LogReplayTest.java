@@ -19,14 +19,14 @@ import tern.runtime.daemon.NoteLog;
 import tern.runtime.daemon.Setup;
 
 /// Tests that the replay reports logged steps that the kernel does not allow.
-class MergeTest {
+class LogReplayTest {
   private static final Dir A = new Dir("/a");
   private static final Setup SETUP =
       new Setup(Plan.shape(2, 1, 1), TreeSet.empty(), TreeSet.empty(), false, 0, 0, Option.none());
   private static final Event.AtRank EXPORT = new Event.ExportDir(Rank.ROOT, A, new Rank(1));
 
   private static String divergence(Note note) {
-    return new Merge(SETUP, new Freezes(A, 0), new PrintWriter(Writer.nullWriter()))
+    return new LogReplay(SETUP, new FreezeStats(A, 0), new PrintWriter(Writer.nullWriter()))
         .replay(List.of(new NoteLog.Line(0, note)))
         .divergence()
         .orElse("");
