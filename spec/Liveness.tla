@@ -110,17 +110,16 @@ WithoutMonitor == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests 
 WithoutHalts == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Shutdowns
 WithoutShutdowns == Spec /\ Channels /\ Queues /\ Journals /\ Flushes /\ Requests /\ Maps /\ Monitor /\ Halts
 
-(* Every export that has begun ends, well or not.                          *)
-(* Without it: a tree stays frozen, and its clients hang.                  *)
+(* Every export ends, successfully or not.                                 *)
+(* Without it: a subtree stays frozen, and its clients hang.               *)
 ExportEndsProp == \A r \in Ranks, d \in Dirs : []<>(d \notin DOMAIN mds[r].exports)
 
-(* Every import that has begun ends, well or not.                          *)
-(* Without it: a rank can neither export the tree again nor stop.          *)
+(* Every import ends, successfully or not.                                 *)
+(* Without it: a rank can neither export the subtree again nor stop.       *)
 ImportEndsProp == \A r \in Ranks, d \in Dirs : []<>(d \notin DOMAIN mds[r].imports)
 
-(* Every rank that recovers is done with that in the end, or fails again.  *)
-(* Without it: a cluster that stays degraded, in which nothing can         *)
-(* migrate.                                                                *)
+(* Every recovering rank finishes its recovery, or fails again.            *)
+(* Without it: the cluster stays degraded, and nothing can migrate.        *)
 RecoveryEndsProp == \A r \in Ranks : []<>(monitor.map.state[r] \notin Recovering)
 
 (* Whether rank r is stopping, and no exhausted budget keeps it from       *)
@@ -131,8 +130,8 @@ LOCAL MustStop(r) ==
        /\ budget.drains = 0 => ~\E d \in Held(m) : MayDrain(m, d) \/ MayTrimEmptyImport(m, d)
        /\ budget.standbys = 0 => ~SomeIn(monitor.map, {"failed"})
 
-(* Every stopping rank stops or fails, unless the bounds of the model      *)
-(* leave it no export for a subtree, or a failed rank no standby.          *)
+(* Every stopping rank stops or fails, unless the model's budgets leave no *)
+(* export for one of its subtrees, or no standby for a failed rank.        *)
 (* Without it: max_mds cannot be lowered.                                  *)
 StopEndsProp == \A r \in Ranks : []<>~MustStop(r)
 

@@ -25,23 +25,23 @@ public final class Migrations {
     /// `ExportEndsProp`
     EXPORT_ENDS(
         "ExportEndsProp",
-        "Every export that has begun ends, well or not.",
-        "a tree stays frozen, and its clients hang."),
+        "Every export ends, successfully or not.",
+        "a subtree stays frozen, and its clients hang."),
     /// `ImportEndsProp`
     IMPORT_ENDS(
         "ImportEndsProp",
-        "Every import that has begun ends, well or not.",
-        "a rank can neither export the tree again nor stop."),
+        "Every import ends, successfully or not.",
+        "a rank can neither export the subtree again nor stop."),
     /// `RecoveryEndsProp`
     RECOVERY_ENDS(
         "RecoveryEndsProp",
-        "Every rank that recovers is done with that in the end, or fails again.",
-        "a cluster that stays degraded, in which nothing can migrate."),
+        "Every recovering rank finishes its recovery, or fails again.",
+        "the cluster stays degraded, and nothing can migrate."),
     /// `StopEndsProp`
     STOP_ENDS(
         "StopEndsProp",
-        "Every stopping rank stops or fails, unless the bounds of the model leave it no e"
-            + "xport for a subtree, or a failed rank no standby.",
+        "Every stopping rank stops or fails, unless the model's budgets leave no export "
+            + "for one of its subtrees, or no standby for a failed rank.",
         "max_mds cannot be lowered.");
 
     private final String title;
