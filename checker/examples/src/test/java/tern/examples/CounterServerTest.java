@@ -56,6 +56,23 @@ class CounterServerTest {
   }
 
   @Test
+  void aCounterResumesFromTheJournalsOfAReleasedVersion(@TempDir Path home) throws IOException {
+    try (var files = Files.list(Path.of("../cli/src/test/resources/released/cd61b71b/counter"))) {
+      for (var file : files.toList()) {
+        Files.copy(file, home.resolve(file.getFileName()));
+      }
+    }
+    try {
+      start(home, "monitor");
+      start(home, "rank", "0");
+      start(home, "rank", "1");
+      assertEquals("Done[result=4]", say(home, "add", "/a"));
+    } finally {
+      started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+  }
+
+  @Test
   void itIsShort() throws IOException {
     assertTrue(
         Files.readAllLines(Path.of("src/main/java/tern/examples/CounterServer.java")).size()
