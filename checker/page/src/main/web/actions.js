@@ -5,7 +5,7 @@
 import { START, write } from 'tern/address.js';
 import { data, model } from 'tern/data.js';
 import { exerciseOf, findingOf, lessonOf, sameRules } from 'tern/exercise.js';
-import { ask } from 'tern/kernel.js';
+import { ask, catalogue } from 'tern/kernel.js';
 import { finish } from 'tern/progress.js';
 import { begin, follow, look, show, take } from 'tern/run.js';
 import { changed, state } from 'tern/state.js';
@@ -38,6 +38,10 @@ export function open(asked, notice = null) {
   if (wrong) return open(START, { text: `This address cannot be opened: ${wrong}`, links: WAYS_ON });
   const way = own ? steps : exercise?.begin ?? [];
   const problem = follow(way);
+  const former = problem && own ? formerRepairs(asked) : undefined;
+  if (former) {
+    return open({ ...asked, repairs: former }, { text: 'These steps need the repairs of an earlier version of Tern, so the newer repairs are switched off.' });
+  }
   if (problem) {
     const stopped = state.place.steps.length;
     state.notice = { text: `Step ${stopped + 1} of this address cannot be taken: ${way[stopped]}. The run ends before it.`, detail: problem };
@@ -46,6 +50,21 @@ export function open(asked, notice = null) {
     place.loop = asked.loop;
   }
   return arrive();
+}
+
+/**
+ * Finds the repairs that `all` stood for when the address was made, for steps that a later repair forbids.
+ * If no earlier version allows the steps, restores the run as far as the address's own repairs allow.
+ * @param {Place} asked
+ * @returns {string | undefined}
+ */
+function formerRepairs(asked) {
+  if (!asked.repairs.startsWith('all')) return undefined;
+  const { repairs, formerCounts } = catalogue();
+  const allows = (/** @type {string} */ enabled) => !begin({ ...asked, repairs: enabled }) && !follow(asked.steps);
+  const former = formerCounts.map(count => [asked.repairs, ...repairs.slice(count).map(it => `-${it.name}`)].join(' ')).find(allows);
+  if (!former) allows(asked.repairs);
+  return former;
 }
 
 /** Clears the hint and the other UI state that applied only to the previous step. */

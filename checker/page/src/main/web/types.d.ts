@@ -67,7 +67,7 @@ export interface Given { name: string; headline: string; lines: string[]; text?:
 
 /** The functions of the kernel, with the answers parsed. */
 export interface Answers {
-  catalogue(): { repairs: Repair[]; properties: Rule[] };
+  catalogue(): { repairs: Repair[]; formerCounts: number[]; properties: Rule[] };
   /** Starts a run. `remedies` holds space-separated pairs `PROPERTY=REPAIR`, each naming the repair that removes a violation. */
   begin(config: string, repairs: string, rules: string, remedies: string): object;
   take(title: string): object;

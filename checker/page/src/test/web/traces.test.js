@@ -74,6 +74,23 @@ test('a trace that a later repair forbids opens whole', () => visit(browser, FIL
   await page.waitForURL(/at=26$/);
 }));
 
+test('an address of a released version opens unchanged', () => {
+  const address = text('checker/cli/src/test/resources/released/cd61b71b/page/address.txt').trim();
+  return visit(browser, FILE + address, async page => {
+    await says(page, '.ending', 'r1 crashed');
+    assert.equal(new URL(page.url()).hash, address);
+  });
+});
+
+test('an address with all repairs opens whole although a later repair forbids a step', () => visit(browser, FILE, async page => {
+  await drop(page, text('checker/cli/src/test/resources/released/client-back.ndjson'));
+  await page.waitForURL(/at=26$/);
+  const address = page.url();
+  await page.goto(address.replace(/repairs=[^&]*/, 'repairs=all'));
+  await says(page, '.notice', 'an earlier version');
+  assert.equal(page.url(), address);
+}));
+
 test('a browser without workers is told so', () => visit(browser, `${FILE}#lesson=free`, async page => {
   await page.evaluate(() => delete window.Worker);
   await click(page, key('find'));

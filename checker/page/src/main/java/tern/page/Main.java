@@ -4,6 +4,7 @@ import static tern.page.Json.object;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExport;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
+import tern.words.format.InForce;
 import tern.words.situation.Completion;
 import tern.words.situation.Vocabulary;
 
@@ -26,7 +28,8 @@ public final class Main {
   /// Does nothing. TeaVM needs a main method, but the page calls only the exported functions.
   public static void main(String[] args) {}
 
-  /// Returns all repairs and properties, each with its description.
+  /// Returns all repairs and properties, each with its description, and the number of repairs that
+  /// each earlier version had.
   @JSExport
   public static String catalogue() {
     return answer(() ->
@@ -36,6 +39,7 @@ public final class Main {
                     .map(it ->
                         object("name", it.toString(), "sentence", it.sentence(), "ceph", it.ceph()))
                     .toList(),
+            "formerCounts", InForce.formerlySound().stream().map(List::size).toList(),
             "properties",
                 Invariants.mustHold()
                     .map(it -> object("name", it.name(), "sentence", it.sentence()))
