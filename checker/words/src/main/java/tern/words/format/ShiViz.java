@@ -33,7 +33,7 @@ final class ShiViz {
       changes.addAll(scene.sent());
       forEver(story, scene.number()).ifPresent(changes::add);
       log.append(scene.number()).append(' ').append(Plain.of(scene.title())).append('\n');
-      log.append(causality.at(scene.number())).append(' ');
+      log.append(scene.actor()).append(' ');
       log.append(clock(causality, scene.number())).append(' ');
       log.append(Plain.of(String.join("; ", changes))).append('\n');
     }

@@ -48,7 +48,7 @@ public final class Commentary {
     var event = given == null ? null : Actions.event(given).orElse(null);
     var delivery = log.follow(++steps, event, after);
     var taken = delivery.taken();
-    var actor = taken != null ? taken.to() : actor(before, after);
+    var actor = taken != null ? taken.to() : actor(before, after, delivery);
     var call = Deduction.call(given, before, after, actor, delivery);
     boolean refused =
         Stream.concat(Optional.ofNullable(taken).stream(), delivery.sent().stream())
@@ -76,15 +76,20 @@ public final class Commentary {
         fate(after, actor));
   }
 
-  /// Returns the first node whose state changed, or else the monitor.
-  private static Node actor(Cluster before, Cluster after) {
+  /// Returns the first node whose state changed, else a sender, else the node of the event.
+  private static Node actor(Cluster before, Cluster after, DeliveryLog.Delivery delivery) {
     var nodes = Node.all(before);
     Predicate<Node> changed =
         node ->
             node.isClient()
                 ? !node.clientState(before).equals(node.clientState(after))
                 : !node.mds(before).equals(node.mds(after));
-    return nodes.stream().filter(changed).findFirst().orElse(Node.MONITOR);
+    return nodes.stream()
+        .filter(changed)
+        .findFirst()
+        .or(() -> delivery.sent().stream().map(InFlight::from).findFirst())
+        .or(() -> Optional.ofNullable(delivery.event()).map(Node::at).filter(nodes::contains))
+        .orElse(Node.MONITOR);
   }
 
   private static List<String> changes(Cluster before, Cluster after, Node actor) {

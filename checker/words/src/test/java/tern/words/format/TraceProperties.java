@@ -33,6 +33,7 @@ import tern.tla.trace.TraceHead;
 import tern.words.Walk;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
+import tern.words.story.Node;
 import tern.words.story.Scene;
 import tern.words.story.Story;
 import tern.words.why.Ending;
@@ -58,6 +59,7 @@ final class TraceProperties {
             .with("Trims", 1)
             .with("Stops", 1)
             .with("Drains", 1)
+            .with("Snapshots", 1)
             .model());
   }
 
@@ -141,6 +143,7 @@ final class TraceProperties {
   /// What is deduced from the states alone is right, and every step is told.
   @Property(tries = 25)
   void aStoryNeedsNoNames(@ForAll("walks") Walk walk) {
+    var steps = KernelMachine.path(walk.behaviour()).steps();
     List<Scene> named = Story.of(walk.behaviour()).scenes();
     List<Scene> nameless =
         Story.of(
@@ -157,6 +160,7 @@ final class TraceProperties {
       String deduced = nameless.get(i).title();
       assertTrue(
           deduced.equals(scene.title()) || deduced.startsWith("("), deduced + " " + scene.title());
+      assertEquals(Node.at(steps.get(i).event()), scene.actor());
       assertEquals(scene.actor(), nameless.get(i).actor());
       assertEquals(scene.changes(), nameless.get(i).changes());
       assertTrue(
