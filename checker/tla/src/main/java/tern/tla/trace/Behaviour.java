@@ -60,7 +60,7 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
     return last().equals(state(stem()))
         ? Optional.empty()
         : Optional.of(
-            "the last step does not close the loop: after it the state is not the one "
+            "the last step does not close the loop: the final state differs from the state "
                 + (stem() == 0 ? "at the start" : "after step " + stem()));
   }
 
@@ -71,7 +71,7 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
     for (Step step : trace.steps()) {
       Value state = step.state();
       if (state == null) {
-        throw new BadTrace(trace.file(), step.line(), "the trace tells no states");
+        throw new BadTrace(trace.file(), step.line(), "the trace contains no states");
       }
       if (initial == null) {
         initial = state;
@@ -98,8 +98,7 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
       throw new BadTrace(
           trace.file(),
           trace.line(),
-          "the last %d steps are said to be repeated, and the trace has %d"
-              .formatted(repeated, steps));
+          "the trace repeats its last %d steps, but has only %d".formatted(repeated, steps));
     }
     return trace.repeated();
   }

@@ -66,7 +66,7 @@ public final class Replay {
             behaviour(),
             begin.line(),
             0,
-            "the initial state is not this model's",
+            "the initial state differs from the model's",
             Diff.between(given, state));
       }
     }
@@ -117,7 +117,7 @@ public final class Replay {
       return differs(step, step.call() + " is not enabled; enabled: " + enabled, List.of());
     }
     if (expected == null) {
-      return differs(step, step.call() + " may be any of: " + calls(named), List.of());
+      return differs(step, step.call() + " is ambiguous; it matches " + calls(named), List.of());
     }
     Behaviour.Move nearest =
         named.stream()
@@ -125,8 +125,8 @@ public final class Replay {
             .orElseThrow();
     String what =
         step.call() == null
-            ? "no action leads to this state, the nearest is " + nearest.call()
-            : nearest.call() + " leads to another state";
+            ? "no action leads to this state; the closest is " + nearest.call()
+            : nearest.call() + " leads to a different state";
     return differs(step, what, Diff.between(expected, nearest.next()));
   }
 

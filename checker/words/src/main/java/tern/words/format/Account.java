@@ -46,7 +46,7 @@ public record Account(
 
   /// `cancel (seed)`
   String title() {
-    String model = head.model() == null ? "a model without a name" : head.model();
+    String model = head.model() == null ? "an unnamed model" : head.model();
     return head.protocol() == null ? model : model + " (" + inForce(head).word() + ")";
   }
 }

@@ -89,8 +89,8 @@ public final class Diagram {
   private void forEver(Story story, int scene, Lanes lanes) {
     if (story.forEver().isPresent() && story.forEver().getAsInt() == scene) {
       boolean over = scene == story.scenes().size();
-      String what = over ? "nothing happens any more." : "for ever:";
-      print(lanes.idle(), new Line("∞ from here on " + what, Ink.BOLD));
+      String what = over ? "nothing more happens." : "these steps repeat forever:";
+      print(lanes.idle(), new Line("∞ from here on, " + what, Ink.BOLD));
       print(lanes.idle(), new Line("", Ink.NORMAL));
     }
   }

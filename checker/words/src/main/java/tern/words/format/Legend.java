@@ -30,13 +30,14 @@ public final class Legend {
       return lines;
     }
     lines.add(
-        "Ranks r0, r1, ... are metadata servers. One exports a subtree of directories to another: it"
-            + " freezes it, warns the holders of replicas, and sends it; both journal that.");
+        "Ranks r0, r1, ... are metadata servers. To migrate a subtree of directories, the exporter"
+            + " freezes it, warns the bystanders (other ranks with a replica) and sends it to the"
+            + " importer. Both journal the migration.");
     var clients = states.head().clients();
     if (!clients.isEmpty()) {
       lines.add(
-          "Clients c1, ... use files, which takes a cap: a permission of the rank that owns the file's"
-              + " directory. A cap goes with its directory, and both ranks tell the client. "
+          "Clients c1, ... need a cap to use a file: a permission from the authority of the file's"
+              + " directory. Caps migrate with the directory, and both ranks notify the client. "
               + clients.map(it -> caps(it._1, it._2)).mkString(" "));
     }
     var ranks = states.flatMap(state -> state.mds().values());
@@ -46,12 +47,15 @@ public final class Legend {
                 .map(it -> "r" + mds.rank() + " exports " + it._1 + " to r" + it._2.peer()));
     lines.add(
         owners(states.head())
-            + (exports.isEmpty() ? "" : exports.distinct().mkString(" Here ", ", ", ".")));
+            + (exports.isEmpty()
+                ? ""
+                : exports.distinct().mkString(" In this trace, ", ", ", ".")));
     lines.add(
-        "Reading: ● a step, ──▶ the message received in it, ExportDir(r0, ...) an action with the"
-            + " acting rank first, t1 the attempt. (0): rank 0 is the authority of the directory; (0,1): rank 0, and rank 1 may; (0,0): rank 0, frozen;"
+        "Notation: ● is a step, and ──▶ the message that it receives. ExportDir(r0, ...) is an action"
+            + " of r0; t1 numbers an export attempt. The authority (owner) of a directory is (0): r0;"
+            + " (0,1): r0 or r1, during a migration; (0,0): r0, which has frozen it;"
             + (ranks.exists(mds -> mds.incarnation() > 1) ? " (?): unknown;" : "")
-            + " as its parent: no subtree of its own.");
+            + " inherited: the same as its parent's.");
     return lines;
   }
 
@@ -60,16 +64,14 @@ public final class Legend {
         state
             .caps()
             .toVector()
-            .flatMap(on -> on._2.map(it -> "one on the file in " + on._1 + " from r" + it._1));
-    return client + " has " + (caps.isEmpty() ? "none" : Words.and(caps)) + ".";
+            .flatMap(on -> on._2.map(it -> "a cap on the file in " + on._1 + " from r" + it._1));
+    return client + " starts with " + (caps.isEmpty() ? "no cap" : Words.and(caps)) + ".";
   }
 
   private static String model(TraceHead head, String purpose) {
     var line =
         new StringBuilder(
-            head.model() == null
-                ? "A behaviour of the migration protocol"
-                : "Model " + head.model());
+            head.model() == null ? "A trace of the migration protocol" : "Model " + head.model());
     if (head.protocol() != null) {
       line.append(", ").append(Account.inForce(head).words());
     }
@@ -91,7 +93,7 @@ public final class Legend {
         parts.add(names + (holders.size() == 1 ? " holds" : " hold") + " a replica of " + dir);
       }
     }
-    return "At the start " + String.join("; ", parts) + ".";
+    return "At the start, " + String.join("; ", parts) + ".";
   }
 
   private static Vector<Dir> owned(Mds mds) {

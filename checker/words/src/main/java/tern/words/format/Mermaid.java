@@ -21,7 +21,7 @@ public final class Mermaid {
     boolean loops = story.forEver().orElse(story.scenes().size()) < story.scenes().size();
     for (Scene scene : story.scenes()) {
       if (loops && scene.number() - 1 == story.forEver().getAsInt()) {
-        line(out, "loop for ever");
+        line(out, "loop forever");
       }
       InFlight arrival = scene.arrival();
       if (arrival != null) {
@@ -39,10 +39,10 @@ public final class Mermaid {
               + String.join("<br/>", note.stream().map(Mermaid::text).toList()));
     }
     if (loops) {
-      note(out, story, "∞ it is as " + place(story.forEver().getAsInt()) + " again");
+      note(out, story, "∞ the state is the same as " + place(story.forEver().getAsInt()));
       line(out, "end");
     } else if (story.forEver().isPresent()) {
-      note(out, story, "∞ from here on nothing happens any more");
+      note(out, story, "∞ from here on, nothing more happens");
     }
     if (ending.bad()) {
       note(out, story, ending.headline());

@@ -48,8 +48,8 @@ final class ShiViz {
     int next = story.forEver().getAsInt() + 1;
     return Optional.of(
         next > step
-            ? "∞ from here on nothing happens any more"
-            : "∞ steps " + next + " to " + step + " are repeated for ever from here on");
+            ? "∞ from here on, nothing more happens"
+            : "∞ steps " + next + " to " + step + " repeat forever");
   }
 
   private static String clock(Causality causality, int step) {

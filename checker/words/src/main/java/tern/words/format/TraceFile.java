@@ -78,7 +78,9 @@ public final class TraceFile {
             call.action()
                 + " has no parameter "
                 + name
-                + (known.isEmpty() ? ", nor any other" : ", only " + String.join(", ", known)));
+                + (known.isEmpty()
+                    ? "; it takes none"
+                    : "; its parameters are " + String.join(", ", known)));
       }
     }
   }
@@ -95,8 +97,8 @@ public final class TraceFile {
             step.line(),
             "not a state of Migration: "
                 + (missing.isEmpty()
-                    ? "it has no variable " + String.join(", ", foreign)
-                    : "the variable " + String.join(", ", missing) + " is missing"));
+                    ? "unknown variables: " + String.join(", ", foreign)
+                    : "missing variables: " + String.join(", ", missing)));
       }
     } catch (Fields.Misshapen e) {
       throw new BadTrace(trace.file(), step.line(), String.valueOf(e.getMessage()));

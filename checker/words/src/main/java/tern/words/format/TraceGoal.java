@@ -25,7 +25,7 @@ record TraceGoal(
     String options,
     String report) {
   private static final String NOT_ALLOWED =
-      "no error would mean that the spec does not allow the trace.";
+      "if it reports no error, the spec does not allow the trace.";
   private static final String TEMPORAL = "\"Temporal properties were violated\"";
   private static final String DIES = "NoAssertionInv";
   private static final String UNFINISHED = "TraceUnfinished";
@@ -74,7 +74,7 @@ record TraceGoal(
         ofSteps ? List.of() : name,
         ofSteps ? name : List.of(),
         "",
-        "It must report \"%s %s is violated\";\n%s"
+        "TLC must report \"%s %s is violated\";\n%s"
             .formatted(ofSteps ? "Action property" : "Invariant", property.name(), NOT_ALLOWED));
   }
 
@@ -90,7 +90,7 @@ record TraceGoal(
         List.of(UNFINISHED),
         List.of(),
         "",
-        "It must report \"Invariant %s is violated\";\n%s".formatted(UNFINISHED, NOT_ALLOWED));
+        "TLC must report \"Invariant %s is violated\";\n%s".formatted(UNFINISHED, NOT_ALLOWED));
   }
 
   /// A liveness property is violated by what is repeated.
@@ -105,18 +105,18 @@ record TraceGoal(
         "Liveness",
         GoesOn.REPEATS,
         """
-        (* The trace is taken to its end, and %s. *)
+        (* The trace is followed to its end, and %s. *)
         TraceTaken == %s
 
-        (* The sources of steps that are taken for fair. *)
+        (* The fairness conditions that are assumed. *)
         TraceFair == %s
 
         TraceEnds == TraceTaken /\\ TraceFair => %s
         """
             .formatted(
                 behaviour.stem() == steps
-                    ? "nothing happens any more"
-                    : "its last %d steps again and again".formatted(steps - behaviour.stem()),
+                    ? "nothing more happens"
+                    : "its last %d steps repeat forever".formatted(steps - behaviour.stem()),
                 whole,
                 fair.isEmpty() ? "TRUE" : String.join(" /\\ ", fair),
                 property),
@@ -124,9 +124,9 @@ record TraceGoal(
         List.of("TraceEnds"),
         "",
         """
-        It must report %s: the trace
-        is fair, and %s does not hold of it. No error would mean that the spec does
-        not allow the trace, or that it is not fair.\
+        TLC must report %s: the trace
+        is fair and violates %s. If it reports no error, the spec does
+        not allow the trace, or the trace is not fair.\
         """
             .formatted(TEMPORAL, property));
   }
@@ -138,10 +138,10 @@ record TraceGoal(
         "Reachability",
         GoesOn.FREELY,
         """
-        (* After the trace no rank aborts, and there is never rest. *)
+        (* After the trace, no rank aborts and the system never comes to rest. *)
         TraceRestless == traceStep = %d => Alive /\\ ~Quiet /\\ (Owes \\/ ~RestInv)
 
-        (* False if the trace can be taken to its end. *)
+        (* False if the trace can be followed to its end. *)
         %s == <>[](traceStep < %d)
         """
             .formatted(steps, UNFINISHED, steps),
@@ -149,10 +149,10 @@ record TraceGoal(
         List.of(UNFINISHED),
         "-lncheck final ",
         """
-        It must report %s: the trace
-        can be taken to its end, and no state after that is one of rest. "Invariant
-        TraceRestless is violated" would mean that rest can be reached, and no error
-        that the spec does not allow the trace.\
+        TLC must report %s: the trace
+        can be followed to its end, and no later state is at rest. "Invariant
+        TraceRestless is violated" would mean that the system can come to rest. If TLC
+        reports no error, the spec does not allow the trace.\
         """
             .formatted(TEMPORAL));
   }

@@ -72,7 +72,7 @@ public final class TraceModule {
 
   private static String header(String name, Account account, TraceGoal goal) {
     return """
-    (* %s: %d steps, and %s. TLC takes them again:
+    (* %s: %d steps, %s. To replay them with TLC, run
 
            java -DTLA-Library=spec -cp tla2tools.jar tlc2.TLC -deadlock %s-config %s %s
 
@@ -81,7 +81,9 @@ public final class TraceModule {
         .formatted(
             comment(account.title()),
             account.behaviour().moves().size(),
-            goal.goesOn() == TraceGoal.GoesOn.FREELY ? "all that can follow" : "nothing else",
+            goal.goesOn() == TraceGoal.GoesOn.FREELY
+                ? "followed by any steps of the spec"
+                : "and no others",
             goal.options(),
             TraceHead.quoted(name + ".cfg"),
             TraceHead.quoted(name + ".tla"),

@@ -15,19 +15,19 @@ public record Situation(String text, Predicate<View> test) {
       """
       predicate = claim | ( predicate ) | not predicate
                 | predicate and predicate | predicate or predicate
-                  (not binds closest, then and, then or)
+                  (precedence, highest first: not, and, or)
       claim     = RANK [not] exporting DIR [to RANK] [is PHASE]
                 | RANK [not] importing DIR [from RANK] [is PHASE]
                 | RANK sees DIR as (0) | (0,1) | inherited | (?)
-                                               the authority; (?): unknown
-                | RANK holds DIR               it has the directory in its cache
-                | RANK owns DIR                it has the auth bit of the directory
+                                               the authority in RANK's view; (?): unknown
+                | RANK holds DIR               RANK has DIR in its cache
+                | RANK owns DIR                RANK has the auth bit of DIR
                 | DIR is frozen | freezing at RANK
-                | RANK works in DIR            a client's request has a pin there
-                | RANK doubts DIR              its import of the directory is ambiguous
+                | RANK works in DIR            a client's request holds an auth pin on DIR
+                | RANK doubts DIR              RANK has an ambiguous import of DIR
                 | RANK is starting | replay | resolve | reconnect | rejoin | active | stopping | stopped
                 | RANK is halted
-                | RANK aborted [on ASSERTION]    any: a client, too
+                | RANK aborted [on ASSERTION]    here, any also matches a client
                 | CLIENT aborted [on ASSERTION]
                 | CLIENT is gone
                 | message TYPE [saying yes | no] [about DIR] [from NODE] [to NODE]
@@ -35,7 +35,7 @@ public record Situation(String text, Predicate<View> test) {
                 | PROPERTY fails | holds
       RANK      = r0 | r1 | ... | any          any: at least one rank;
                                                any not: no rank
-      CLIENT    = c1 | c2 | ...                those that the model has
+      CLIENT    = c1 | c2 | ...                the clients of the model
       NODE      = RANK | CLIENT
       """;
 

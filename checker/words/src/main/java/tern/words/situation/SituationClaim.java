@@ -69,7 +69,8 @@ final class SituationClaim {
     if (first.endsWith("Prop")) {
       throw words.wrong(
           words.peek(),
-          OneLine.name(first) + " is about steps, not states: tern explore shows where it fails");
+          OneLine.name(first)
+              + " is a property of steps, not of states; use tern explore to find a violation");
     }
     throw words.expected(
         names.expected() + "a directory, message or a property",
@@ -182,7 +183,7 @@ final class SituationClaim {
             .orElseThrow(() ->
                 words.wrong(
                     name,
-                    "no assertion is called "
+                    "unknown assertion "
                         + OneLine.name(name.text())
                         + words.suggestion(vocabulary.assertions())));
     words.take();
@@ -206,17 +207,17 @@ final class SituationClaim {
     SituationWords.Word first = words.peek();
     SituationMessage type = SituationMessage.named(words.oneOf(Vocabulary.MESSAGES, "a message:"));
     if (type.isOfClients() && names.clients().isEmpty()) {
-      throw words.wrong(first, "no client in this model, so no " + type.name() + " either");
+      throw words.wrong(first, type.name() + " needs a client, and this model has none");
     }
     SituationWords.Word saying = words.peek();
     String answer = words.accept("saying") ? words.oneOf(List.of("yes", "no"), "") : "";
     if (!answer.isEmpty() && type.answer() == null) {
-      throw words.wrong(saying, type.name() + " says neither yes nor no");
+      throw words.wrong(saying, type.name() + " has no yes or no answer; remove \"saying\"");
     }
     SituationWords.Word about = words.peek();
     Dir dir = words.accept("about") ? names.dir() : null;
     if (dir != null && type.subjects().isEmpty()) {
-      throw words.wrong(about, type.name() + " is about no directory");
+      throw words.wrong(about, type.name() + " names no directory; remove \"about\"");
     }
     List<Node> from = ends("from", type, type.fromClient());
     SituationWords.Word to = words.peek();
@@ -241,7 +242,7 @@ final class SituationClaim {
     SituationWords.Word named = words.peek();
     List<Node> nodes = names.nodes();
     if (nodes.getFirst().isClient() != client) {
-      throw words.wrong(named, type.name() + " goes " + type.way());
+      throw words.wrong(named, type.name() + " is only sent " + type.way());
     }
     return nodes;
   }

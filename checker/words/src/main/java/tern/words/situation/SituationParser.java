@@ -22,7 +22,7 @@ final class SituationParser {
   Predicate<View> parse() {
     Predicate<View> situation = disjunction();
     if (!words.peek().text().isEmpty()) {
-      throw words.expected("and, or, or the end");
+      throw words.expected("\"and\", \"or\" or the end of the predicate");
     }
     return situation;
   }
@@ -49,7 +49,7 @@ final class SituationParser {
 
   private Predicate<View> negation() {
     if (++depth > MAX_DEPTH) {
-      throw words.wrong(words.peek(), "nested more than " + MAX_DEPTH + " deep");
+      throw words.wrong(words.peek(), "nested more than " + MAX_DEPTH + " levels deep");
     }
     Predicate<View> situation;
     if (words.accept("not")) {

@@ -77,7 +77,7 @@ public final class Actions {
 
   /// Returns the error message for an unknown action name.
   public static String unknown(String name) {
-    return "no action is called " + name + Nearest.suggestion(name, ACTIONS.keySet());
+    return "unknown action " + name + Nearest.suggestion(name, ACTIONS.keySet());
   }
 
   /// Returns a call whose parameter values are given in the spec's order.

@@ -19,36 +19,36 @@ final class ClientChanges extends Changes<ClientState> {
       return List.of("✗ aborts on assertion " + after.assertion());
     }
     if (after.gone()) {
-      return before.gone() ? List.of() : List.of("✗ it goes away");
+      return before.gone() ? List.of() : List.of("✗ is gone");
     }
     return new ClientChanges(before, after).describe();
   }
 
   private List<String> describe() {
-    sayIf(after.blacklisted() && !before.blacklisted(), "✗ it is blacklisted");
-    sayIf(after.unmounting() && !before.unmounting(), "waits for the end of its sessions");
+    sayIf(after.blacklisted() && !before.blacklisted(), "✗ is blacklisted");
+    sayIf(after.unmounting() && !before.unmounting(), "waits for its sessions to close");
     each(ClientState::sessions, this::session);
     each(ClientState::caps, (dir, old, now) -> each(old, now, (r, _, cap) -> cap(dir, r, cap)));
     each(
         ClientState::authCap,
         (dir, _, rank) ->
             say(
-                "the cap that counts in "
+                "auth cap for the file in "
                     + dir
-                    + ", which is the owner's as far as it knows: "
+                    + ": "
                     + (rank == null ? "none" : "from r" + rank)));
     for (var dir : added(ClientState::unheard)) {
       say(
           "✗ gives up its cap on the file in "
               + dir
-              + ": the rank that has one for it is another instance now");
+              + ", because the rank that was to take it over has restarted");
     }
     return lines;
   }
 
   private void session(Rank rank, @Nullable Object was, @Nullable Object is) {
-    var old = was == null ? "" : was + " ";
-    say("session with r" + rank + ": " + old + "→ " + Objects.toString(is, "over"));
+    var old = was == null ? "none " : was + " ";
+    say("session with r" + rank + ": " + old + "→ " + Objects.toString(is, "ended"));
   }
 
   private void cap(Dir dir, Rank rank, ClientState.@Nullable Held cap) {

@@ -20,7 +20,7 @@ import tern.words.codec.ClusterCodec;
 
 public final class Commentary {
   /// The title of a step whose action is unknown.
-  static final String UNNAMED = "(a step without a name)";
+  static final String UNNAMED = "(unknown action)";
 
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 

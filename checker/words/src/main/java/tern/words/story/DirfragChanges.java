@@ -18,31 +18,35 @@ final class DirfragChanges extends Changes<Dirfrag> {
   private List<String> describe(Dir dir) {
     sayIf(
         differs(Dirfrag::dirAuth),
-        dir + " " + Words.auth(before.dirAuth()) + " → " + Words.auth(after.dirAuth()));
-    sayIf(
-        differs(Dirfrag::auth),
-        "has " + dir + (after.auth() ? " now (auth bit set)" : " no longer (auth bit cleared)"));
-    var root = !after.inFreeze() || after.freeze().equals(dir) ? "" : " with " + after.freeze();
+        "authority of "
+            + dir
+            + ": "
+            + Words.auth(before.dirAuth())
+            + " → "
+            + Words.auth(after.dirAuth()));
+    sayIf(differs(Dirfrag::auth), (after.auth() ? "sets" : "clears") + " its auth bit for " + dir);
+    var root =
+        !after.inFreeze() || after.freeze().equals(dir) ? "" : " as part of " + after.freeze();
     sayIf(differs(DirfragChanges::freeze), dir + " " + freeze(after) + root);
-    sayChange("pins on " + dir, before.authPins(), after.authPins());
+    sayChange("auth pins on " + dir, before.authPins(), after.authPins());
     for (var rank : added(it -> it.replicas().keySet())) {
-      say("knows that r" + rank + " holds a replica of " + dir);
+      say("adds r" + rank + " to the replica map of " + dir);
     }
     for (var rank : removed(it -> it.replicas().keySet())) {
-      say("no longer counts r" + rank + " as a holder of " + dir);
+      say("removes r" + rank + " from the replica map of " + dir);
     }
     for (var it : added(Dirfrag::replicas).filter(it -> before.replicas().containsKey(it._1))) {
-      say("r" + it._1 + "'s replica of " + dir + " has the number " + it._2 + " now");
+      say("r" + it._1 + "'s replica of " + dir + " gets nonce " + it._2);
     }
     for (var flag : List.of(Dirfrag.Flag.EXPORTBOUND, Dirfrag.Flag.IMPORTBOUND)) {
-      sayIf(added(Dirfrag::state).contains(flag), dir + " is held as a bound");
-      sayIf(removed(Dirfrag::state).contains(flag), dir + " is no longer held as a bound");
+      sayIf(added(Dirfrag::state).contains(flag), dir + " is pinned as a bound of the subtree");
+      sayIf(removed(Dirfrag::state).contains(flag), dir + " is no longer pinned as a bound");
     }
-    sayIf(after.isEmpty() && !before.isEmpty(), "nothing is in " + dir);
+    sayIf(after.isEmpty() && !before.isEmpty(), dir + " is now empty");
     return lines;
   }
 
   private static String freeze(Dirfrag dirfrag) {
-    return !dirfrag.inFreeze() ? "thaws" : dirfrag.frozen() ? "is frozen" : "begins to freeze";
+    return !dirfrag.inFreeze() ? "unfreezes" : dirfrag.frozen() ? "is frozen" : "begins to freeze";
   }
 }

@@ -85,7 +85,9 @@ public final class KernelMachine implements Machine {
       var event =
           Optional.ofNullable(move.call())
               .flatMap(Actions::event)
-              .orElseThrow(() -> new BadTrace("a step without an action"));
+              .orElseThrow(() ->
+                  new BadTrace(
+                      "a step of the trace does not name an action with all its parameters"));
       steps.add(new Step<>(event, CLUSTERS.decode(move.next())));
     }
     return new Path<>(CLUSTERS.decode(behaviour.initial()), steps);

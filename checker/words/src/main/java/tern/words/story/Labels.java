@@ -78,395 +78,397 @@ public final class Labels {
       case Event.DispatchExportDir _ ->
           new ActionLabel(
               "Continue the handover",
-              "The export continues after a wait: once it has its locks, it asks the importer.",
+              "The export resumes after a wait. Once it holds its locks, it asks the importer.",
               "",
-              "The export continues after a wait, finds that it cannot proceed, and is cancelled.",
+              "The export resumes after a wait, finds that it cannot proceed, and is cancelled.",
               "");
       case Event.HandleExportAuthPin _ ->
           new ActionLabel(
               "Answer a request for pins",
-              "Another rank's export needs pins here for its locks: give them, if all can be had at once.",
+              "Another rank's export needs auth pins here. The rank grants them if it can do so without waiting.",
               "",
-              "Another rank's export needs pins here for its locks, which cannot be had at once: refuse.",
+              "Another rank's export needs auth pins here. The rank cannot grant them now, and refuses.",
               "");
       case Event.HandleExportAuthPinAck _ ->
           new ActionLabel(
               "Read the answer about pins",
-              "An owner has answered the export's request for pins: with all answers, continue.",
+              "A rank has answered the export's request for auth pins. The export continues after the last answer.",
               "",
-              "An owner refuses the pins that the export needs: cancel once all have answered.",
+              "A rank has refused the auth pins that the export needs. The export is cancelled after the last answer.",
               "");
       case Event.HandleExportRequestFinish _ ->
           action(
               "Drop the pins of {p}",
-              "Another rank's export needs its locks no longer: drop the pins that it has here.");
+              "Another rank's export has released its locks, so this rank drops the auth pins that it had granted.");
       case Event.HandleExportDiscover _ ->
           new ActionLabel(
               "Consider the offer",
-              "Another rank wants to export a directory to this one: record the import, look up the inode.",
+              "The importer is offered a subtree. It records the import and looks up the directory's inode.",
               "{r} answers as soon as it knows where the directory is.",
-              "Another rank wants to export a directory to this one, which cannot take it now: decline.",
+              "The importer is offered a subtree, cannot take it now, and declines.",
               "{r} cannot take anything now. It says no and keeps no note of it.");
       case Event.ResumeExportDiscover _ ->
           new ActionLabel(
               "Answer the question",
-              "The look-up of the inode has made progress: check again, and answer if it is found.",
+              "The importer continues to look up the directory's inode, and answers once it has found it.",
               "{r} has looked up the path, and answers if it has found the directory.",
-              "The look-up of the inode has made progress, but this rank accepts no imports any more: decline.",
+              "The importer continues to look up the inode, but no longer accepts imports, and declines.",
               "{r} can no longer take the directory, and says no.");
       case Event.HandleExportDiscoverAck _ ->
           new ActionLabel(
               "Read the answer",
-              "The importer has found the directory: release the locks, so that the tree can freeze.",
+              "The importer has found the directory. The exporter releases its locks, so that the subtree can freeze.",
               "If {r} is still waiting for this yes, it drops its own pins, so that the directory can freeze.",
-              "The importer declines: thaw the tree and drop the export.",
+              "The importer has declined. The exporter unfreezes the subtree and drops the export.",
               "If {r} is still waiting for this answer, it gives up.");
       case Event.ExportFrozen _ ->
           new ActionLabel(
               "Announce the freeze",
-              "No request works in the tree any more: take the locks, and send the paths to its bounds.",
+              "The subtree is frozen. The exporter takes its locks and sends the importer the paths to the bounds.",
               "No request is using the directory any more. {r} tells the other server to get ready.",
-              "No request works in the tree any more, but a lock that the export needs is taken: cancel.",
+              "The subtree is frozen, but a lock that the export needs is held, so the export is cancelled.",
               "A request holds a lock that {r} needs, so {r} gives up.");
       case Event.ExportSessionsFlushed _ ->
           action(
-              "Clients finish writing to {d}",
-              "The clients of the tree have flushed what they had cached.",
-              "The clients have sent {r} all their pending changes.");
+              "Clients confirm the flush of {d}",
+              "The clients with caps in the subtree have acknowledged the session flush.",
+              "The clients have confirmed that they have all messages from {r}.");
       case Event.HandleExportPrep _ ->
           new ActionLabel(
               "Get ready",
-              "The tree is frozen at the exporter: take a replica of its root and open its bounds.",
+              "The exporter has frozen the subtree. The importer adds a replica of its root and opens its bounds.",
               "{r} prepares a place for the directory.",
-              "The tree is frozen at the exporter, but this rank cannot take it now: decline and drop the import.",
+              "The exporter has frozen the subtree, but the importer cannot take it now, and declines.",
               "{r} cannot take the directory now, and says no.");
       case Event.ResumeExportPrep _ ->
           new ActionLabel(
               "Continue getting ready",
-              "Missing bounds have arrived: check again whether all are open.",
+              "Replicas of missing bounds have arrived. The importer checks again whether all bounds are open.",
               "",
-              "Missing bounds have arrived, but this rank cannot take the tree now: decline.",
+              "Replicas of missing bounds have arrived, but the importer cannot take the subtree now, and declines.",
               "");
       case Event.HandleExportPrepAck _ ->
           new ActionLabel(
               "Read whether {p} is ready",
-              "The importer is ready: warn every other holder of a replica.",
+              "The importer is ready. The exporter warns the bystanders, the other ranks that hold a replica.",
               "{r} warns any other server that has a copy, then saves its earlier changes.",
-              "The importer declines: thaw the tree and drop the export.",
+              "The importer has declined. The exporter unfreezes the subtree and drops the export.",
               "{p} has said no, so {r} gives up.");
       case Event.HandleExportNotify _ ->
           action(
               "Note the owner",
-              "Record who may be the authority of the directory now, and acknowledge if asked to.",
+              "A bystander records the directory's new or possible authority, and acknowledges if asked to.",
               "{r} notes whom to ask about the directory from now on.");
       case Event.HandleExportNotifyAck _ ->
           action(
-              "Tick off {p}",
-              "A holder of a replica has acknowledged; when all have, the export continues.",
+              "Note the answer of {p}",
+              "A bystander has acknowledged. The migration continues after the last acknowledgement.",
               "{r} goes on once every server with a copy has answered.");
       case Event.ExportGoSynced _ ->
           action(
               "Send the directory",
-              "All bystanders are warned and the journal is flushed: send the tree.",
+              "All bystanders are warned and the journal is flushed, so the exporter sends the subtree.",
               "{r} has saved its earlier changes to disk, so a crash cannot undo anything that it sends.");
       case Event.HandleExportDir _ ->
           action(
               "Take the directory",
-              "The tree has arrived: take it, and journal the start of the import.",
+              "The importer takes the subtree and journals the start of the import.",
               "{r} keeps it frozen, and starts writing “I am taking it” to its journal.");
       case Event.RetryExportDir _ ->
           action(
               "Take the directory now",
-              "A client has connected: the import that waited for it continues.");
+              "A client has connected, so the import that was waiting for it continues.");
       case Event.ImportLoggedStart _ ->
           action(
               "Finish writing “I am taking it”",
-              "The journal entry is durable, so a crash cannot lose the tree any more: acknowledge.",
+              "The start of the import is durable, so a crash cannot lose the subtree. The importer acknowledges.",
               "Once this is on disk, {r} remembers it even after a crash, and can say that the directory is safe.");
       case Event.HandleExportAck _ ->
           action(
               "Begin to let go",
-              "The import is durable at the importer: journal the end of the export.",
+              "The import is durable at the importer, so the exporter journals the end of the export.",
               "{r} starts writing “it is gone” to its journal.");
       case Event.ExportLoggedFinish _ ->
           action(
               "Finish writing “it is gone”",
-              "The journal entry is durable: notify the bystanders of the new owner, and let the importer finish.",
+              "The end of the export is durable. The exporter notifies the bystanders and lets the importer finish.",
               "Once this is on disk, the handover is final, and {r} says so.");
       case Event.HandleExportFinish _ ->
           action(
               "Take over",
-              "The exporter has finished: serve the tree; with its last message, the import is over.",
+              "The exporter has finished, so the importer takes over. The exporter's last message ends the import.",
               "With the last message from {p}, {r} lets clients into the directory.");
       case Event.JournalSafe _ ->
           action(
               "Finish writing to the journal",
-              "A journal entry without a waiter is durable.",
+              "A journal entry becomes durable. Nothing was waiting for it.",
               "One more line of the journal reaches the disk.");
       case Event.FindStaleExportFreeze _ ->
           action(
               "Give up handing over {d}",
-              "The freeze makes no progress, and another rank waits for it, a possible deadlock: cancel.",
+              "The freeze makes no progress and blocks another rank. The exporter cancels, to avoid a deadlock.",
               "Another server is being held up, so {r} gives up and says “never mind”.");
       case Event.HandleExportCancel _ ->
           action(
               "Forget the handover",
-              "The exporter has cancelled: drop the import.",
+              "The exporter has cancelled, so the importer drops the import.",
               "{r} looks for its note of this handover, to throw it away. It sends no more answers.");
       case Event.HandleDiscover _ ->
           action(
               "Show the path",
-              "Another rank asks for a replica: send it, now or after a wait, or name the owner.",
+              "Another rank asks for a replica. This rank sends it, now or after a wait, or names the authority.",
               "{r} tells {p} how to find the directory.");
       case Event.RetryDiscover _ ->
-          action("Show the path now", "The tree has thawed: retry the request that waited for it.");
+          action(
+              "Show the path now",
+              "The subtree is no longer frozen, so the rank retries a request for a replica.");
       case Event.HandleDiscoverReply _ ->
           action(
               "Learn the path",
-              "The reply to a discover: add the replica and wake its waiters, or ask another rank.",
+              "The rank adds the replicas that it asked for and wakes their waiters, or asks another rank.",
               "{r} keeps a copy of the directories along the path.");
       case Event.RetryDiscoverPath _ ->
           action(
               "Ask for the path again",
-              "The directory has a single owner again: ask that one for the path.");
+              "The directory has a single authority again, so the rank asks that authority for the path.");
       case Event.HandleCacheExpire _ ->
           action(
               "Note the dropped copy",
-              "Another rank has dropped its replica: remove it from the replica map, now or after the export.",
-              "The owner keeps a list of who has a copy. {p} is to be taken off it.");
+              "Another rank has dropped its replica. This rank updates its replica map, now or after the export.",
+              "The owner keeps a list of who has a copy. {p} has asked to be removed from it.");
       case Event.HandleSnapUpdate _ ->
           action(
               "Note the snapshot",
-              "Another rank has made a snapshot: update the replica of the inode, if there is one.");
+              "Another rank has made a snapshot. This rank updates its replica of the inode, if it has one.");
       case Event.HandleSlaveAuthPin _ ->
           action(
               "Consider the request for a pin",
-              "A request of another rank needs a pin here: give it, or let it wait until the tree has thawed.",
+              "A request at another rank needs an auth pin here. It gets the pin, or waits for the subtree to unfreeze.",
               "{r} grants the pin, unless the directory is freezing or frozen: then the request waits.");
       case Event.RetrySlaveAuthPin _ ->
           action(
               "Reconsider the request for a pin",
-              "The tree has thawed: retry the request of another rank that waited for it.",
+              "The subtree is no longer frozen, so the rank retries another rank's request for an auth pin.",
               "The freeze is over, so the request that was waiting gets another try.");
       case Event.RetryRequest _ ->
           action(
               "Continue the waiting request",
-              "The tree has thawed: the request that waited for it with a pin elsewhere continues.");
+              "The subtree is no longer frozen, so a request that was waiting with an auth pin continues.");
       case Event.HandleSlaveAuthPinAck _ ->
           action(
               "Finish the request",
-              "The request has the pin that it needed at another rank: it ends, and drops its own pin.",
+              "Another rank has granted the auth pin that a request needed. The request ends and drops its own pin.",
               "The request has both its pins. It does its work and ends.");
       case Event.HandleResolve _ ->
           action(
               "Settle who owns what",
-              "A rank lists its subtrees and its ambiguous imports: accept them, and resolve own ambiguous imports.",
+              "Another rank lists its subtrees and ambiguous imports. This rank uses the list to settle authority.",
               "{r} compares this with what it believes. If it was taking a directory that {p} still claims, it gives it back.");
       case Event.HandleOpenIno _ ->
           action(
-              "Tell {p} whose file it is",
-              "A recovering rank looks for a file by its inode number: claim it, or name its owner if known.");
+              "Tell {p} who owns the file",
+              "A recovering rank looks for a file by inode number. This rank claims it, or names its authority if known.");
       case Event.HandleOpenInoReply _ ->
           action(
               "Read whether the file belongs to {p}",
-              "The owner of a file is found, or the next rank is asked; after the last file, send the rejoins.");
+              "The rank learns a file's authority, or asks the next rank. After the last file, it sends its rejoins.");
       case Event.HandleCacheRejoin _ ->
           action(
               "Note the copies of {p}",
-              "After the resolve, a rank lists its replicas: add it to the replica maps.",
+              "Another rank lists the replicas that it holds. This rank adds it to its replica maps.",
               "{r} rebuilds its list of who has a copy.");
       case Event.HandleCacheRejoinAck _ ->
           action(
-              "Tick off {p}",
-              "The owner has recorded this rank's replicas: take over their nonces; with all answers, recovery is over.",
+              "Note the answer of {p}",
+              "An authority has recorded this rank's replicas. Recovery ends after the last acknowledgement.",
               "When all have answered, {r} can get back to work.");
       case Event.DropStale _ ->
           action(
               "Throw the message away",
-              "The sender or the receiver is an instance that is gone, or this rank has stopped: drop the message.",
+              "The message is dropped: its sender is down, its receiver has stopped, or one of them has restarted.",
               "Its sender or its receiver has crashed or left since it was sent, so nobody reads it.");
       case Event.AdvanceQueues _ ->
           action(
               "Read a message that was put aside",
-              "The monitor has answered this rank again: look again at a message that it had put aside.");
+              "The rank hears from the monitor again, and handles a message that it had deferred while it was laggy.");
       case Event.FailExportDiscover _ ->
           action(
               "Look for a directory that has moved",
-              "The exporter has cancelled, and the path of the directory has changed since: look it up in vain.");
+              "The exporter has cancelled and the directory's path has since changed, so the importer's look-up fails.");
       case Event.HandleAckAfterSplit _ ->
           action(
               "Look for a directory that was split",
-              "The export is over, and the directory has been split since: look for the one that the answer names.");
+              "An answer arrives for a cancelled export of a dirfrag that has since been split.");
       case Event.HandleMdsMap _ ->
           new ActionLabel(
               "Read the monitor's news",
-              "A new MDS map: handle ranks that are gone, then wake what waits for a map.",
+              "The rank reads a new MDS map, handles any ranks that are down, and wakes the waiters for a map.",
               "Only now does {r} know this. It starts no handover with a server that is leaving or dead.",
-              "A new MDS map without a rank that was up: cancel migrations that can still be cancelled.",
+              "The rank reads a new MDS map in which a rank is down, and cancels the migrations that it still can.",
               "Only now does {r} know this. It starts no handover with a server that is leaving or dead.");
       case Event.BootStart _ ->
           action(
               "Start up",
-              "A new instance of the rank starts; one that takes over replays its predecessor's journal.",
+              "A new incarnation of the rank starts. If it replaces a failed one, it replays the journal.",
               "A fresh machine starts as {r}. It knows only what is in the journal.");
       case Event.ShutdownExport _ ->
           action(
               "Start handing everything over",
-              "This rank is stopping: it queues the export of all that it owns.",
+              "The rank is stopping, so it queues exports of all its subtrees.",
               "{r} has to leave, so it offers what it owns to another server.");
       case Event.ShutdownTrimDirfrag _ ->
           action(
               "Drop the copy of {d}",
-              "This rank is stopping: it drops an unused replica.",
+              "The rank is stopping, so it drops an unused replica.",
               "{r} has to leave, so it clears its memory.");
       case Event.ShutdownTrimInode _ ->
           action(
               "Drop the copy of {d} and its name",
-              "This rank is stopping: it drops an unused inode.",
+              "The rank is stopping, so it drops an unused inode.",
               "{r} has to leave, so it clears its memory.");
       case Event.ShutdownTrimEmptyImport _ ->
           action(
               "Return the empty {d}",
-              "This rank is stopping: it returns an empty directory to the owner of its inode.");
+              "The rank is stopping, so it returns an empty directory to the authority of its inode.");
       case Event.ShutdownSessions _ ->
           action(
               "Close all sessions",
-              "This rank is stopping and owns nothing any more: it closes its clients' sessions.");
+              "The rank is stopping and has no subtrees left, so it closes its clients' sessions.");
       case Event.ShutdownPass _ ->
           action(
               "Ask to leave",
-              "This rank is stopping and has nothing left: it asks the monitor to mark it stopped.",
+              "The rank is stopping and holds nothing, so it asks the monitor to mark it stopped.",
               "{r} holds nothing any more, and asks the monitor to let it go.");
       case Event.PublishStopped _ ->
           action(
               "Let {r} go",
-              "The rank has asked for it: from this map on, it is stopped.",
+              "The monitor marks the rank as stopped, as the rank has asked.",
               "The monitor announces that {r} has left.");
       case Event.PublishReplay _ ->
           action(
               "Replace {r} with a spare machine",
-              "A standby takes over for the failed rank: from this map on, the rank is up, in replay.",
+              "The monitor assigns a standby to the failed rank, which enters replay.",
               "The spare gets the name {r} and its journal.");
       case Event.PublishWanted _ ->
           action(
               "Let {r} continue its restart",
-              "The rank has asked for the next state of its recovery: from this map on, it is in it.",
+              "The monitor moves the rank to the next state of its start-up or recovery, as the rank has asked.",
               "A restart has several stages, and the monitor announces each.");
       case Event.AuthUnpin _ ->
           action(
               "End the request in {d}",
-              "The request that worked in the directory has ended.",
+              "A client's request in the directory ends, and drops its auth pin.",
               "The client's change is done, and its pin is gone.");
       case Event.ReleaseLock _ ->
           action(
               "Unlock {d}",
-              "The request that held the lock has ended.",
+              "A client's request ends, and releases its lock.",
               "The request that held the lock ends.");
       case Event.DirCommitted _ ->
-          action("Finish creating {d}", "The directory's own entry in its parent is on disk.");
+          action("Finish creating {d}", "The directory's entry in its parent reaches the disk.");
       case Event.HandleClientSession _ ->
           action(
-              "Attend to the session of {c}",
-              "The client asks to open or close a session, or acknowledges a flush of the session's messages.");
+              "Handle the session message of {c}",
+              "The client asks to open or close its session, or acknowledges a session flush.");
       case Event.HandleAccept _ ->
           action(
               "Send {c} what was waiting",
-              "The client has a new connection: the messages queued for it are sent.");
+              "The client has a new connection, so the rank sends the messages that it had queued for it.");
       case Event.FindIdleSessions _ ->
           action(
               "Stop waiting for {c}",
-              "The client has been silent for too long: its session is stale, and no flush waits for it.");
+              "The client has been silent for too long. Its session becomes stale, and flushes stop waiting for it.");
       case Event.KillSession _ ->
           action(
               "End the session of {c}",
-              "The client does not return to the stale session: journal its end.");
+              "The client has not renewed its stale session, so the rank journals the end of the session.");
       case Event.ApplyBlacklist _ ->
           action(
-              "Learn that {c} is barred",
-              "The client is blacklisted: kill its session, unless an import marks it.");
+              "Learn that {c} is blacklisted",
+              "The rank learns that the client is blacklisted, and kills its session unless an import has marked it.");
       case Event.SessionLogged _ ->
           action(
-              "Finish writing the session down",
-              "The journal entry is durable: the session is open, or gone with all its caps.");
+              "Finish saving the session",
+              "The session's journal entry is durable. The session opens, or ends and loses its caps.");
       case Event.HandleGatherCaps _ ->
           action(
               "Send the caps",
-              "The owner wants the caps that this rank has issued on a replica: send them, if there are any.");
+              "The authority asks for the caps that this rank has issued on a replica. The rank sends them, if any.");
       case Event.HandleExportCaps _ ->
           action(
               "Take the caps",
-              "Caps arrive from a replica: journal the sessions that open; if the tree is freezing, the caps are lost.");
+              "Caps arrive from a replica. The authority journals their sessions, or loses the caps if it is freezing.");
       case Event.LoggedImportCaps _ ->
           action(
-              "Finish writing the caps down",
-              "The journal entry is durable: tell the clients of their caps here, or have the replica tell them.");
+              "Finish saving the caps",
+              "The sessions are durable. The authority tells the clients about their caps, or asks the replica to do so.");
       case Event.RejoinOpenSessionsFinish _ ->
           action(
               "Finish reopening sessions",
-              "The journal entry is durable: sessions of clients with caps are open, and rejoins can be answered.");
+              "The sessions of clients with caps are durable, so the rank can acknowledge the rejoins.");
       case Event.HandleExportCapsAck _ ->
           action(
               "Let go of the caps",
-              "The owner has caps that it cannot tell the clients of: do so, and forget them here.");
+              "The authority cannot reach the clients, so this rank tells them that their caps have moved, and drops them.");
       case Event.HandleCapRelease _ ->
           action(
               "Take the cap back",
-              "The client releases a cap: remove it, now or when the tree has thawed.");
+              "The client releases a cap. The rank removes it, now or once the subtree is no longer frozen.");
       case Event.RetryCapRelease _ ->
           action(
               "Take the cap back now",
-              "The tree has thawed: remove the cap that a client has released.");
+              "The subtree is no longer frozen, so the rank removes a cap that a client had released.");
       case Event.HandleClientReconnect _ ->
           action(
               "Consider the reconnect of {c}",
-              "The client reconnects with its caps: its session continues during reconnect, else it is denied.");
+              "The client reconnects with its caps. The rank accepts it only while it is in the reconnect state.");
       case Event.ReconnectTick _ ->
           action(
               "Give up on {c}",
-              "The reconnect timeout is over: end the client's session, and evict it.");
+              "The client has not reconnected in time, so the rank ends its session and evicts it.");
       case Event.ClientHandleSession _ ->
           action(
-              "Attend to the session with {r}",
-              "The rank has opened or closed the session, or wants a flush acknowledged.");
+              "Handle the session message of {r}",
+              "The client learns that its session has opened or closed, or is asked to acknowledge a flush.");
       case Event.ClientHandleCaps _ ->
           action(
               "Note where the cap is",
-              "A cap of the client has moved to another rank: record which rank issues it now.");
+              "The client learns that one of its caps has moved, and records which rank issues it now.");
       case Event.ClientReconnect _ ->
           action(
               "Reconnect to {r}",
-              "A new instance of the rank waits for reconnects: send the caps issued by it, if there is a session.");
+              "The rank has restarted. If the client had a session with it, the client reconnects and lists its caps.");
       case Event.DropCall _ ->
-          action("Lose the message", "The client is gone: the message to it is lost.");
+          action("Lose the message", "The client is gone, so the message to it is lost.");
       case Event.ExportDir _ ->
           action(
               "Hand {d} over to {p}",
-              "The balancer starts the export of a directory to another rank.",
+              "The balancer starts to export a subtree to another rank.",
               "{r} wants to share its load. It asks {p}, and lets no new request into {d}.");
       case Event.ExportDirNicely _ ->
           action(
               "Queue {d} for {p}",
-              "The balancer queues the export of a directory, until fewer exports are in progress.");
+              "The balancer queues an export, which starts when few enough other exports are in progress.");
       case Event.ClearExportQueue _ ->
-          action("Clear the queue", "The balancer clears the export queue, to decide anew.");
+          action("Clear the queue", "The balancer clears the export queue.");
       case Event.HandleConfChange _ ->
           action(
               "Set the size limit to {n}",
-              "The administrator sets the size from which a tree is too large to be exported whole.");
+              "The administrator sets the size at which a subtree is too large to export in one piece.");
       case Event.AuthPin _ ->
           action(
               "A client starts a request in {d}",
-              "A client's request begins to work in the directory: it must not freeze.",
+              "A client's request takes an auth pin on the directory, which keeps it from becoming frozen.",
               "The request changes something in {d}, and holds a pin on it until it is done.");
       case Event.BeginRequest _ ->
           action(
               "A request in {d} needs {x}, too",
-              "A client's request works in one directory, and needs a pin in one of another rank, too.",
+              "A client's request pins one directory, and also needs an auth pin on a directory of another rank.",
               "It holds a pin on {d} while it asks the owner of {x} for another.");
       case Event.WaitWithPin _ ->
           action(
               "A request in {d} waits for {x}",
-              "A request in one directory needs another, which is frozen: it waits, and keeps its pin.");
+              "A request that has pinned one directory needs another, which is frozen. It waits and keeps its pin.");
       case Event.EmptyDir _ ->
           action("Clients empty {d}", "Clients remove the last entry of the directory.");
       case Event.TakeLock _ ->
@@ -477,85 +479,88 @@ public final class Labels {
       case Event.ForceReadonly _ ->
           action(
               "A disk write fails",
-              "A write of this rank fails: it becomes read-only, and neither exports nor imports.");
+              "A write fails, so the rank becomes read-only and neither exports nor imports.");
       case Event.RemoteWaiter _ ->
           action(
               "Another server waits for {d}",
-              "Another rank wants to work in the tree, but it is freezing.",
+              "A request of another rank needs the subtree, and waits because it is freezing.",
               "It cannot get in while {d} is freezing. That gives {r} a reason to give up.");
       case Event.TrimDirfrag _ ->
           action(
               "Drop the copy of {d}",
-              "The cache is full: drop an unused replica.",
+              "The cache is full, so the rank drops an unused replica.",
               "{r} needs the memory, and tells whoever it takes for the owner.");
       case Event.TrimInode _ ->
           action(
               "Drop the copy of {d} and its name",
-              "The cache is full: drop an unused inode.",
+              "The cache is full, so the rank drops an unused inode.",
               "{r} needs the memory.");
       case Event.TrimEmptyImport _ ->
           action(
               "Return the empty {d}",
-              "The directory is empty, and another rank owns its inode: return it to that rank.");
+              "The directory is empty, so the rank returns it to the authority of its inode.");
       case Event.StartSegment _ ->
           action(
               "Start a new journal segment",
-              "The journal begins a new segment: write its subtree map, with the ambiguous imports.");
+              "The rank starts a new journal segment with a list of its subtrees and ambiguous imports.");
       case Event.PublishStopping _ ->
           action(
               "Tell {r} to leave",
-              "There are too many ranks: the monitor tells the highest to stop.",
+              "The cluster has too many ranks, so the monitor tells the highest rank to stop.",
               "Fewer servers are needed. Each server learns this only when it reads the news.");
       case Event.PublishStarting _ ->
           action(
               "Start {r} again",
-              "There are too few ranks: the monitor starts a stopped rank anew, with an empty cache.");
+              "The cluster has too few ranks, so the monitor restarts a stopped rank with an empty cache.");
       case Event.PublishTarget _ ->
           action(
               "Announce that {r} exports to {p}",
-              "The monitor publishes a rank as an export target of another.");
+              "The monitor adds a rank to another rank's export targets.");
       case Event.PublishEpoch _ ->
           action(
-              "Publish unrelated news", "The monitor publishes a map that changes nothing here.");
+              "Publish an unrelated change",
+              "The monitor publishes a map whose changes are outside the model.");
       case Event.ClientConnect _ ->
-          action("Connect to {r}", "The client needs this rank: it connects and opens a session.");
+          action(
+              "Connect to {r}",
+              "The client needs the rank, so it connects and asks for a session.");
       case Event.ClientGone _ ->
           action(
-              "{c} crashes", "The client crashes; messages in flight to it and from it are lost.");
+              "{c} crashes", "The client crashes. Messages in flight to it and from it are lost.");
       case Event.ClientUnmount _ ->
           action(
               "{c} unmounts",
-              "The client unmounts: it drops its caps, and asks to close each session.");
+              "The client unmounts. It drops its caps and asks to close each session.");
       case Event.BlacklistClient _ ->
           action(
-              "Bar {c} from the cluster",
-              "The client is evicted from the cluster; each rank learns of that at its own time.");
+              "Blacklist {c}",
+              "The client is blacklisted. Each rank learns this in a separate step.");
       case Event.ResetSession _ ->
           action(
               "The connection to {r} breaks",
-              "The connection breaks: a flush that the rank waits for is lost, and the client reconnects.");
+              "The connection breaks and loses a flush that the rank is waiting for. The client connects again.");
       case Event.GatherCaps _ ->
           action(
               "Gather the caps on {d}",
-              "A quota has changed: gather the caps that other ranks have issued on replicas.");
+              "A quota has changed, so the authority asks for the caps that other ranks have issued on replicas.");
       case Event.SendSnapUpdate _ ->
           action(
               "Announce a snapshot of {d}",
-              "A snapshot of the directory is durable: tell all ranks.");
+              "A snapshot of the directory is durable, so the rank notifies the other ranks.");
       case Event.Halt _ ->
           action(
               "Pull the plug on {r}",
-              "The instance crashes: its memory and the messages in flight to it are lost.",
+              "The rank crashes. It loses its memory and the messages in flight to it.",
               "{r} loses everything in its memory. What its journal has on disk survives.");
       case Event.PublishFailed _ ->
           action(
               "Declare {r} dead",
-              "The monitor has missed the rank's beacons: from this map on, the rank is down.",
+              "The monitor has missed the rank's beacons, and marks it as failed.",
               "The monitor has not heard from {r} for too long. It cannot tell a crash from a slow network.");
       case Event.SurviveJournal _ ->
           action(
               "The last line reached the disk",
-              "The last journal entry of the crashed instance was not acknowledged, but is durable.",
+              "A journal entry that the rank submitted before its crash turns out to be durable.",
               "{r} crashed before it learned that this line of its journal was saved.");
     };
   }
@@ -607,7 +612,7 @@ public final class Labels {
       case Message.MExportCapsAck m ->
           label(m, m.dir(), "I have the caps on @").detailed(m.dir() + ": " + keys(m.imported()));
       case Message.MMDSResolve m -> resolve(m);
-      case Message.MMDSOpenIno m -> label(m, m.dir(), "Whose is the file in @?");
+      case Message.MMDSOpenIno m -> label(m, m.dir(), "Who owns the file in @?");
       case Message.MMDSOpenInoReply m -> fileOwner(m);
       case Message.MMDSCacheRejoin m ->
           label(m, Dir.NONE, "These are my copies")
@@ -622,25 +627,25 @@ public final class Labels {
     return switch (call) {
       case Call.SessionOpen m -> label(m, Dir.NONE, "Your session is open");
       case Call.SessionClose m -> label(m, Dir.NONE, "Your session is closed");
-      case Call.FlushMsg m -> numbered(m, m.seq(), "Send what you have pending");
+      case Call.FlushMsg m -> numbered(m, m.seq(), "Confirm that you have all my messages");
       case Call.Reconnect m -> label(m, Dir.NONE, "I am back: reconnect");
       case Call.CapExport m ->
           cap(
               m,
               m.dir(),
               m.capId(),
-              "Your cap on @ has left me",
-              peer(m.peer(), " is %s now", " is gone"));
+              "I no longer issue your cap on @",
+              peer(m.peer(), " is now %s", " is gone"));
       case Call.CapImport m ->
           cap(
               m,
               m.dir(),
               m.capId(),
-              "Your cap on @ is with me",
+              "I now issue your cap on @",
               peer(m.peer(), " was %s", ", as before") + (m.release() ? ", to be released" : ""));
       case Call.RequestOpen m -> label(m, Dir.NONE, "A session, please");
       case Call.RequestClose m -> numbered(m, m.seq(), "Close my session, please");
-      case Call.FlushMsgAck m -> numbered(m, m.seq(), "Nothing is pending");
+      case Call.FlushMsgAck m -> numbered(m, m.seq(), "I have all your messages");
       case Call.Accept m -> label(m, Dir.NONE, "I am connected again");
       case Call.CapRelease m -> cap(m, m.dir(), m.capId(), "I give up my cap on @", "");
       case Call.ClientReconnect m -> label(m, Dir.NONE, "These are my caps").with(keys(m.caps()));
@@ -659,7 +664,7 @@ public final class Labels {
     return switch (state) {
       case REPLAY -> "is back and reads its journal";
       case RESOLVE -> "may settle who owns what";
-      case RECONNECT -> "may call its clients";
+      case RECONNECT -> "waits for its clients to reconnect";
       case REJOIN -> "may compare copies";
       case STOPPING -> "has to leave";
       case STOPPED -> "has left";
@@ -707,7 +712,7 @@ public final class Labels {
                 listed("", m.dirs().keySet()),
                 listed("inode ", m.inodes()),
                 hints ? "ask r" + m.hint() : "",
-                m.error() ? "not here" : "")
+                m.error() ? "not found" : "")
             .reject(String::isEmpty);
     return discovery(m, m.base(), m.want(), hints ? "Ask r" + m.hint() + " for @" : answer)
         .detailed(parts.isEmpty() ? "nothing" : parts.mkString("; "));
@@ -722,7 +727,7 @@ public final class Labels {
   private static MessageLabel pins(Message.MMDSExportAuthPinAck m) {
     boolean refused = m.wouldblock() || m.readonly();
     var refusal = m.readonly() ? "no, read-only" : "no, it would have to wait";
-    var granted = m.pinned().isEmpty() ? "not its own" : listed("has ", m.pinned());
+    var granted = m.pinned().isEmpty() ? "not the authority" : listed("pinned ", m.pinned());
     var says = refused || m.pinned().isEmpty() ? "No pins" : "You have pins";
     return label(m, m.tid(), m.dir(), says + " for moving @")
         .answering(!refused)
@@ -807,12 +812,12 @@ public final class Labels {
     var dirs = Words.list(waiter.dirs(), "none");
     return switch (waiter.on()) {
       case Frozen -> dirs + " is frozen";
-      case Unfreeze -> dirs + " thaws";
-      case Dentry -> "the inode of " + dirs + " is here";
-      case Dir -> "a replica of " + dirs + " is here";
-      case SingleAuth -> dirs + " has one owner";
+      case Unfreeze -> dirs + " unfreezes";
+      case Dentry -> "the inode of " + dirs + " is cached";
+      case Dir -> "a replica of " + dirs + " is cached";
+      case SingleAuth -> dirs + " has a single authority";
       case Lock -> "the lock of " + dirs + " is free";
-      case Map -> "the next map";
+      case Map -> "the next map arrives";
       case Created -> dirs + " is committed";
       case Active -> "this rank is active";
       case Connection -> "a client connects";
@@ -855,20 +860,21 @@ public final class Labels {
       case Event.DropStale it -> at + " drops " + next(it, log);
       case Event.Delivery it -> at + " receives " + next(it, log);
       case Event.HandleMdsMap it -> at + " receives " + next(it, log);
-      case Event.BootStart it -> "an instance of " + at + " starts with " + next(it, log);
+      case Event.BootStart it -> "a new incarnation of " + at + " starts with " + next(it, log);
       case Event.RunsContext _ ->
           at + " runs " + brief(at.mds(state).contexts().head()) + ", which is queued";
       case Event.ExportGoSynced _ ->
-          "the journal of " + at + " is flushed, so that the tree can be sent";
+          "the journal of " + at + " is flushed, so that the subtree can be sent";
       case Event.Completes _ -> brief(at.mds(state).journal().head()) + " becomes durable at " + at;
-      case Event.ExportSessionsFlushed it -> "the clients of " + at + " flush " + it.d();
+      case Event.ExportSessionsFlushed it ->
+          "the clients of " + at + " acknowledge the flush for " + it.d();
       case Event.AuthUnpin it -> "the client's request at " + at + " that pins " + it.d() + " ends";
       case Event.ReleaseLock it ->
           "the client's request at " + at + " that holds the lock of " + it.d() + " ends";
       case Event.DirCommitted it -> "the dentry of " + it.d() + " is committed at " + at;
       case Event.FindStaleExportFreeze it ->
           at + " finds the freeze of " + it.d() + " stale and cancels";
-      case Event.ShutdownExport _ -> at + " queues the export of what it owns";
+      case Event.ShutdownExport _ -> at + " queues exports of all its subtrees";
       case Event.ShutdownTrimDirfrag it -> at + " drops its replica of " + it.d();
       case Event.ShutdownTrimInode it -> at + " drops its inode of " + it.d();
       case Event.ShutdownTrimEmptyImport it ->
@@ -879,15 +885,15 @@ public final class Labels {
       case Event.KillSession it -> at + " ends the session of " + it.c();
       case Event.ApplyBlacklist it -> at + " learns that " + it.c() + " is blacklisted";
       case Event.Environment _, Event.SurviveJournal _ ->
-          throw new IllegalArgumentException("not a step that must happen: " + event);
+          throw new IllegalArgumentException("not a weakly fair step: " + event);
       case Event.ClientReconnect it -> at + " learns that r" + it.r() + " waits for reconnects";
       case Event.DropCall it ->
-          "the message of r" + it.r() + " to " + at + ", which is gone, is lost";
+          "the message from r" + it.r() + " to " + at + ", which is gone, is lost";
       case Event.ReconnectTick it when Node.of(it.c()).isHalted(state) ->
           at + " stops waiting for " + it.c() + " to reconnect";
       case Event.Hearing it -> received(log.inFlight(Node.of(it.c()), at).getFirst());
       case Event.Listening it -> received(log.inFlight(Node.of(it.r()), at).getFirst());
-      case Event.Halt _ -> "the instance of " + at + " crashes";
+      case Event.Halt _ -> at + " crashes";
       case Event.PublishStopped it -> "the monitor marks r" + it.r() + " stopped";
       case Event.PublishFailed it -> "the monitor marks r" + it.r() + " failed";
       case Event.PublishReplay it -> "a standby takes over for r" + it.r();

@@ -14,7 +14,7 @@ import tern.kernel.pinning.Remote;
 
 final class MigrationChanges extends Changes<Mds> {
   /// The line for the end of a flush of client sessions.
-  static final String FLUSHED = "the clients have written back what they had cached";
+  static final String FLUSHED = "the clients have acknowledged the session flush";
 
   private MigrationChanges(Mds before, Mds after) {
     super(before, after);
@@ -41,8 +41,9 @@ final class MigrationChanges extends Changes<Mds> {
       sayIf(!was.peer().equals(is.peer()), name + ": now " + side.peer(is));
       return true;
     }
-    side.of(before, dir).ifPresent(it -> say(name + ": " + it.phase() + " → over"));
-    side.of(after, dir).ifPresent(it -> say(name + " " + side.peer(it) + ": → " + it.phase()));
+    side.of(before, dir).ifPresent(it -> say(name + ": " + it.phase() + " → ended"));
+    side.of(after, dir)
+        .ifPresent(it -> say(name + " " + side.peer(it) + ": starts in " + it.phase()));
     return false;
   }
 
@@ -54,14 +55,16 @@ final class MigrationChanges extends Changes<Mds> {
       boolean flushing = now.warningAckWaiting().contains(Rank.NONE);
       sayIf(
           flushing != old.contains(Rank.NONE),
-          flushing ? "asks the clients to write back what they have cached" : FLUSHED);
-      sayIf(!ranks.equals(old.remove(Rank.NONE)), "still to be warned: " + Words.ranks(ranks));
+          flushing ? "asks the clients to acknowledge a session flush" : FLUSHED);
+      sayIf(
+          !ranks.equals(old.remove(Rank.NONE)),
+          "bystanders yet to acknowledge the warning: " + Words.ranks(ranks));
     }
     if (was instanceof Export.Notified old
         && !(was instanceof Export.Prepping)
         && is instanceof Export.Notified now
         && !old.notifyAckWaiting().equals(now.notifyAckWaiting())) {
-      say("to be notified of the outcome: " + Words.ranks(now.notifyAckWaiting()));
+      say("bystanders yet to acknowledge the outcome: " + Words.ranks(now.notifyAckWaiting()));
     }
     sayIf(blocksOthers(is) && !blocksOthers(was), "another rank waits because of the freeze");
     if (is instanceof Export.Requested now) {
@@ -69,8 +72,10 @@ final class MigrationChanges extends Changes<Mds> {
       var awaited = now.remote().waitingOnSlave();
       sayIf(
           !awaited.equals(old.waitingOnSlave()),
-          awaited.isEmpty() ? "all have answered" : "waits for pins at " + Words.ranks(awaited));
-      sayIf(now.remote().aborted() && !old.aborted(), "is to be cancelled");
+          awaited.isEmpty()
+              ? "all requests for auth pins are answered"
+              : "waits for auth pins from " + Words.ranks(awaited));
+      sayIf(now.remote().aborted() && !old.aborted(), "the export is marked for cancellation");
     }
   }
 
@@ -85,9 +90,7 @@ final class MigrationChanges extends Changes<Mds> {
       sayIf(
           !now.bounds().isEmpty() && !now.bounds().equals(bounds),
           "bounds: " + now.bounds().mkString(", "));
-      sayIf(
-          !now.bystanders().equals(others),
-          "others with a replica: " + Words.ranks(now.bystanders()));
+      sayIf(!now.bystanders().equals(others), "bystanders: " + Words.ranks(now.bystanders()));
     }
   }
 }

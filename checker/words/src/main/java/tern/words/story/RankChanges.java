@@ -58,7 +58,8 @@ final class RankChanges extends Changes<Mds> {
     for (var state :
         asked.filter(it -> !before.monitor().asked().get(changes.after.rank()).contains(it))) {
       changes.say(
-          "asks the monitor " + (state == MdsMap.State.STOPPED ? "to let it go" : "for " + state));
+          "asks the monitor "
+              + (state == MdsMap.State.STOPPED ? "to mark it stopped" : "for the state " + state));
     }
     return changes.lines;
   }
@@ -69,13 +70,15 @@ final class RankChanges extends Changes<Mds> {
   }
 
   private void halt() {
-    say("✗ its instance ends");
+    say("✗ crashes");
     lines.addAll(MigrationChanges.between(before, after));
-    after.journal().forEach(it -> say(Labels.of(it).title() + " may still be in the journal"));
+    after
+        .journal()
+        .forEach(it -> say(Labels.of(it).title() + " may or may not have reached the journal"));
   }
 
   private void all() {
-    sayIf(differs(Mds::incarnation), "instance " + after.incarnation() + " begins");
+    sayIf(differs(Mds::incarnation), "incarnation " + after.incarnation() + " starts");
     sayIf(differs(Mds::map), Words.map(after.map()));
     after
         .map()
@@ -83,14 +86,14 @@ final class RankChanges extends Changes<Mds> {
         .forEach((r, targets) ->
             targets
                 .diff(before.map().targetsOf(r))
-                .forEach(it -> say("r" + r + " may export to r" + it + " now")));
+                .forEach(it -> say("r" + r + " may now export to r" + it)));
     lines.addAll(MigrationChanges.between(before, after));
     queue(before.exportQueue(), after.exportQueue());
     each(
         Mds::ambiguousImports,
         (dir, was, is) -> {
-          sayIf(was == null, "import " + dir + ": left in doubt");
-          sayIf(is == null, "import " + dir + ": no longer in doubt");
+          sayIf(was == null, "import " + dir + ": ambiguous");
+          sayIf(is == null, "import " + dir + ": no longer ambiguous");
         });
     each(Mds::cache, this::cache);
     each(Mds::inodes, this::inode);
@@ -101,26 +104,26 @@ final class RankChanges extends Changes<Mds> {
     each(Mds::delayedExpires, this::expires);
     recovery();
     remotePins();
-    sayIf(differs(Mds::readonly), "is read-only from now on");
+    sayIf(differs(Mds::readonly), "becomes read-only");
     sayIf(differs(Mds::assertion), "✗ aborts on assertion " + after.assertion());
   }
 
   /// Describes the export queue. Its counters are omitted, because they follow from the exports.
   private void queue(ExportQueue old, ExportQueue now) {
-    sayIf(old.maxSize() != now.maxSize(), "too large to be exported whole: " + now.maxSize());
+    sayIf(old.maxSize() != now.maxSize(), "size limit for one export: " + now.maxSize());
     for (var split : without(now.splits(), old.splits())) {
-      say(split._2.dir() + " goes in parts, still to end: " + split._2.pending());
+      say(split._2.dir() + " is exported in parts; unfinished parts: " + split._2.pending());
     }
     for (var split : old.splits().rejectKeys(now.splits()::containsKey)) {
       say("all parts of " + split._2.dir() + " have ended");
     }
     var entries = now.entries().map(it -> it.dir() + " to r" + it.dest());
-    sayIf(!old.entries().equals(now.entries()), "queued: " + Words.list(entries, "nothing"));
+    sayIf(!old.entries().equals(now.entries()), "export queue: " + Words.list(entries, "empty"));
     sayIf(
         old.gen() != now.gen(),
         old.splits().isEmpty()
-            ? "what was queued before is forgotten"
-            : "the rest of what goes in parts will not follow");
+            ? "earlier queued exports are discarded"
+            : "the remaining parts of split exports are discarded");
   }
 
   private void cache(Dir dir, @Nullable Dirfrag was, @Nullable Dirfrag is) {
@@ -128,7 +131,7 @@ final class RankChanges extends Changes<Mds> {
       say(dir + " leaves the cache");
     } else if (was == null) {
       var frozen = is.frozen() ? ", frozen" : "";
-      say(dir + " comes into the cache" + frozen + ", owner " + Words.auth(is.dirAuth()));
+      say(dir + " enters the cache" + frozen + ", authority " + Words.auth(is.dirAuth()));
     } else {
       lines.addAll(DirfragChanges.between(dir, was, is));
     }
@@ -136,9 +139,9 @@ final class RankChanges extends Changes<Mds> {
 
   private void inode(Dir dir, @Nullable TreeSet<Pin> was, @Nullable TreeSet<Pin> is) {
     if (is == null) {
-      say("forgets the inode of " + dir);
+      say("drops the inode of " + dir);
     } else if (was == null) {
-      say("learns of the inode of " + dir);
+      say("caches the inode of " + dir);
     } else {
       say(
           "inode of "
@@ -152,12 +155,12 @@ final class RankChanges extends Changes<Mds> {
     for (var context : removed(Mds::waiting).map(Waiter::context)) {
       boolean kept =
           queued.contains(context) || after.waiting().map(Waiter::context).contains(context);
-      sayIf(!kept, Labels.title(context) + " is called off");
+      sayIf(!kept, Labels.title(context) + " is cancelled");
     }
     for (var waiter : added(Mds::waiting)) {
       say(Labels.title(waiter.context()) + " waits until " + Labels.condition(waiter));
     }
-    queued.forEach(context -> say("queued: " + Labels.title(context)));
+    queued.forEach(context -> say("ready to run: " + Labels.title(context)));
   }
 
   /// Describes the journal entries, and then what a replay of the journal would conclude.
@@ -165,24 +168,25 @@ final class RankChanges extends Changes<Mds> {
     for (var entry : removed(Mds::journal)) {
       say(
           entry instanceof Entry.ExportGo
-              ? "the journal is safe"
+              ? "the journal is flushed"
               : Labels.of(entry).title() + " is durable");
     }
     for (var entry : added(Mds::journal)) {
       say(
           entry instanceof Entry.ExportGo
-              ? "waits for its journal to be safe"
-              : "to its journal: " + Labels.of(entry).title());
+              ? "waits for its journal to be flushed"
+              : "journals " + Labels.of(entry).title());
     }
     var now = added(Mds::durable);
     durable(
-        now.filter(it -> it._2 == Replay.Standing.AMBIGUOUS).map(it -> it._1), "may be its own");
-    durable(removed(mds -> mds.durable().keySet()), "is gone");
-    durable(now.filter(it -> it._2 == Replay.Standing.OWNED).map(it -> it._1), "is its own");
+        now.filter(it -> it._2 == Replay.Standing.AMBIGUOUS).map(it -> it._1),
+        "an ambiguous import of");
+    durable(removed(mds -> mds.durable().keySet()), "no claim to");
+    durable(now.filter(it -> it._2 == Replay.Standing.OWNED).map(it -> it._1), "authority for");
   }
 
   private void durable(Vector<Dir> dirs, String conclusion) {
-    sayIf(!dirs.isEmpty(), "by its journal " + dirs.mkString(", ") + " " + conclusion);
+    sayIf(!dirs.isEmpty(), "its journal now records " + conclusion + " " + dirs.mkString(", "));
   }
 
   private void locks() {
@@ -194,7 +198,7 @@ final class RankChanges extends Changes<Mds> {
         });
     sayIf(
         !removed(Mds::flushes).isEmpty() && !lines.contains(MigrationChanges.FLUSHED),
-        MigrationChanges.FLUSHED + ", but nothing waits for that any more");
+        MigrationChanges.FLUSHED + ", but no export is waiting for it");
     removed(Mds::uncommitted).forEach(dir -> say(dir + " is committed"));
   }
 
@@ -205,18 +209,18 @@ final class RankChanges extends Changes<Mds> {
         && lines.stream().noneMatch(it -> it.startsWith(SessionChanges.MARKS))) {
       say(
           after.importing() > before.importing()
-              ? "the clients' sessions are marked as importing: none can be closed"
-              : "the clients' sessions are free again");
+              ? "an import marks the clients' sessions, so they cannot be closed"
+              : "an import removes its mark from the clients' sessions");
     }
   }
 
   private void expires(Dir dir, @Nullable Vector<Late> was, @Nullable Vector<Late> is) {
     if (is == null || is.isEmpty()) {
-      say("expires that waited for " + dir + " are settled");
+      say("the deferred cache expires for " + dir + " are processed or dropped");
       return;
     }
     for (var late : was == null ? is : without(is, was)) {
-      say("r" + late.from() + "'s expire has to wait for the end of the export");
+      say("defers the cache expire from r" + late.from() + " until the export ends");
     }
   }
 
@@ -228,13 +232,13 @@ final class RankChanges extends Changes<Mds> {
         "replay of its journal would abort on assertion " + after.durableError());
     awaited(Recovery::resolveGather, "resolves");
     awaited(Recovery::rejoinGather, "rejoins");
-    awaited(Recovery::rejoinAckGather, "answers to its rejoins");
-    sayIf(now.resolvesPending() && !old.resolvesPending(), "its resolves have to wait");
-    sayIf(now.rejoinsPending() && !old.rejoinsPending(), "its rejoins have to wait");
+    awaited(Recovery::rejoinAckGather, "rejoin acks");
+    sayIf(now.resolvesPending() && !old.resolvesPending(), "delays sending its resolves");
+    sayIf(now.rejoinsPending() && !old.rejoinsPending(), "delays sending its rejoins");
     for (var other : now.otherAmbiguousImports()) {
       var known = old.otherAmbiguousImports().getOrElse(other._1, TreeMap.empty());
       for (var dir : other._2.keySet().reject(known::containsKey)) {
-        say("knows that r" + other._1 + " is in doubt about " + dir);
+        say("knows that r" + other._1 + " has an ambiguous import of " + dir);
       }
     }
   }
@@ -245,8 +249,8 @@ final class RankChanges extends Changes<Mds> {
     if (!now.equals(gather.apply(before.recovery()).remove(after.rank()))) {
       say(
           now.isEmpty()
-              ? "has all " + messages
-              : "still to come: " + messages + " of " + Words.ranks(now));
+              ? "waits for no more " + messages
+              : "waits for " + messages + " from " + Words.ranks(now));
     }
   }
 
@@ -255,8 +259,8 @@ final class RankChanges extends Changes<Mds> {
     each(
         Mds::requests,
         (dir, was, is) -> {
-          sayIf(was == null, "a request in " + dir + " waits for a pin at r" + is);
-          sayIf(is == null, "the request in " + dir + " waits no longer");
+          sayIf(was == null, "a request in " + dir + " waits for an auth pin at r" + is);
+          sayIf(is == null, "the request in " + dir + " stops waiting");
         });
     Function<Mds, Traversable<String>> grants =
         mds ->
@@ -264,11 +268,19 @@ final class RankChanges extends Changes<Mds> {
                 .granted()
                 .toVector()
                 .sortBy(Grant::dir)
-                .map(it -> "t" + it.tid() + " of r" + it.rank() + " a pin for " + it.dir());
-    added(grants).forEach(pin -> say("gives " + pin));
-    removed(grants).forEach(pin -> say("has no more " + pin));
+                .map(it ->
+                    "an auth pin on "
+                        + it.dir()
+                        + " for export t"
+                        + it.tid()
+                        + " of r"
+                        + it.rank());
+    added(grants).forEach(pin -> say("grants " + pin));
+    removed(grants).forEach(pin -> say("drops " + pin));
     Function<Mds, Traversable<Integer>> aborted = mds -> mds.remoteRequests().aborted().keySet();
-    added(aborted).forEach(tid -> say("the request of t" + tid + " lives on until it is answered"));
-    removed(aborted).forEach(tid -> say("the request of t" + tid + " ends"));
+    added(aborted)
+        .forEach(tid ->
+            say("export t" + tid + " has ended, but its request for auth pins awaits an answer"));
+    removed(aborted).forEach(tid -> say("the request of export t" + tid + " for auth pins ends"));
   }
 }

@@ -13,7 +13,7 @@ import tern.kernel.session.SessionMap;
 
 final class SessionChanges extends Changes<SessionMap> {
   /// The beginning of a line about the import marks on a session.
-  static final String MARKS = "imports that mark the session of ";
+  static final String MARKS = "import marks on the session of ";
 
   private SessionChanges(SessionMap before, SessionMap after) {
     super(before, after);
@@ -24,27 +24,28 @@ final class SessionChanges extends Changes<SessionMap> {
   }
 
   private List<String> describe() {
-    added(SessionMap::blacklist).forEach(client -> say("knows that " + client + " is blacklisted"));
+    added(SessionMap::blacklist)
+        .forEach(client -> say("learns that " + client + " is blacklisted"));
     each(SessionMap::sessions, this::session);
     each(SessionMap::caps, (dir, old, now) -> each(old, now, (c, _, cap) -> cap(dir, c, cap)));
     each(
         SessionMap::importingCaps,
         (dir, was, is) ->
             sayChange(
-                "imports that pin the file in " + dir, was == null ? 0 : was, is == null ? 0 : is));
+                "import pins on the file in " + dir, was == null ? 0 : was, is == null ? 0 : is));
     var awaited = after.reconnectGather();
     sayIf(
         differs(SessionMap::reconnectGather),
         awaited.isEmpty()
-            ? "waits for no client any more"
-            : "still to come back: " + awaited.mkString(", "));
+            ? "waits for no more clients to reconnect"
+            : "clients yet to reconnect: " + awaited.mkString(", "));
     each(
         SessionMap::reconnected,
         (dir, old, now) ->
             each(
                 old,
                 now,
-                (c, was, _) -> sayIf(was == null, c + " has a cap on the file in " + dir)));
+                (c, was, _) -> sayIf(was == null, c + " reclaims a cap on the file in " + dir)));
     each(
         it -> it.rejoin().capImports(),
         (dir, old, now) ->
@@ -52,7 +53,9 @@ final class SessionChanges extends Changes<SessionMap> {
                 old,
                 now,
                 (c, _, is) ->
-                    sayIf(is != null, "notes that " + c + " has a cap on the file in " + dir)));
+                    sayIf(
+                        is != null,
+                        "learns from a rejoin that " + c + " has a cap on the file in " + dir)));
     added(SessionMap::evicted).forEach(client -> say("✗ evicts " + client));
     return lines;
   }
@@ -60,28 +63,28 @@ final class SessionChanges extends Changes<SessionMap> {
   private void session(Client client, @Nullable Session was, @Nullable Session is) {
     var name = "session of " + client;
     if (is == null) {
-      say(name + " is over");
+      say(name + " ends");
     } else if (was == null) {
-      say(name + ": → " + is.state());
+      say(name + ": starts as " + is.state());
       sayChange(MARKS + client, 0, is.importing());
       outbox(client, is, 0);
     } else {
       sayChange(name, was.state(), is.state());
       sayChange(MARKS + client, was.importing(), is.importing());
-      sayIf(is.connected() && !was.connected(), client + " has a connection now");
+      sayIf(is.connected() && !was.connected(), client + " is now connected");
       sayIf(
           is.closeDeferred() && !was.closeDeferred(),
           "will close the " + name + " when no import marks it");
       outbox(client, is, was.outbox().size());
       int flushes = is.flushes().size() - was.flushes().size();
-      sayIf(flushes > 0, "waits until " + client + " says that all has come");
-      sayIf(flushes < 0, "waits no more until " + client + " says that all has come");
+      sayIf(flushes > 0, "waits for " + client + " to acknowledge the session flush");
+      sayIf(flushes < 0, "stops waiting for " + client + " to acknowledge the session flush");
     }
   }
 
   private void outbox(Client client, Session session, int known) {
     for (var call : session.outbox().drop(known)) {
-      say("to be said to " + client + " when it connects: " + Labels.of(call).title());
+      say("queued until " + client + " connects: " + Labels.of(call).title());
     }
   }
 
@@ -93,6 +96,6 @@ final class SessionChanges extends Changes<SessionMap> {
 
   /// Formats a cap, such as `number 1, sent once, migrated 0 times`.
   static String cap(int capId, int seq, int mseq) {
-    return "number " + capId + ", sent " + Words.times(seq) + ", migrated " + Words.times(mseq);
+    return "id " + capId + ", issued " + Words.times(seq) + ", migrated " + Words.times(mseq);
   }
 }

@@ -11,7 +11,7 @@ import tern.kernel.cache.DirAuth;
 
 public final class Words {
   /// The text for the authority of a dirfrag that is not a subtree root.
-  public static final String INHERITED = "as its parent";
+  public static final String INHERITED = "inherited";
 
   private Words() {}
 
@@ -56,7 +56,7 @@ public final class Words {
           int instance = map.incarnationOf(rank);
           if (state != MdsMap.State.ACTIVE || instance > 1) {
             ranks.add(
-                "r" + rank + " " + state + (instance > 1 ? " (instance " + instance + ")" : ""));
+                "r" + rank + " " + state + (instance > 1 ? " (incarnation " + instance + ")" : ""));
           }
         });
     return "map " + map.epoch() + ": " + list(Vector.ofAll(ranks), "all active");

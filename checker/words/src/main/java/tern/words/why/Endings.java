@@ -45,8 +45,8 @@ public final class Endings {
     for (Breach breach : breaches) {
       switch (breach) {
         case Breach.Death _ -> {} // described above, with its node
-        case Breach.Broken(var property) -> violated(property, "does not hold here");
-        case Breach.Forbidden(var property) -> violated(property, "does not allow the last step");
+        case Breach.Broken(var property) -> violated(property, "is violated");
+        case Breach.Forbidden(var property) -> violated(property, "is violated by the last step");
       }
     }
   }

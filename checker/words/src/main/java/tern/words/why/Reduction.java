@@ -12,8 +12,7 @@ import tern.words.story.KernelMachine;
 /// @param sentence what was dropped
 public record Reduction(Behaviour behaviour, String sentence) {
   private static final String WHOLE =
-      "Not reduced: steps are spared before a wrong state or step, and here only what is repeated"
-          + " for ever can be wrong.";
+      "Not reduced: only a trace that violates a safety property can be reduced, and this one does not.";
 
   /// Reduces a behaviour of `model` to a state or a step that is wrong. What is repeated after that
   /// is dropped, and a behaviour in which nothing else is wrong stays whole; a [BadTrace] if
@@ -23,8 +22,7 @@ public record Reduction(Behaviour behaviour, String sentence) {
         .map(reduced -> of(model, behaviour, reduced))
         .orElseGet(() -> {
           if (behaviour.repeated().isEmpty()) {
-            throw new BadTrace(
-                "no state and no step of this trace is wrong, so nothing can be left out");
+            throw new BadTrace("cannot reduce the trace: it violates no property and no assertion");
           }
           return new Reduction(behaviour, WHOLE);
         });
@@ -35,14 +33,13 @@ public record Reduction(Behaviour behaviour, String sentence) {
     int after = reduced.path().length();
     String sentence =
         before == after
-            ? "Nothing to reduce: without any one of the %d steps this does not happen."
-                .formatted(before)
-            : "Reduced from %d steps to %d: %d were outside the causal past, %d more are not needed. "
+            ? "Nothing to reduce: the violation needs each of the %d steps.".formatted(before)
+            : "Reduced from %d steps to %d: %d could not have influenced the violation, and %d more are not needed. "
                     .formatted(before, after, reduced.outside(), reduced.spared())
-                + "The rest was replayed on the kernel.";
+                + "The remaining steps were replayed on the kernel.";
     Behaviour left = new KernelMachine(model).behaviour(reduced.path());
     return behaviour.repeated().isEmpty()
         ? new Reduction(left, sentence)
-        : new Reduction(left, sentence + " What is repeated for ever after that is left out.");
+        : new Reduction(left, sentence + " The loop at the end of the trace is omitted.");
   }
 }

@@ -43,12 +43,12 @@ record Standing(TraceIndex trace, Node node, int step) {
     int since = since(mds -> side.of(mds, dir).map(Side.Migration::phase));
     var now = side.of(mds(), dir).orElse(null);
     if (now != null) {
-      return "has an %s of %s %s (t%s), %s since %s"
+      return "has an %s of %s %s (t%s) that has been in %s since %s"
           .formatted(side, dir, side.peer(now), now.tid(), now.phase(), trace.cite(since));
     }
     return since == 0
         ? "has never had an %s of %s".formatted(side, dir)
-        : "has no %s of %s any more: it ended in %s".formatted(side, dir, trace.cite(since));
+        : "has had no %s of %s since %s".formatted(side, dir, trace.cite(since));
   }
 
   /// Describes when a dirfrag left the cache; empty if it is cached or never was.
@@ -66,7 +66,8 @@ record Standing(TraceIndex trace, Node node, int step) {
       if (it._2 != Session.State.OPEN) {
         int since = since(mds -> mds.sessionMap().sessions().get(it._1).map(Session::state));
         facts.add(
-            "has had the session of %s in %s since %s".formatted(it._1, it._2, trace.cite(since)));
+            "has had %s's session in the state %s since %s"
+                .formatted(it._1, it._2, trace.cite(since)));
       }
     }
     return facts;

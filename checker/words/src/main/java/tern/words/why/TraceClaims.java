@@ -74,7 +74,7 @@ public final class TraceClaims {
       throw new BadTrace(
           trace.file(),
           trace.line(),
-          "violates: no property and no assertion is called "
+          "violates: unknown property or assertion "
               + violated
               + Nearest.suggestion(violated, violable));
     }
@@ -92,7 +92,7 @@ public final class TraceClaims {
       throw new BadTrace(
           trace.file(),
           trace.line(),
-          "violates: %s at the end, after %d steps; what is violated there: %s"
+          "violates: %s at the end of the trace, after %d steps; violated there: %s"
               .formatted(notViolated(violated), behaviour.moves().size(), all(breaches)));
     }
   }
@@ -106,7 +106,7 @@ public final class TraceClaims {
     Property.@Nullable Kind kind =
         Invariants.mustHold().find(p -> p.name().equals(name)).map(Property::kind).getOrNull();
     return switch (kind) {
-      case null -> "nobody has aborted on " + name;
+      case null -> "no rank or client has aborted on " + name;
       case PROP -> name + " allows the last step";
       case INV, REACH -> name + " holds";
     };

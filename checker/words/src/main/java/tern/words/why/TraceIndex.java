@@ -96,7 +96,7 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
     return cite(step)
         + message(step)
             .map(it ->
-                ", when it received "
+                ", which received "
                     + it.title()
                     + " from "
                     + it.from()

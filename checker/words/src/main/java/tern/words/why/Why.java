@@ -40,33 +40,25 @@ final class Why {
     var facts = new ArrayList<String>();
     breaches.forEach(breach -> facts.addAll(new WhyBroken(trace).explain(model, breach.name())));
     if (begin == 0) {
-      facts.addFirst("It is so from the start.");
+      facts.addFirst("The property is violated in the initial state.");
       return facts;
     }
     var scene = trace.scene(begin);
     var changes = String.join("; ", scene.changes());
     if (!facts.isEmpty() && changes.equals(Story.NOTHING)) {
       facts.add(
-          "So it stays: with %s at %s, which changes nothing, the last has come that could have put it right."
+          "The last chance to correct this was %s at %s, which changed nothing."
               .formatted(trace.cite(begin), scene.actor()));
     } else {
       facts.addFirst(
-          "Until %s all is well. In %s at %s: %s. %s"
+          "The violation begins in %s at %s: \"%s\" Its effects: %s."
               .formatted(
-                  begin == trace.path().length() ? "then" : "step " + (begin - 1),
                   trace.cite(begin),
                   scene.actor(),
-                  clause(scene.reason()),
-                  sentence(changes)));
+                  scene.reason(),
+                  changes.isEmpty() ? String.join("; ", scene.sent()) : changes));
     }
     return facts;
-  }
-
-  /// Capitalises a clause and ends it with a full stop.
-  private static String sentence(String clause) {
-    return clause.isEmpty()
-        ? ""
-        : Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
   }
 
   /// Turns a sentence into a clause: no initial capital and no full stop.

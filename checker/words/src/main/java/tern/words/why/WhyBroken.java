@@ -62,23 +62,23 @@ final class WhyBroken extends Paragraph {
       var imports = at(rank, mds -> marking(mds, client));
       if (!marks.apply(end).equals(imports.apply(end))) {
         say(
-            "At r%s the session of %s is marked by %s, %s; but %s that mark it there, %s.",
+            "At r%s, the session of %s has carried the marks of %s %s. But %s been in progress for that session %s.",
             rank.rank(),
             client,
             count(marks.apply(end)),
             since(marks),
-            thereAre(imports.apply(end)),
+            countHas(imports.apply(end)),
             since(imports));
       }
     }
     int imports = started(rank);
     if (sentences.size() == told && rank.importing() != imports) {
       say(
-          "r%s counts %s that may have marked sessions, %s; but %s such import is in progress there, %s.",
+          "r%s has counted the session marks of %s %s. But %s been in progress there %s.",
           rank.rank(),
           count(rank.importing()),
           since(at(rank, Mds::importing)),
-          imports == 0 ? "no" : imports,
+          countHas(imports),
           since(at(rank, WhyBroken::started)));
     }
   }
@@ -113,12 +113,12 @@ final class WhyBroken extends Paragraph {
       var imports = at(rank, mds -> bringing(mds, pins._1));
       if (!pins._2.equals(imports.apply(end))) {
         say(
-            "At r%s the file in %s is pinned by %s, %s; but %s that bring caps for it, %s.",
+            "At r%s, the file in %s has carried the pins of %s %s. But %s been in progress for that file %s.",
             rank.rank(),
             pins._1,
             count(pins._2),
             since(at(rank, mds -> mds.sessionMap().importingCaps().get(pins._1))),
-            thereAre(imports.apply(end)),
+            countHas(imports.apply(end)),
             since(imports));
       }
     }
@@ -131,11 +131,11 @@ final class WhyBroken extends Paragraph {
   }
 
   private static String count(int imports) {
-    return imports == 1 ? "1 import" : imports + " imports";
+    return imports == 0 ? "no import" : imports == 1 ? "1 import" : imports + " imports";
   }
 
-  private static String thereAre(int imports) {
-    return imports == 0 ? "there are no imports any more" : "there are " + imports;
+  private static String countHas(int imports) {
+    return count(imports) + (imports > 1 ? " have" : " has");
   }
 
   /// Describes the session of each evicted client, as the rank and as the client see it.
@@ -145,10 +145,14 @@ final class WhyBroken extends Paragraph {
       var view =
           session
               .apply(end)
-              .map(it -> "has it as " + it + " " + since(session))
-              .getOrElse("has had none with r" + rank.rank() + " " + since(session, "at any time"));
+              .map(it -> "has seen the session as " + it + " " + since(session))
+              .getOrElse(
+                  "has had no session with r" + rank.rank() + " " + since(session, "at any time"));
+      boolean has = rank.sessionMap().sessions().containsKey(client);
       var since = since(at(rank, mds -> mds.sessionMap().sessions().containsKey(client)));
-      say("r%s has had a session of %s %s; %s %s.", rank.rank(), client, since, client, view);
+      say(
+          "r%s has %s with %s %s; %s %s.",
+          rank.rank(), has ? "had a session" : "had no session", client, since, client, view);
     }
   }
 
@@ -157,7 +161,7 @@ final class WhyBroken extends Paragraph {
     for (var client : rank.sessionMap().blacklist()) {
       if (rank.sessionMap().sessions().containsKey(client) && marked(rank, client) == 0) {
         say(
-            "r%s has known that %s is blacklisted %s. No import has marked its session %s, but the session is still there.",
+            "r%s has known that %s is blacklisted %s. No import has marked its session %s, but the session still exists.",
             rank.rank(),
             client,
             since(at(rank, mds -> mds.sessionMap().blacklist().contains(client))),
@@ -172,11 +176,11 @@ final class WhyBroken extends Paragraph {
     int marks = marked(rank, client);
     if (state.unmounting() && state.sessions().containsKey(rank.rank())) {
       say(
-          "%s has been unmounting %s, and still has a session with r%s. There it has been marked by %s %s. No request to close it is in flight.",
+          "%s has been unmounting %s, and still has a session with r%s. That session has carried the marks of %s %s. No request to close it is in flight.",
           client,
           since(at(client, ClientState::unmounting)),
           rank.rank(),
-          marks == 0 ? "no import" : count(marks),
+          count(marks),
           since(at(rank, mds -> marked(mds, client))));
     }
   }
@@ -186,7 +190,7 @@ final class WhyBroken extends Paragraph {
     var queued = rank.exportQueue().entries().map(it -> it.dir() + " to r" + it.dest());
     if (!queued.isEmpty() && rank.exports().isEmpty()) {
       say(
-          "In the queue of r%s the export of %s waits %s, and r%s has had no export in progress %s.",
+          "The export queue of r%s has held %s %s, although r%s has had no export in progress %s.",
           rank.rank(),
           Words.and(queued),
           since(at(rank, mds -> mds.exportQueue().entries())),
@@ -208,14 +212,16 @@ final class WhyBroken extends Paragraph {
     if (end.mds().values().exists(owns::apply)) {
       return;
     }
-    say("No rank owns %s.", dir);
+    say("No rank is the authority of %s.", dir);
     for (var rank : end.mds().values()) {
       if (since(rank, owns) > 0) {
-        say("r%s has not owned it since %s.", rank.rank(), trace.cause(since(rank, owns)));
+        say(
+            "r%s has not been its authority since %s.",
+            rank.rank(), trace.cause(since(rank, owns)));
       }
       for (var dirfrag : rank.cache().get(dir).filter(it -> it.dirAuth().isAmbiguous())) {
         say(
-            "r%s has it as %s, not settled, %s.",
+            "r%s has seen its authority as %s, which is ambiguous, %s.",
             rank.rank(),
             Words.auth(dirfrag.dirAuth()),
             since(at(rank, mds -> Claims.dirAuth(mds, dir))));
@@ -228,7 +234,7 @@ final class WhyBroken extends Paragraph {
     if (end.mds().values().exists(mds -> mds.durable().containsKey(dir))) {
       return;
     }
-    say("%s is in no durable journal.", dir);
+    say("No rank's durable journal claims %s.", dir);
     for (var rank : end.mds().values()) {
       int step = since(rank, mds -> mds.durable().get(dir));
       if (step > 0) {
@@ -236,11 +242,14 @@ final class WhyBroken extends Paragraph {
             trace
                 .completed(step)
                 .map(it ->
-                    ", when "
+                    " That step made "
                         + it.title()
-                        + " became durable, which it wrote in "
-                        + trace.cause(it.step()));
-        say("In that of r%s it was until %s%s.", rank.rank(), trace.cause(step), entry.orElse(""));
+                        + " durable, which the rank had submitted in "
+                        + trace.cause(it.step())
+                        + ".");
+        say(
+            "The journal of r%s claimed it until %s.%s",
+            rank.rank(), trace.cause(step), entry.orElse(""));
       }
     }
   }

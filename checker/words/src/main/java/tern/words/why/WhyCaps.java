@@ -31,8 +31,8 @@ final class WhyCaps extends Paragraph {
 
     /// Names the cap, with its number of migrations if the other side has a cap too.
     String name(Copy other) {
-      var migrated = other.exists() ? ", migrated " + Words.times(mseq) + "," : "";
-      return exists() ? "cap " + capId + migrated : "none";
+      var migrated = other.exists() ? " (migrated " + Words.times(mseq) + ")" : "";
+      return exists() ? "cap " + capId + migrated : "no cap";
     }
   }
 
@@ -80,7 +80,7 @@ final class WhyCaps extends Paragraph {
     var owners = issued.map(Issue::rank).removeAll(onReplica);
     if (owners.size() > 1) {
       say(
-          "More than one rank has a cap on the file in %s for %s: %s.",
+          "More than one rank has issued a cap on the file in %s to %s: %s.",
           dir, client, Words.and(owners));
     }
     var wrong =
@@ -120,8 +120,8 @@ final class WhyCaps extends Paragraph {
       int since = since(rank, session);
       say(
           since == 0
-              ? "%s, which owns %s, has never had a session of %s."
-              : "%s, which owns %s, has had no session of %s since %s.",
+              ? "%s, the authority of %s, has never had a session with %s."
+              : "%s, the authority of %s, has had no session with %s since %s.",
           it.rank(),
           it.dir(),
           it.client(),
@@ -141,24 +141,26 @@ final class WhyCaps extends Paragraph {
     int step = trace.since(last, id);
     boolean has = cap.apply(end).exists();
     if (step == 0) {
-      say("%s has %s %s.", node, has ? "always had it" : "never had one", whose);
+      say("%s has %s %s.", node, has ? "always had its cap" : "never had a cap", whose);
       return;
     }
     int old = id.apply(trace.state(step - 1));
-    var now = has ? "has had its cap" : "has had none";
+    var now = has ? "has had its cap" : "has had no cap";
     var begin = trace.cause(trace.since(step - 1, id));
     var change =
         old == 0
             ? now + " " + whose
-            : "had cap %s %s since %s, and %s".formatted(old, whose, begin, now);
+            : "had cap %s %s since %s. It %s".formatted(old, whose, begin, now);
     int origin = trace.message(step).map(InFlight::sentIn).filter(it -> it > 0).orElse(step);
-    say("%s %s since %s: \"%s\"", node, change, trace.cause(step), trace.scene(origin).reason());
+    say(
+        "%s %s since %s. The reason for step %d: \"%s\"",
+        node, change, trace.cause(step), origin, trace.scene(origin).reason());
     trace
         .message(origin)
         .filter(it -> origin != step && it.sentIn() > 0)
         .ifPresent(it ->
             say(
-                "There %s had taken %s from %s, sent in %s.",
+                "In that step, %s received %s from %s, sent in %s.",
                 it.to(), it.name(), it.from(), trace.cite(it.sentIn())));
   }
 }

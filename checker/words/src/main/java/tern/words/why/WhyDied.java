@@ -99,7 +99,7 @@ final class WhyDied extends Paragraph {
     }
     facts.addAll(standing.sessions());
     if (!facts.isEmpty()) {
-      say("By then it %s.", Words.and(facts));
+      say("%s %s.", victim, Words.and(facts));
     }
   }
 
@@ -129,12 +129,12 @@ final class WhyDied extends Paragraph {
       var arrival = scene.arrival();
       if (arrival == null) {
         say(
-            "Its last step about %s was %s: \"%s\"",
+            "Its last step concerning %s was %s: \"%s\"",
             trace.subject(step), trace.cite(step), scene.reason());
       } else {
         say(
-            "It had received %s%s, in %s: \"%s\"",
-            arrival.title(), arrival.sent(), trace.cite(step), scene.reason());
+            "Earlier, in %s, it received %s%s: \"%s\"",
+            trace.cite(step), arrival.title(), arrival.sent(), scene.reason());
       }
     }
   }
@@ -143,8 +143,8 @@ final class WhyDied extends Paragraph {
   /// submitted the entry.
   private void journal(TraceIndex.Written entry) {
     say(
-        "It had written %s, which is durable now, in %s.",
-        entry.title(), trace.cause(entry.step()));
+        "The last step makes %s durable. %s had submitted that entry in %s.",
+        entry.title(), victim, trace.cause(entry.step()));
     var then = victim.mds(trace.state(entry.step())).state();
     var now = standing.mds();
     if (then != now.state()) {
@@ -153,8 +153,10 @@ final class WhyDied extends Paragraph {
       var asked =
           Vector.range(1, last)
               .findLast(step -> asks.test(step) && !asks.test(step - 1))
-              .map(step -> ", for which it had asked in " + trace.cite(step));
-      say("It was %s then, and %s%s.", Words.state(then), standing.own(), asked.getOrElse(""));
+              .map(step -> ", as it had requested in " + trace.cite(step));
+      say(
+          "It was %s at that time, but %s%s.",
+          Words.state(then), standing.own(), asked.getOrElse(""));
     }
   }
 
@@ -170,8 +172,8 @@ final class WhyDied extends Paragraph {
     var after = grounds.isEmpty() ? "" : ", after " + trace.cite(grounds);
     var when = isRecovery(sentIn) ? trace.cause(sentIn) : trace.cite(sentIn) + after;
     say(
-        "%s had sent the %s in %s: \"%s\"",
-        sender, fatal == null ? "" : fatal.name(), when, scene.reason());
+        "%s sent %s in %s: \"%s\"",
+        subject(sender), fatal == null ? "" : fatal.name(), when, scene.reason());
     if (isRecovery(sentIn) && !sender.isClient()) {
       var theirs = new Standing(trace, sender, sentIn);
       var facts = new ArrayList<>(List.of(theirs.own()));
@@ -179,9 +181,13 @@ final class WhyDied extends Paragraph {
         theirs.view(standing.mds().rank()).ifPresent(facts::add);
       }
       say(
-          "Changed by it at %s: %s. By step %d %s %s.",
+          "The effects of that step at %s: %s. As of step %d, %s %s.",
           sender, String.join("; ", scene.changes()), sentIn, sender, Words.and(facts));
     }
+  }
+
+  private static String subject(Node node) {
+    return node.isMonitor() ? "The monitor" : node.toString();
   }
 
   /// Whether the fatal message concerns no dirfrag and is not a map, like those of a recovery.
@@ -197,10 +203,13 @@ final class WhyDied extends Paragraph {
             .stepsOf(victim, last - 1)
             .filter(step -> step > known && (!isRecovery(sentIn) || progresses(step)));
     if (!sender.equals(victim) && !unknown.isEmpty()) {
-      var many = unknown.size() > MOST ? "the latest " + unknown.size() + " steps, such as " : "";
+      var many =
+          unknown.size() > MOST
+              ? "the last " + unknown.size() + " steps of " + victim + ", such as "
+              : victim + "'s ";
       say(
-          "%s could not know of %s%s of %s then.",
-          sender, many, trace.cite(unknown.takeRight(MOST)), victim);
+          "%s could not have known of %s%s.",
+          subject(sender), many, trace.cite(unknown.takeRight(MOST)));
     }
   }
 
@@ -217,7 +226,14 @@ final class WhyDied extends Paragraph {
         Vector.ofAll(trace.inFlight())
             .filter(it -> it.isOfMigration() && dirs().contains(it.label().dir()))
             .map(it ->
-                it.name() + " of step " + it.sentIn() + " from " + it.from() + " to " + it.to());
+                it.name()
+                    + " from "
+                    + it.from()
+                    + " to "
+                    + it.to()
+                    + " (sent in step "
+                    + it.sentIn()
+                    + ")");
     if (!messages.isEmpty()) {
       say("Still in flight: %s.", Words.and(messages));
     }

@@ -32,16 +32,16 @@ final class WhyStuck extends Paragraph {
     boolean recovers = ranks.exists(mds -> mds.state().isRecovering());
     boolean migrates = ranks.exists(mds -> !Side.both(mds).isEmpty());
     say(
-        "No fair action is enabled any more, and yet a %s.",
+        "No weakly fair action is enabled, but a %s.",
         recovers
-            ? "recovery is in progress"
-            : migrates ? "migration is in progress" : "request has its pins");
+            ? "recovery is still in progress"
+            : migrates ? "migration is still in progress" : "request still holds auth pins");
     for (var rank : ranks.filter(mds -> Instance.of(mds) == Instance.RUNS)) {
       recovery(rank);
       for (var pin : rank.remoteRequests().granted().toVector().sortBy(Grant::dir)) {
         var since = trace.cite(since(rank, mds -> mds.remoteRequests().granted().contains(pin)));
         say(
-            "r%s keeps a pin for %s since %s, for t%d of r%s.",
+            "r%s has held an auth pin on %s since %s, for export t%d of r%s.",
             rank.rank(), pin.dir(), since, pin.tid(), pin.rank());
       }
       for (var side : Side.values()) {
@@ -60,26 +60,26 @@ final class WhyStuck extends Paragraph {
     var rank = mds.rank();
     var recovery = mds.recovery();
     if (mds.state().isRecovering()) {
-      say("r%s is in %s since %s.", rank, mds.state(), trace.cite(since(mds, Mds::state)));
+      say("r%s has been in %s since %s.", rank, mds.state(), trace.cite(since(mds, Mds::state)));
     }
     if (mds.state() == MdsMap.State.RESOLVE) {
       gather(rank, recovery.resolveGather(), "resolves");
     }
     if (mds.state() == MdsMap.State.REJOIN) {
       gather(rank, recovery.rejoinGather(), "rejoins");
-      gather(rank, recovery.rejoinAckGather(), "answers to its rejoins");
+      gather(rank, recovery.rejoinAckGather(), "rejoin acks");
       if (recovery.rejoinAckGather().contains(rank)) {
-        say("r%s answers others when the sessions of clients are open.", rank);
+        say("r%s acknowledges rejoins only once its clients' sessions are open.", rank);
       }
     }
     if (recovery.resolvesPending()) {
-      say("r%s holds its resolves back until its migrations end.", rank);
+      say("r%s delays its resolves until its migrations end.", rank);
     }
   }
 
   private void gather(Rank rank, TreeSet<Rank> gather, String messages) {
     if (!gather.remove(rank).isEmpty()) {
-      say("r%s waits for %s of %s.", rank, messages, Words.ranks(gather.remove(rank)));
+      say("r%s waits for %s from %s.", rank, messages, Words.ranks(gather.remove(rank)));
     }
   }
 
@@ -128,21 +128,23 @@ final class WhyStuck extends Paragraph {
   /// Describes since when an export has waited for a client, and the last message to that client.
   private void flush(Mds rank, Dir dir, Client client) {
     int since = since(rank, mds -> flushing(mds, Side.EXPORT, dir).contains(client));
-    say("It has waited for %s since %s to say that all has come.", client, trace.cite(since));
+    say(
+        "It has been waiting for %s to acknowledge a session flush since %s.",
+        client, trace.cite(since));
     var received = trace.received(Node.of(client), Node.of(rank.rank()));
     if (received.isEmpty()) {
-      say("%s has had no word of r%s.", client, rank.rank());
+      say("%s has received nothing from r%s.", client, rank.rank());
       return;
     }
     var step = trace.cite(received.last()._1);
-    var message = received.last()._2.name() + " of step " + received.last()._2.sentIn();
+    var message = received.last()._2.name() + " (sent in step " + received.last()._2.sentIn() + ")";
     switch (trace.event(received.last()._1)) {
       case Event.ResetSession _ ->
-          say("The connection of %s broke in %s, and the %s was lost.", client, step, message);
-      case Event.DropCall _ -> say("%s was gone when the %s came, in %s.", client, message, step);
+          say("The connection of %s broke in %s, and %s was lost.", client, step, message);
+      case Event.DropCall _ -> say("%s was gone when %s arrived, in %s.", client, message, step);
       default ->
           say(
-              "The last that %s had from r%s was the %s, in %s.",
+              "The last message that %s received from r%s was %s, in %s.",
               client, rank.rank(), message, step);
     }
   }
@@ -167,11 +169,11 @@ final class WhyStuck extends Paragraph {
     var theirs = standing(other);
     boolean isPeer = migration.peer().equals(other);
     if (isPeer && theirs.has(side.other(), dir)) {
-      say("It waits for r%s, which is waiting, too.", other);
+      say("It waits for r%s, which is also waiting.", other);
       return;
     }
     int since = since(rank, mds -> awaited(mds, side, dir).contains(other));
-    say("It has waited for r%s since %s.", other, trace.cite(since));
+    say("It has been waiting for r%s since %s.", other, trace.cite(since));
     standing(rank.rank()).view(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
     var facts = new ArrayList<String>();
     if (isPeer) {
@@ -192,10 +194,10 @@ final class WhyStuck extends Paragraph {
             .received(to, from)
             .filterValues(it -> it.isOfMigration() && it.label().dir().equals(dir))
             .map((step, it) ->
-                Tuple.of(step, it.name() + " of step " + it.sentIn() + ", in step " + step));
+                Tuple.of(step, it.name() + " (sent in step " + it.sentIn() + ") in step " + step));
     var dropped = received.filterKeys(step -> trace.event(step) instanceof Event.DropStale);
     if (!dropped.isEmpty()) {
-      say("%s dropped what %s had sent: %s.", to, from, Words.and(dropped.values()));
+      say("%s dropped messages from %s as stale: %s.", to, from, Words.and(dropped.values()));
     } else if (received.isEmpty()) {
       say("%s has received nothing from %s about %s.", to, from, dir);
     } else {

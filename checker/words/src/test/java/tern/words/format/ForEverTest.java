@@ -52,7 +52,7 @@ final class ForEverTest {
   @Test
   void aCycleBeginsAfterTheStem() {
     String text = diagram(OptionalInt.of(2));
-    int mark = line("∞ from here on for ever:", text);
+    int mark = line("∞ from here on, these steps repeat forever:", text);
     assertTrue(line("  1   ", text) < mark, text);
     assertTrue(mark < line("  2   ", text), text);
     assertEquals(1, text.split("∞", -1).length - 1);
@@ -61,13 +61,14 @@ final class ForEverTest {
   @Test
   void aBehaviourCanRepeatAllOfItself() {
     String text = diagram(OptionalInt.of(3));
-    assertTrue(line("∞ from here on for ever:", text) < line("  1   ", text), text);
+    assertTrue(
+        line("∞ from here on, these steps repeat forever:", text) < line("  1   ", text), text);
   }
 
   @Test
   void nothingHappensAnyMoreAfterTheLastStep() {
     String text = diagram(OptionalInt.of(0));
-    int mark = line("∞ from here on nothing happens any more.", text);
+    int mark = line("∞ from here on, nothing more happens.", text);
     assertTrue(line("  3   ", text) < mark && mark < line("✗", text), text);
   }
 
@@ -79,8 +80,8 @@ final class ForEverTest {
   @Test
   void mermaidHasALoopAroundTheCycle() {
     String text = Mermaid.of(story(OptionalInt.of(2)), BAD);
-    assertTrue(line(": 1 ", text) < line("    loop for ever", text), text);
-    assertTrue(line("    loop for ever", text) < line(": 2 ", text), text);
+    assertTrue(line(": 1 ", text) < line("    loop forever", text), text);
+    assertTrue(line("    loop forever", text) < line(": 2 ", text), text);
     assertTrue(line(": 3 ", text) < line("    end", text), text);
     assertTrue(line("    end", text) < line("✗", text), text);
   }
@@ -88,27 +89,28 @@ final class ForEverTest {
   @Test
   void mermaidSaysWhereTheLoopGoesBackTo() {
     String text = Mermaid.of(story(OptionalInt.of(2)), BAD);
-    int back = line("∞ it is as after step 1 again", text);
+    int back = line("∞ the state is the same as after step 1", text);
     assertTrue(line(": 3 ", text) < back && back < line("    end", text), text);
-    assertTrue(Mermaid.of(story(OptionalInt.of(3)), BAD).contains("∞ it is as at the start again"));
+    assertTrue(
+        Mermaid.of(story(OptionalInt.of(3)), BAD)
+            .contains("∞ the state is the same as at the start"));
   }
 
   @Test
   void mermaidHasNoLoopWhereNothingIsRepeated() {
     String text = Mermaid.of(story(OptionalInt.of(0)), BAD);
     assertFalse(text.contains("loop"));
-    assertTrue(line(": 3 ", text) < line("∞ from here on nothing happens any more", text), text);
+    assertTrue(line(": 3 ", text) < line("∞ from here on, nothing more happens", text), text);
     assertFalse(Mermaid.of(story(OptionalInt.empty()), BAD).contains("∞"));
   }
 
   @Test
   void shiVizSaysInTheLastStepWhatIsRepeated() {
     assertTrue(
-        ShiViz.of(behaviour(OptionalInt.of(2)))
-            .endsWith("; ∞ steps 2 to 3 are repeated for ever from here on\n"));
+        ShiViz.of(behaviour(OptionalInt.of(2))).endsWith("; ∞ steps 2 to 3 repeat forever\n"));
     assertTrue(
         ShiViz.of(behaviour(OptionalInt.of(0)))
-            .endsWith("; ∞ from here on nothing happens any more\n"));
+            .endsWith("; ∞ from here on, nothing more happens\n"));
     assertFalse(ShiViz.of(behaviour(OptionalInt.empty())).contains("∞"));
   }
 }

@@ -170,13 +170,13 @@ final class TraceFileTest {
         refusal("{\"a\": {}}"));
     assertEquals("t:1: format 2 of traces; this Tern reads 1", refusal("{\"tern\": 2}"));
     assertEquals(
-        "t:2: no action is called ExportDirs, did you mean ExportDir?",
+        "t:2: unknown action ExportDirs, did you mean ExportDir?",
         refusal("{\"tern\": 1}", "{\"action\": \"ExportDirs\"}"));
     assertEquals(
-        "t:1: not a state of Migration: the variable budget, calls, clients, maps, mds, monitor, net is missing",
+        "t:1: not a state of Migration: missing variables: budget, calls, clients, maps, mds, monitor, net",
         refusal("State 1: <Initial predicate>", "/\\ x = 1"));
     assertEquals(
-        "t:1: not a state of Migration: it has no variable pc",
+        "t:1: not a state of Migration: unknown variables: pc",
         refusal("State 1: <Initial predicate>", VARIABLES + "/\\ mds = 1", "/\\ pc = 1"));
     assertEquals("t:2: expected an object, found 3", refusal("{\"tern\": 1}", "3"));
     assertEquals(

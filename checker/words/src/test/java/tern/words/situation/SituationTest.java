@@ -236,8 +236,9 @@ final class SituationTest {
     assertWrong("r2 died", 1, "no rank r2 in this model, only r0, r1");
     assertWrong("r0 holds /c", 10, "no directory /c in this model, only /, /a, /a/b");
     assertWrong("r0 holds a", 10, "expected a directory: /, /a, /a/b; found a");
-    assertWrong("r0 died of Audt", 12, "no assertion is called Audt, did you mean Audit?");
-    assertWrong("r0 died r1 died", 9, "expected and, or, or the end; found r1");
+    assertWrong("r0 died of Audt", 12, "unknown assertion Audt, did you mean Audit?");
+    assertWrong(
+        "r0 died r1 died", 9, "expected \"and\", \"or\" or the end of the predicate; found r1");
     assertWrong("(r0 died", 9, "expected ); found the end");
     assertWrong(
         "r0 jumps",
@@ -256,17 +257,20 @@ final class SituationTest {
   @Test
   void whatCannotBeOfAMessageIsRefused() {
     assertWrong(
-        "message MExportDirCancel saying no", 26, "MExportDirCancel says neither yes nor no");
-    assertWrong("message SessionOpen about /a", 21, "SessionOpen is about no directory");
-    assertWrong("message Accept from any", 21, "Accept goes from a client to a rank");
-    assertWrong("message Accept from c1 to c2", 27, "Accept goes from a client to a rank");
-    assertWrong("message CapImport from c1", 24, "CapImport goes from a rank to a client");
-    assertWrong("message MExportDir to c1", 23, "MExportDir goes from a rank to a rank");
+        "message MExportDirCancel saying no",
+        26,
+        "MExportDirCancel has no yes or no answer; remove \"saying\"");
+    assertWrong(
+        "message SessionOpen about /a", 21, "SessionOpen names no directory; remove \"about\"");
+    assertWrong("message Accept from any", 21, "Accept is only sent from a client to a rank");
+    assertWrong("message Accept from c1 to c2", 27, "Accept is only sent from a client to a rank");
+    assertWrong("message CapImport from c1", 24, "CapImport is only sent from a rank to a client");
+    assertWrong("message MExportDir to c1", 23, "MExportDir is only sent from a rank to a rank");
     assertWrong("message MExportDir from r0 to r0", 28, "no rank sends a message to itself");
     Vocabulary lonely =
         new Vocabulary(new Names(2, Set.of(), Set.of("/")), Set.of("Audit"), Set.of("RestInv"));
     assertEquals(
-        "character 13 of the predicate: no client in this model, so no Accept either",
+        "character 13 of the predicate: Accept needs a client, and this model has none",
         assertThrows(
                 Situation.BadSituation.class, () -> Situation.parse("not message Accept", lonely))
             .getMessage());
@@ -275,8 +279,8 @@ final class SituationTest {
   @Test
   void whatIsTooMuchIsRefusedWithItsPlace() {
     int many = 100_000;
-    assertWrong("(".repeat(many), 201, "nested more than 200 deep");
-    assertWrong("not ".repeat(many) + "r0 died", 801, "nested more than 200 deep");
+    assertWrong("(".repeat(many), 201, "nested more than 200 levels deep");
+    assertWrong("not ".repeat(many) + "r0 died", 801, "nested more than 200 levels deep");
     assertWrong("r0 died or ".repeat(many) + "r1 died", 110_001, "more than 10,000 claims");
     assertWrong("r0 died and ".repeat(many) + "r1 died", 120_001, "more than 10,000 claims");
     assertHolds("r0 died or ".repeat(9_999) + "r1 died");
@@ -310,7 +314,10 @@ final class SituationTest {
     assertHolds("C2 Is Gone and singlewriterinv holds and Message mexportdircancel from ANY");
     assertHoldsNot("'r1'  died\tof\n\"handleExportCancelUnknown\"");
     assertWrong("\uD83D\uDE00 r0 died", 1, FIRST + "\uD83D\uDE00");
-    assertWrong("r0 died \uD83D\uDE00 r0", 9, "expected and, or, or the end; found \uD83D\uDE00");
+    assertWrong(
+        "r0 died \uD83D\uDE00 r0",
+        9,
+        "expected \"and\", \"or\" or the end of the predicate; found \uD83D\uDE00");
     assertWrong("r1 died and \uD83D\uDE00\uD83D\uDE00 x", 13, FIRST + "\uD83D\uDE00\uD83D\uDE00");
     assertWrong("\uFEFF(\uD83D\uDE00) x", 3, FIRST + "\uD83D\uDE00");
   }

@@ -62,7 +62,7 @@ final class BehaviourTest {
     var divergence = assertInstanceOf(Replay.Divergence.class, outcome);
     assertEquals(3, divergence.line());
     assertEquals(
-        "the last step does not close the loop: after it the state is not the one after step 1",
+        "the last step does not close the loop: the final state differs from the state after step 1",
         divergence.what());
     assertEquals(1, divergence.differences().size());
   }
@@ -73,15 +73,14 @@ final class BehaviourTest {
         OptionalInt.of(2), Behaviour.of(trace(2, "off", "red", "green", "red")).repeated());
     var open = assertThrows(BadTrace.class, () -> Behaviour.of(trace(2, "off", "red", "green")));
     assertEquals(
-        "t:3: the last step does not close the loop: after it the state is not the one at the start",
+        "t:3: the last step does not close the loop: the final state differs from the state at the start",
         open.getMessage());
   }
 
   @Test
   void moreStepsThanThereAreCannotBeRepeated() {
     var bad = assertThrows(BadTrace.class, () -> Replay.run(trace(2, "off", "red"), LIGHT));
-    assertEquals(
-        "t:1: the last 2 steps are said to be repeated, and the trace has 1", bad.getMessage());
+    assertEquals("t:1: the trace repeats its last 2 steps, but has only 1", bad.getMessage());
   }
 
   @Test

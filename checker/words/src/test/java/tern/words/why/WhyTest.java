@@ -21,7 +21,11 @@ final class WhyTest {
     Behaviour behaviour =
         Replay.run(TraceFile.read(TRACES.resolve(file)), new KernelMachine(model)).behaviour();
     var path = KernelMachine.path(behaviour);
-    String why = Why.of(model, path, Breach.at(model, path));
+    var breaches = Breach.at(model, path);
+    String why = Why.of(model, path, breaches);
+    if (breaches.getFirst() instanceof Breach.Death(var assertion)) {
+      why = why.replace(Why.clause(assertion.sentence()), "<the assertion's sentence>");
+    }
     assertEquals(expected.replace('\n', ' ').strip(), why);
   }
 
@@ -30,12 +34,12 @@ final class WhyTest {
     assertWhy(
         """
         r1 aborts in step 21 (HandleExportDiscover), when it receives MExportDirDiscover t1 (/a)
-        from r2, sent in step 20: there is an import of this dirfrag already. By then it has an
-        import of /a from r0 (t1), DISCOVERING since step 5 (HandleExportDiscover). r2 had sent the
-        MExportDirDiscover t1 in step 20 (ExportDir), after steps 15 (HandleExportDir), 16
-        (ImportLoggedStart) and 19 (HandleExportFinish): "The balancer starts the export of a
-        directory to another rank." r2 could not know of step 5 (HandleExportDiscover) of r1 then.
-        Still in flight: MExportDirCancel t1 of step 3 from r0 to r1.
+        from r2, sent in step 20: <the assertion's sentence>. r1 has an import of /a from r0 (t1)
+        that has been in DISCOVERING since step 5 (HandleExportDiscover). r2 sent MExportDirDiscover
+        t1 in step 20 (ExportDir), after steps 15 (HandleExportDir), 16 (ImportLoggedStart) and 19
+        (HandleExportFinish): "The balancer starts to export a subtree to another rank." r2 could
+        not have known of r1's step 5 (HandleExportDiscover). Still in flight: MExportDirCancel t1
+        from r0 to r1 (sent in step 3).
         """,
         "second-discover.ndjson",
         SmallModel.of("attempts").with("Exports", 3).with("Waiters", 2));
@@ -46,14 +50,13 @@ final class WhyTest {
     assertWhy(
         """
         r1 aborts in step 20 (HandleExportDiscoverAck), when it receives MExportDirDiscoverAck t1
-        (/a: yes) from r2, sent in step 19: the dirfrag that the answer to a discover names is not
-        in the cache. By then it has no export of /a any more: it ended in step 14
-        (ExportLoggedFinish) and has not had /a in its cache since step 15 (TrimInode). r2 had sent
-        the MExportDirDiscoverAck t1 in step 19 (ResumeExportDiscover), after step 16
-        (HandleExportDiscover): "The look-up of the inode has made progress: check again, and answer
-        if it is found." r2 could not know of steps 13 (HandleExportAck), 14 (ExportLoggedFinish)
-        and 15 (TrimInode) of r1 then. Still in flight: MExportDirFinish t2 of step 14 from r1 to r0
-        and MExportDirCancel t1 of step 3 from r1 to r2.
+        (/a: yes) from r2, sent in step 19: <the assertion's sentence>. r1 has had no export of /a
+        since step 14 (ExportLoggedFinish) and has not had /a in its cache since step 15
+        (TrimInode). r2 sent MExportDirDiscoverAck t1 in step 19 (ResumeExportDiscover), after step
+        16 (HandleExportDiscover): "The importer continues to look up the directory's inode, and
+        answers once it has found it." r2 could not have known of r1's steps 13 (HandleExportAck),
+        14 (ExportLoggedFinish) and 15 (TrimInode). Still in flight: MExportDirFinish t2 from r1 to
+        r0 (sent in step 14) and MExportDirCancel t1 from r1 to r2 (sent in step 3).
         """,
         "late-ack.ndjson",
         SmallModel.of("awayTwice").with("Exports", 2).with("Waiters", 1).with("Trims", 1));
@@ -63,12 +66,11 @@ final class WhyTest {
   void aClientIsToldWithTheRankThatItCannotReach() {
     assertWhy(
         """
-        c1 aborts in step 20 (ClientHandleCaps), when it receives CapExport (/a: cap 1 is cap 1 of
-        r1 now) from r0, sent in step 19: a client asks for the address of a rank that is down, to
-        open a session. r1 has been down since step 17 (PublishFailed). r0 had sent the CapExport in
-        step 19 (ExportLoggedFinish), after steps 12 (ExportSessionsFlushed), 13 (ExportGoSynced)
-        and 16 (HandleExportAck): "The journal entry is durable: notify the bystanders of the new
-        owner, and let the importer finish."
+        c1 aborts in step 20 (ClientHandleCaps), when it receives CapExport (/a: cap 1 is now cap 1
+        of r1) from r0, sent in step 19: <the assertion's sentence>. r1 has been down since step 17
+        (PublishFailed). r0 sent CapExport in step 19 (ExportLoggedFinish), after steps 12
+        (ExportSessionsFlushed), 13 (ExportGoSynced) and 16 (HandleExportAck): "The end of the
+        export is durable. The exporter notifies the bystanders and lets the importer finish."
         """,
         "cap-at-dead-rank.ndjson",
         SmallModel.of("client").with("Exports", 1).with("Failures", 1));
@@ -78,13 +80,14 @@ final class WhyTest {
   void anImportThatWaitsForARankThatHasStoppedIsToldWithWhatWasDropped() {
     assertWhy(
         """
-        No fair action is enabled any more, and yet a migration is in progress. r0 has an import of
-        /a from r1 (t1), ACKING since step 9 (ImportLoggedStart). It has waited for r1 since step 2
-        (HandleExportDiscover). r0 has known since step 18 (HandleMdsMap) that r1 is stopped. r1 has
-        no export of /a any more: it ended in step 11 (ExportLoggedFinish) and has known since step
-        22 (HandleMdsMap) that it is stopped. r0 dropped what r1 had sent: MExportDirFinish t1 of
-        step 11, in step 19. The last message that r1 received from r0 about /a was MExportDirAck t1
-        of step 9, in step 10.
+        No weakly fair action is enabled, but a migration is still in progress. r0 has an import of
+        /a from r1 (t1) that has been in ACKING since step 9 (ImportLoggedStart). It has been
+        waiting for r1 since step 2 (HandleExportDiscover). r0 has known since step 18
+        (HandleMdsMap) that r1 is stopped. r1 has had no export of /a since step 11
+        (ExportLoggedFinish) and has known since step 22 (HandleMdsMap) that it is stopped. r0
+        dropped messages from r1 as stale: MExportDirFinish t1 (sent in step 11) in step 19. The
+        last message that r1 received from r0 about /a was MExportDirAck t1 (sent in step 9) in step
+        10.
         """,
         "unfinished-import.ndjson",
         SmallModel.of("awayHome")
@@ -98,12 +101,13 @@ final class WhyTest {
   void anExportThatWarnedARankThatHadStoppedIsToldWithBothSteps() {
     assertWhy(
         """
-        No fair action is enabled any more, and yet a migration is in progress. r0 has an export of
-        /a to r1 (t1), WARNING since step 19 (HandleExportPrepAck). It has waited for r2 since step
-        19 (HandleExportPrepAck). r0 has known since step 7 (HandleMdsMap) that r2 is stopped. r2
-        has known since step 20 (HandleMdsMap) that it is stopped. r0 has received nothing from r2
-        about /a. r2 has received nothing from r0 about /a. r1 has an import of /a from r0 (t1),
-        PREPPED since step 18 (HandleExportPrep). It waits for r0, which is waiting, too.
+        No weakly fair action is enabled, but a migration is still in progress. r0 has an export of
+        /a to r1 (t1) that has been in WARNING since step 19 (HandleExportPrepAck). It has been
+        waiting for r2 since step 19 (HandleExportPrepAck). r0 has known since step 7 (HandleMdsMap)
+        that r2 is stopped. r2 has known since step 20 (HandleMdsMap) that it is stopped. r0 has
+        received nothing from r2 about /a. r2 has received nothing from r0 about /a. r1 has an
+        import of /a from r0 (t1) that has been in PREPPED since step 18 (HandleExportPrep). It
+        waits for r0, which is also waiting.
         """,
         "warned-stopped.ndjson",
         SmallModel.of("bystander").with("Exports", 1).with("Stops", 1));
