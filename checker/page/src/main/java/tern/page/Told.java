@@ -90,14 +90,14 @@ final class Told {
   }
 
   private Map<String, Object> lost(Move move, Node at, Node from) {
-    var letter = commentary.lose(from, at);
+    var message = commentary.lose(from, at);
     return object(
         "n", scenes.size() + 1,
         "title", move.title(),
-        "label", move.mishap().label("“" + letter.says() + "”"),
+        "label", move.mishap().label("“" + message.says() + "”"),
         "reason", move.mishap().sentence(""),
         "at", at.toString(),
-        "changes", List.of(letter.name() + " is lost"),
+        "changes", List.of(message.name() + " is lost"),
         "sent", List.of(),
         "fate", Scene.Fate.LIVES.name());
   }
@@ -122,7 +122,7 @@ final class Told {
     return offers;
   }
 
-  private static Map<String, Object> offer(Move move, List<InFlight> letters) {
+  private static Map<String, Object> offer(Move move, List<InFlight> messages) {
     var call = move.call();
     return object(
         "title", move.title(),
@@ -130,7 +130,7 @@ final class Told {
         "label", move.mishap().label(Actions.label(call)),
         "reason", move.mishap().sentence(sentence(move)),
         "at", Node.at(move.event()).toString(),
-        "letter", letter(move, letters),
+        "letter", receivedIndex(move, messages),
         "kind", kind(move));
   }
 
@@ -151,13 +151,13 @@ final class Told {
   }
 
   /// Which of the messages in flight a step takes.
-  private static @Nullable Integer letter(Move move, List<InFlight> letters) {
+  private static @Nullable Integer receivedIndex(Move move, List<InFlight> messages) {
     var to = Node.at(move.event());
     var from = Node.sender(move.event());
     int place = move.event() instanceof Event.Seeing map ? map.k() : move.mishap().place();
-    for (int i = 0; i < letters.size(); i++) {
-      var letter = letters.get(i);
-      if (letter.from().equals(from) && letter.to().equals(to) && --place == 0) {
+    for (int i = 0; i < messages.size(); i++) {
+      var message = messages.get(i);
+      if (message.from().equals(from) && message.to().equals(to) && --place == 0) {
         return i;
       }
     }

@@ -22,8 +22,9 @@ public final class Reducer {
   /// @param path the behaviour that is left
   /// @param breaches what is wrong at its end, as at the end of the one that was given
   /// @param outside how many steps were outside the causal past
-  /// @param spared how many more could be spared
-  public record Reduced(Path<Cluster, Event> path, List<Breach> breaches, int outside, int spared) {
+  /// @param unneeded how many more could be spared
+  public record Reduced(
+      Path<Cluster, Event> path, List<Breach> breaches, int outside, int unneeded) {
     public Reduced {
       breaches = List.copyOf(breaches);
     }
@@ -67,7 +68,7 @@ public final class Reducer {
       dropOutside();
     }
     int inside = path.length();
-    dropSpare();
+    dropUnneeded();
     return new Reduced(path, breaches, all - inside, inside - path.length());
   }
 
@@ -86,7 +87,7 @@ public final class Reducer {
   }
 
   /// Drops runs of steps, ever shorter ones, until no single step can go.
-  private void dropSpare() {
+  private void dropUnneeded() {
     for (int size = path.length() / 2; size > 1; size /= 2) {
       dropRuns(size);
     }

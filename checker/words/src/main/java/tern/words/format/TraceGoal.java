@@ -10,7 +10,7 @@ import tern.words.why.Ending;
 /// What TLC is to find when it takes a trace again.
 ///
 /// @param extended the module of the spec that has what is checked
-/// @param goesOn how the trace goes on after its last step
+/// @param continuation how the trace goes on after its last step
 /// @param definitions what is checked, as far as the spec does not have it
 /// @param invariants the names of the invariants to check
 /// @param properties the names of the temporal properties to check
@@ -18,7 +18,7 @@ import tern.words.why.Ending;
 /// @param report what it must say, and what it means if it says something else
 record TraceGoal(
     String extended,
-    GoesOn goesOn,
+    Continuation continuation,
     String definitions,
     List<String> invariants,
     List<String> properties,
@@ -27,11 +27,11 @@ record TraceGoal(
   private static final String NOT_ALLOWED =
       "if it reports no error, the spec does not allow the trace.";
   private static final String TEMPORAL = "\"Temporal properties were violated\"";
-  private static final String DIES = "NoAssertionInv";
+  private static final String NO_ASSERTION = "NoAssertionInv";
   private static final String UNFINISHED = "TraceUnfinished";
 
   /// What comes after the last step.
-  enum GoesOn {
+  enum Continuation {
     /// Nothing.
     ENDS,
     /// The steps that are repeated, if there are any.
@@ -52,16 +52,16 @@ record TraceGoal(
       return end(account.behaviour());
     }
     String first = ending.violated().getFirst();
-    boolean dies = List.of(Assertion.values()).stream().anyMatch(a -> a.toString().equals(first));
-    String name = dies ? DIES : first;
+    boolean aborts = List.of(Assertion.values()).stream().anyMatch(a -> a.toString().equals(first));
+    String name = aborts ? NO_ASSERTION : first;
     for (Property property : Invariants.all()) {
       if (property.name().equals(name)) {
         return of(property);
       }
     }
     return account.behaviour().repeated().isPresent()
-        ? endless(account.behaviour(), name, ending.fair())
-        : restless(account.behaviour());
+        ? lasso(account.behaviour(), name, ending.fair())
+        : neverAtRest(account.behaviour());
   }
 
   private static TraceGoal of(Property property) {
@@ -69,7 +69,7 @@ record TraceGoal(
     List<String> name = List.of(property.name());
     return new TraceGoal(
         "Reachability",
-        GoesOn.ENDS,
+        Continuation.ENDS,
         "",
         ofSteps ? List.of() : name,
         ofSteps ? name : List.of(),
@@ -81,7 +81,7 @@ record TraceGoal(
   private static TraceGoal end(Behaviour behaviour) {
     return new TraceGoal(
         "Reachability",
-        GoesOn.ENDS,
+        Continuation.ENDS,
         """
         (* False at the end of the trace. *)
         %s == traceStep < %d
@@ -94,7 +94,7 @@ record TraceGoal(
   }
 
   /// A liveness property is violated by what is repeated.
-  private static TraceGoal endless(Behaviour behaviour, String property, List<String> fair) {
+  private static TraceGoal lasso(Behaviour behaviour, String property, List<String> fair) {
     int steps = behaviour.moves().size();
     String whole =
         behaviour.stem() == steps
@@ -103,7 +103,7 @@ record TraceGoal(
                 .formatted(behaviour.stem(), steps - 1);
     return new TraceGoal(
         "Liveness",
-        GoesOn.REPEATS,
+        Continuation.REPEATS,
         """
         (* The trace is followed to its end, and %s. *)
         TraceTaken == %s
@@ -132,11 +132,11 @@ record TraceGoal(
   }
 
   /// No way leads from the end of the trace to rest.
-  private static TraceGoal restless(Behaviour behaviour) {
+  private static TraceGoal neverAtRest(Behaviour behaviour) {
     int steps = behaviour.moves().size();
     return new TraceGoal(
         "Reachability",
-        GoesOn.FREELY,
+        Continuation.FREELY,
         """
         (* After the trace, no rank aborts and the system never comes to rest. *)
         TraceRestless == traceStep = %d => Alive /\\ ~Quiet /\\ (Owes \\/ ~RestInv)

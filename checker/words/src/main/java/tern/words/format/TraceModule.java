@@ -28,7 +28,7 @@ public final class TraceModule {
     text.append(definitions).append(definitions.isEmpty() ? "" : "\n");
     text.append("VARIABLE traceStep\n\n");
     text.append("TraceInit == Init /\\ traceStep = 0\n\nTraceNext ==\n");
-    steps(text, account.behaviour(), goal.goesOn());
+    steps(text, account.behaviour(), goal.continuation());
     text.append("\nTraceSpec == TraceInit /\\ [][TraceNext]_<<vars, traceStep>>\n");
     if (!goal.definitions().isEmpty()) {
       text.append('\n').append(goal.definitions());
@@ -36,14 +36,15 @@ public final class TraceModule {
     return text.append("=".repeat(WIDTH)).append('\n').toString();
   }
 
-  private static void steps(StringBuilder text, Behaviour behaviour, TraceGoal.GoesOn goesOn) {
+  private static void steps(
+      StringBuilder text, Behaviour behaviour, TraceGoal.Continuation continuation) {
     List<Behaviour.Move> moves = behaviour.moves();
     for (int i = 0; i < moves.size(); i++) {
-      boolean closes = goesOn == TraceGoal.GoesOn.REPEATS && i == moves.size() - 1;
+      boolean closes = continuation == TraceGoal.Continuation.REPEATS && i == moves.size() - 1;
       Call call = moves.get(i).call();
       step(text, i, closes ? behaviour.stem() : i + 1, call == null ? "TRUE" : tla(call));
     }
-    if (goesOn == TraceGoal.GoesOn.FREELY) {
+    if (continuation == TraceGoal.Continuation.FREELY) {
       step(text, moves.size(), moves.size(), "Next");
     } else if (moves.isEmpty()) {
       text.append("    FALSE /\\ UNCHANGED <<vars, traceStep>>\n");
@@ -81,7 +82,7 @@ public final class TraceModule {
         .formatted(
             comment(account.title()),
             account.behaviour().moves().size(),
-            goal.goesOn() == TraceGoal.GoesOn.FREELY
+            goal.continuation() == TraceGoal.Continuation.FREELY
                 ? "followed by any steps of the spec"
                 : "and no others",
             goal.options(),

@@ -17,7 +17,7 @@ public record Completion(int from, List<String> words) {
       from--;
     }
     var begun = text.substring(from);
-    var before = new SituationWords(text.substring(0, from));
+    var before = new SituationLexer(text.substring(0, from));
     try {
       var _ = new SituationParser(before, vocabulary).parse();
     } catch (Situation.BadSituation _) {
@@ -25,7 +25,7 @@ public record Completion(int from, List<String> words) {
     }
     return new Completion(
         from,
-        before.missed().stream()
+        before.expectedAtEnd().stream()
             .filter(word -> word.regionMatches(true, 0, begun, 0, begun.length()))
             .toList());
   }

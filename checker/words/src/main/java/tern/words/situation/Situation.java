@@ -41,7 +41,7 @@ public record Situation(String text, Predicate<View> test) {
 
   /// Reads `text`; a [BadSituation] says where it is wrong and what was expected there.
   public static Situation parse(String text, Vocabulary vocabulary) {
-    return new Situation(text, new SituationParser(new SituationWords(text), vocabulary).parse());
+    return new Situation(text, new SituationParser(new SituationLexer(text), vocabulary).parse());
   }
 
   /// The same question about the states of a model; for as many threads as there are.

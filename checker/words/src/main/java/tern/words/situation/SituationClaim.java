@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import tern.harness.OneLine;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
-import tern.words.story.Claims;
 import tern.words.story.Node;
+import tern.words.story.RankQueries;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
@@ -33,11 +33,11 @@ final class SituationClaim {
   /// The same as `aborted`.
   private static final String DIED = "died";
 
-  private final SituationWords words;
+  private final SituationLexer words;
   private final SituationNames names;
   private final Vocabulary vocabulary;
 
-  SituationClaim(SituationWords words, Vocabulary vocabulary) {
+  SituationClaim(SituationLexer words, Vocabulary vocabulary) {
     this.words = words;
     this.names = new SituationNames(words, vocabulary.names());
     this.vocabulary = vocabulary;
@@ -101,13 +101,13 @@ final class SituationClaim {
       case "aborted", DIED -> aborted(Stream.concat(ranks.stream(), more.stream()).toList());
       case "is" -> {
         String state = words.oneOf(Vocabulary.RANK_STATES, "");
-        yield any(ranks, mds -> Claims.state(mds).equals(state));
+        yield any(ranks, mds -> RankQueries.state(mds).equals(state));
       }
       case "holds" -> ofDir(ranks, Mds::holds);
-      case "owns" -> ofDir(ranks, Claims::owns);
+      case "owns" -> ofDir(ranks, RankQueries::owns);
       case "works" -> {
         words.expect("in");
-        yield ofDir(ranks, Claims::works);
+        yield ofDir(ranks, RankQueries::works);
       }
       case "doubts" -> ofDir(ranks, (mds, dir) -> mds.ambiguousImports().containsKey(dir));
       default -> throw new IllegalStateException(verb);
@@ -164,15 +164,15 @@ final class SituationClaim {
     return any(
         ranks,
         mds ->
-            Claims.dirAuth(mds, dir).equals(Optional.of(auth))
-                || Claims.authority(mds, dir).equals(auth));
+            RankQueries.dirAuth(mds, dir).equals(Optional.of(auth))
+                || RankQueries.authority(mds, dir).equals(auth));
   }
 
   private Predicate<View> aborted(List<Node> nodes) {
     if (!words.accept("on") && !words.accept("of")) {
       return aborted(nodes, assertion -> !assertion.isEmpty());
     }
-    SituationWords.Word name = words.peek();
+    SituationLexer.Word name = words.peek();
     if (name.text().isEmpty()) {
       words.offer(vocabulary.assertions());
       throw words.expected("a name");
@@ -200,27 +200,27 @@ final class SituationClaim {
     words.expect("is");
     String freeze = words.oneOf(List.of("frozen", "freezing"), "");
     words.expect("at");
-    return any(names.ranks(), mds -> Claims.freeze(mds, dir).equals(freeze));
+    return any(names.ranks(), mds -> RankQueries.freeze(mds, dir).equals(freeze));
   }
 
   private Predicate<View> message() {
-    SituationWords.Word first = words.peek();
+    SituationLexer.Word first = words.peek();
     SituationMessage type = SituationMessage.named(words.oneOf(Vocabulary.MESSAGES, "a message:"));
     if (type.isOfClients() && names.clients().isEmpty()) {
       throw words.wrong(first, type.name() + " needs a client, and this model has none");
     }
-    SituationWords.Word saying = words.peek();
+    SituationLexer.Word saying = words.peek();
     String answer = words.accept("saying") ? words.oneOf(List.of("yes", "no"), "") : "";
     if (!answer.isEmpty() && type.answer() == null) {
       throw words.wrong(saying, type.name() + " has no yes or no answer; remove \"saying\"");
     }
-    SituationWords.Word about = words.peek();
+    SituationLexer.Word about = words.peek();
     Dir dir = words.accept("about") ? names.dir() : null;
     if (dir != null && type.subjects().isEmpty()) {
       throw words.wrong(about, type.name() + " names no directory; remove \"about\"");
     }
     List<Node> from = ends("from", type, type.fromClient());
-    SituationWords.Word to = words.peek();
+    SituationLexer.Word to = words.peek();
     List<Node> receivers = ends("to", type, type.toClient());
     if (from.size() == 1 && from.equals(receivers) && names.allRanks().size() > 1) {
       throw words.wrong(to, "no rank sends a message to itself");
@@ -239,7 +239,7 @@ final class SituationClaim {
     if (!words.accept(word)) {
       return client ? names.clients() : names.allRanks();
     }
-    SituationWords.Word named = words.peek();
+    SituationLexer.Word named = words.peek();
     List<Node> nodes = names.nodes();
     if (nodes.getFirst().isClient() != client) {
       throw words.wrong(named, type.name() + " is only sent " + type.way());

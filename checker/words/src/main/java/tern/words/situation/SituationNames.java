@@ -14,12 +14,12 @@ final class SituationNames {
   private static final Pattern RANK = Pattern.compile("[rR]\\d{1,4}");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,4}");
 
-  private final SituationWords words;
+  private final SituationLexer words;
   private final Names names;
   private final List<Node> ranks;
   private final List<Node> clients;
 
-  SituationNames(SituationWords words, Names names) {
+  SituationNames(SituationLexer words, Names names) {
     this.words = words;
     this.names = names;
     this.ranks = IntStream.range(0, names.ranks()).mapToObj(Node::new).toList();
@@ -55,7 +55,7 @@ final class SituationNames {
 
   Dir dir() {
     offerDirs();
-    SituationWords.Word word = words.peek();
+    SituationLexer.Word word = words.peek();
     if (!word.text().startsWith("/")) {
       throw words.expected("a directory: " + String.join(", ", names.dirs()));
     }
@@ -113,7 +113,7 @@ final class SituationNames {
 
   /// Takes the next word, which names a rank by the number that begins at a place in it.
   private int existing(int digits) {
-    SituationWords.Word word = words.peek();
+    SituationLexer.Word word = words.peek();
     int rank = Integer.parseInt(word.text().substring(digits));
     if (rank >= names.ranks()) {
       throw words.wrong(word, names.noRank(word.text()));

@@ -9,12 +9,12 @@ final class SituationParser {
   private static final int MAX_DEPTH = 200;
   private static final int MAX_CLAIMS = 10_000;
 
-  private final SituationWords words;
+  private final SituationLexer words;
   private final SituationClaim claim;
   private int depth;
   private int claims;
 
-  SituationParser(SituationWords words, Vocabulary vocabulary) {
+  SituationParser(SituationLexer words, Vocabulary vocabulary) {
     this.words = words;
     this.claim = new SituationClaim(words, vocabulary);
   }

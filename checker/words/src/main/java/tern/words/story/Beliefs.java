@@ -77,7 +77,7 @@ public record Beliefs(
         mds.requests().map(it -> "the request in " + it._1 + " waits for a pin from r" + it._2);
     return new Beliefs(
         Node.of(mds.rank()),
-        Claims.state(mds),
+        RankQueries.state(mds),
         mds.incarnation(),
         mds.map().epoch(),
         Objects.toString(mds.assertion(), ""),
@@ -99,10 +99,10 @@ public record Beliefs(
             new Cached(
                 it.auth(),
                 it.isSubtreeRoot(),
-                Claims.authority(mds, dir),
-                Claims.freeze(mds, dir),
+                RankQueries.authority(mds, dir),
+                RankQueries.freeze(mds, dir),
                 it.authPins(),
-                Claims.works(mds, dir),
+                RankQueries.works(mds, dir),
                 it.replicas().map(replica -> "r" + replica._1).toJavaList()));
   }
 

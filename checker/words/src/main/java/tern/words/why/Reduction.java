@@ -35,7 +35,7 @@ public record Reduction(Behaviour behaviour, String sentence) {
         before == after
             ? "Nothing to reduce: the violation needs each of the %d steps.".formatted(before)
             : "Reduced from %d steps to %d: %d could not have influenced the violation, and %d more are not needed. "
-                    .formatted(before, after, reduced.outside(), reduced.spared())
+                    .formatted(before, after, reduced.outside(), reduced.unneeded())
                 + "The remaining steps were replayed on the kernel.";
     Behaviour left = new KernelMachine(model).behaviour(reduced.path());
     return behaviour.repeated().isEmpty()

@@ -27,7 +27,7 @@ import tern.words.story.KernelMachine;
 /// What a trace says that can be wrong by itself, whatever the kernel does: whom it names, and what
 /// it is said to violate. A [BadTrace] says where it is wrong.
 public final class TraceClaims {
-  private static final String ANY_DEATH = "NoAssertionInv";
+  private static final String NO_ASSERTION = "NoAssertionInv";
 
   private TraceClaims() {}
 
@@ -99,7 +99,7 @@ public final class TraceClaims {
 
   private static boolean isNamed(Breach breach, String violated) {
     return breach.name().equals(violated)
-        || (breach instanceof Breach.Death && violated.equals(ANY_DEATH));
+        || (breach instanceof Breach.Death && violated.equals(NO_ASSERTION));
   }
 
   private static String notViolated(String name) {

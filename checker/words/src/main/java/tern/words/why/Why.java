@@ -20,7 +20,7 @@ final class Why {
     var trace = TraceIndex.of(path);
     var sentences =
         switch (breaches.getFirst()) {
-          case Breach.Death(var assertion) -> new WhyDied(trace).explain(assertion);
+          case Breach.Death(var assertion) -> new WhyAborted(trace).explain(assertion);
           case Breach.Broken it when it.name().equals("RestInv") -> new WhyStuck(trace).explain();
           case Breach.Broken(var property) ->
               broken(
@@ -38,7 +38,7 @@ final class Why {
   private static List<String> broken(
       Model model, TraceIndex trace, List<Breach> breaches, int begin) {
     var facts = new ArrayList<String>();
-    breaches.forEach(breach -> facts.addAll(new WhyBroken(trace).explain(model, breach.name())));
+    breaches.forEach(breach -> facts.addAll(new WhyViolated(trace).explain(model, breach.name())));
     if (begin == 0) {
       facts.addFirst("The property is violated in the initial state.");
       return facts;

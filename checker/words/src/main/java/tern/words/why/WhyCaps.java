@@ -12,9 +12,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
-import tern.words.story.Claims;
 import tern.words.story.InFlight;
 import tern.words.story.Node;
+import tern.words.story.RankQueries;
 import tern.words.story.Words;
 
 /// Describes where a client and the ranks disagree on a cap, or where the client has lost a cap,
@@ -116,7 +116,7 @@ final class WhyCaps extends Paragraph {
   private void loss(Issue it) {
     var rank = it.rank().mds(end);
     Function<Mds, Boolean> session = mds -> mds.sessionMap().sessions().containsKey(it.client());
-    if (Claims.owns(rank, it.dir()) && !session.apply(rank)) {
+    if (RankQueries.owns(rank, it.dir()) && !session.apply(rank)) {
       int since = since(rank, session);
       say(
           since == 0

@@ -51,8 +51,8 @@ final class WhyStuck extends Paragraph {
     return sentences;
   }
 
-  private Standing standing(Rank rank) {
-    return new Standing(trace, Node.of(rank), last);
+  private RankHistory history(Rank rank) {
+    return new RankHistory(trace, Node.of(rank), last);
   }
 
   /// Describes what a recovering rank waits for, and whether a rank is delaying its resolves.
@@ -85,7 +85,7 @@ final class WhyStuck extends Paragraph {
 
   private void migration(Mds rank, Side side, Side.Migration migration) {
     var dir = migration.dir();
-    say("r%s %s.", rank.rank(), standing(rank.rank()).migration(side, dir));
+    say("r%s %s.", rank.rank(), history(rank.rank()).migration(side, dir));
     var export = export(rank, side, dir);
     var locks = rank.locked().keySet().filter(lock -> blocks(lock, export, dir));
     if (!locks.isEmpty()) {
@@ -166,7 +166,7 @@ final class WhyStuck extends Paragraph {
 
   private void waitsFor(Mds rank, Side side, Side.Migration migration, Rank other) {
     var dir = migration.dir();
-    var theirs = standing(other);
+    var theirs = history(other);
     boolean isPeer = migration.peer().equals(other);
     if (isPeer && theirs.has(side.other(), dir)) {
       say("It waits for r%s, which is also waiting.", other);
@@ -174,7 +174,7 @@ final class WhyStuck extends Paragraph {
     }
     int since = since(rank, mds -> awaited(mds, side, dir).contains(other));
     say("It has been waiting for r%s since %s.", other, trace.cite(since));
-    standing(rank.rank()).view(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
+    history(rank.rank()).view(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
     var facts = new ArrayList<String>();
     if (isPeer) {
       facts.add(theirs.migration(side.other(), dir));

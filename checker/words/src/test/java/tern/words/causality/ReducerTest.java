@@ -29,7 +29,7 @@ final class ReducerTest {
     return events;
   }
 
-  private static void assertReduced(int outside, int spared, List<Event> events) {
+  private static void assertReduced(int outside, int unneeded, List<Event> events) {
     var expected = new Reduced(Schedules.path(UNKNOWN_CANCEL), DIES, outside, spared);
     assertEquals(Optional.of(expected), reduce(events));
   }

@@ -19,12 +19,12 @@ import tern.words.story.Words;
 /// Explains a failed assertion: the message that triggered it, why and when that was sent, the
 /// state of the failing node, and what the sender could not know.
 
-final class WhyDied extends Paragraph {
+final class WhyAborted extends Paragraph {
   /// The largest number of steps that one sentence cites.
   private static final int MOST = 3;
 
   /// The rank or client at which the assertion fails.
-  private final Node victim;
+  private final Node node;
 
   /// The message that the last step receives, or null.
   private final @Nullable InFlight fatal;
@@ -32,15 +32,15 @@ final class WhyDied extends Paragraph {
   /// The dirfrag that the last step concerns, or [Dir#NONE].
   private final Dir dir;
 
-  /// The victim before the last step. Valid only if the victim is a rank.
-  private final Standing standing;
+  /// The node before the last step. Valid only if the node is a rank.
+  private final RankHistory history;
 
-  WhyDied(TraceIndex trace) {
+  WhyAborted(TraceIndex trace) {
     super(trace);
-    victim = trace.scene(last).actor();
+    node = trace.scene(last).actor();
     fatal = trace.scene(last).arrival();
-    dir = victim.isClient() && fatal != null ? fatal.label().dir() : trace.subject(last);
-    standing = new Standing(trace, victim, last - 1);
+    dir = node.isClient() && fatal != null ? fatal.label().dir() : trace.subject(last);
+    history = new RankHistory(trace, node, last - 1);
   }
 
   List<String> explain(Assertion assertion) {
@@ -50,78 +50,78 @@ final class WhyDied extends Paragraph {
             : ", when it receives " + fatal.title() + " from " + fatal.from() + fatal.sent();
     say(
         "%s aborts in %s%s: %s.",
-        victim, trace.cite(last), receives, Why.clause(assertion.sentence()));
+        node, trace.cite(last), receives, Why.clause(assertion.sentence()));
     var causality = Causality.of(trace.path());
     var sentIn = causality.sentIn(last);
-    if (victim.isClient()) {
+    if (node.isClient()) {
       for (var rank : end.monitor().map().down()) {
         int since = trace.since(last, state -> state.monitor().map().isUp(rank));
         say("r%s has been down since %s.", rank, trace.cite(since));
       }
     } else {
-      standing();
+      state();
       if (sentIn.isEmpty() || !isRecovery(sentIn.getAsInt())) {
         earlier();
       }
       trace.completed(last).ifPresent(this::journal);
     }
     sentIn.ifPresent(this::sender);
-    sentIn.ifPresent(step -> crossing(step, causality.lastKnown(victim, step)));
+    sentIn.ifPresent(step -> crossing(step, causality.lastKnown(node, step)));
     inFlight();
     return sentences;
   }
 
-  /// Returns the dirfrag of the last step, or else all dirfrags that the victim is migrating.
+  /// Returns the dirfrag of the last step, or else all dirfrags that the node is migrating.
   private Vector<Dir> dirs() {
-    return dir.equals(Dir.NONE) && !victim.isClient() ? migrating() : Vector.of(dir);
+    return dir.equals(Dir.NONE) && !node.isClient() ? migrating() : Vector.of(dir);
   }
 
   private Vector<Dir> migrating() {
-    return Side.both(standing.mds()).map(Side.Migration::dir).distinct().sorted();
+    return Side.both(history.mds()).map(Side.Migration::dir).distinct().sorted();
   }
 
-  /// Describes the victim's migrations, map and sessions before the last step.
-  private void standing() {
-    var mds = standing.mds();
+  /// Describes the node's migrations, map and sessions before the last step.
+  private void state() {
+    var mds = history.mds();
     var facts = new ArrayList<String>();
     for (var about : dirs()) {
       for (var side : Side.values()) {
-        if (standing.has(side, about) || (about.equals(dir) && absenceMatters(side))) {
-          facts.add(standing.migration(side, about));
+        if (history.has(side, about) || (about.equals(dir) && absenceMatters(side))) {
+          facts.add(history.migration(side, about));
         }
       }
-      standing.uncached(about).ifPresent(facts::add);
+      history.uncached(about).ifPresent(facts::add);
     }
-    var own = mds.state().isRecovering() ? Optional.of(standing.own()) : standing.view(mds.rank());
+    var own = mds.state().isRecovering() ? Optional.of(history.own()) : history.view(mds.rank());
     own.ifPresent(facts::add);
     for (var peer : Side.both(mds).map(Side.Migration::peer).distinct().sorted()) {
-      standing.view(peer).ifPresent(facts::add);
+      history.view(peer).ifPresent(facts::add);
     }
-    facts.addAll(standing.sessions());
+    facts.addAll(history.sessions());
     if (!facts.isEmpty()) {
-      say("%s %s.", victim, Words.and(facts));
+      say("%s %s.", node, Words.and(facts));
     }
   }
 
-  /// Whether to mention that a migration is absent: it once existed, or the victim never had any.
+  /// Whether to mention that a migration is absent: it once existed, or the node never had any.
   private boolean absenceMatters(Side side) {
-    return standing.everHad(side, dir)
-        || (side == Side.IMPORT && !standing.everHad(Side.EXPORT, dir));
+    return history.everHad(side, dir)
+        || (side == Side.IMPORT && !history.everHad(Side.EXPORT, dir));
   }
 
   /// Describes the previous message from the same sender about the same dirfrag. If the last step
-  /// receives nothing, describes the victim's last step that sent a message of a migration.
+  /// receives nothing, describes the node's last step that sent a message of a migration.
   private void earlier() {
     var steps =
         fatal != null
             ? trace
-                .received(victim, fatal.from())
+                .received(node, fatal.from())
                 .keySet()
                 .remove(last)
                 .toVector()
                 .filter(step -> trace.subject(step).equals(dir))
             : trace
-                .stepsOf(victim, last - 1)
+                .stepsOf(node, last - 1)
                 .filter(step -> migrating().contains(trace.subject(step)))
                 .filter(step -> String.join(" ", trace.scene(step).sent()).contains("MExportDir"));
     for (int step : steps.takeRight(1)) {
@@ -139,14 +139,14 @@ final class WhyDied extends Paragraph {
     }
   }
 
-  /// Describes the journal entry that the last step completes, and the victim's state when it
+  /// Describes the journal entry that the last step completes, and the node's state when it
   /// submitted the entry.
   private void journal(TraceIndex.Written entry) {
     say(
         "The last step makes %s durable. %s had submitted that entry in %s.",
-        entry.title(), victim, trace.cause(entry.step()));
-    var then = victim.mds(trace.state(entry.step())).state();
-    var now = standing.mds();
+        entry.title(), node, trace.cause(entry.step()));
+    var then = node.mds(trace.state(entry.step())).state();
+    var now = history.mds();
     if (then != now.state()) {
       Predicate<Integer> asks =
           step -> trace.state(step).monitor().asked().get(now.rank()).contains(now.state());
@@ -156,7 +156,7 @@ final class WhyDied extends Paragraph {
               .map(step -> ", as it had requested in " + trace.cite(step));
       say(
           "It was %s at that time, but %s%s.",
-          Words.state(then), standing.own(), asked.getOrElse(""));
+          Words.state(then), history.own(), asked.getOrElse(""));
     }
   }
 
@@ -175,10 +175,10 @@ final class WhyDied extends Paragraph {
         "%s sent %s in %s: \"%s\"",
         subject(sender), fatal == null ? "" : fatal.name(), when, scene.reason());
     if (isRecovery(sentIn) && !sender.isClient()) {
-      var theirs = new Standing(trace, sender, sentIn);
+      var theirs = new RankHistory(trace, sender, sentIn);
       var facts = new ArrayList<>(List.of(theirs.own()));
-      if (!sender.equals(victim) && !victim.isClient()) {
-        theirs.view(standing.mds().rank()).ifPresent(facts::add);
+      if (!sender.equals(node) && !node.isClient()) {
+        theirs.view(history.mds().rank()).ifPresent(facts::add);
       }
       say(
           "The effects of that step at %s: %s. As of step %d, %s %s.",
@@ -186,8 +186,8 @@ final class WhyDied extends Paragraph {
     }
   }
 
-  private static String subject(Node node) {
-    return node.isMonitor() ? "The monitor" : node.toString();
+  private static String subject(Node sender) {
+    return sender.isMonitor() ? "The monitor" : sender.toString();
   }
 
   /// Whether the fatal message concerns no dirfrag and is not a map, like those of a recovery.
@@ -195,29 +195,28 @@ final class WhyDied extends Paragraph {
     return dir.equals(Dir.NONE) && !trace.scene(sentIn).actor().isMonitor();
   }
 
-  /// Describes the victim's steps after step `known`, the last that the sender could know of.
+  /// Describes the node's steps after step `known`, the last that the sender could know of.
   private void crossing(int sentIn, int known) {
     var sender = trace.scene(sentIn).actor();
     var unknown =
         trace
-            .stepsOf(victim, last - 1)
+            .stepsOf(node, last - 1)
             .filter(step -> step > known && (!isRecovery(sentIn) || progresses(step)));
-    if (!sender.equals(victim) && !unknown.isEmpty()) {
+    if (!sender.equals(node) && !unknown.isEmpty()) {
       var many =
           unknown.size() > MOST
-              ? "the last " + unknown.size() + " steps of " + victim + ", such as "
-              : victim + "'s ";
+              ? "the last " + unknown.size() + " steps of " + node + ", such as "
+              : node + "'s ";
       say(
           "%s could not have known of %s%s.",
           subject(sender), many, trace.cite(unknown.takeRight(MOST)));
     }
   }
 
-  /// Whether a step of the victim changed its state in the map, its exports or its imports.
+  /// Whether a step of the node changed its state in the map, its exports or its imports.
   private boolean progresses(int step) {
     Function<Mds, Object> progress = mds -> List.of(mds.state(), mds.exports(), mds.imports());
-    return victim.isClient()
-        || trace.since(step, state -> progress.apply(victim.mds(state))) == step;
+    return node.isClient() || trace.since(step, state -> progress.apply(node.mds(state))) == step;
   }
 
   /// Lists the messages of the same migrations that are still in flight.

@@ -11,7 +11,7 @@ import tern.words.situation.Situation.BadSituation;
 
 /// The words of a predicate, taken one by one. Their case does not matter, nor do quotation marks:
 /// they come along when text is copied.
-final class SituationWords {
+final class SituationLexer {
   private static final String SINGLE = "(),";
   private static final String QUOTES = "\"'`´";
 
@@ -19,10 +19,10 @@ final class SituationWords {
   record Word(String text, int position) {}
 
   private final String text;
-  private final Set<String> missed = new LinkedHashSet<>();
+  private final Set<String> expectedAtEnd = new LinkedHashSet<>();
   private Word next;
 
-  SituationWords(String text) {
+  SituationLexer(String text) {
     this.text = text;
     this.next = wordFrom(0);
   }
@@ -38,14 +38,14 @@ final class SituationWords {
     boolean isPath = text.charAt(start) == '/';
     int end = start + Character.charCount(text.codePointAt(start));
     if (SINGLE.indexOf(text.charAt(start)) < 0) {
-      while (end < text.length() && goesOn(text.codePointAt(end), isPath)) {
+      while (end < text.length() && continuesWord(text.codePointAt(end), isPath)) {
         end += Character.charCount(text.codePointAt(end));
       }
     }
     return new Word(text.substring(start, end), start);
   }
 
-  private static boolean goesOn(int c, boolean isPath) {
+  private static boolean continuesWord(int c, boolean isPath) {
     return !isBetweenWords(c) && SINGLE.indexOf(c) < 0 && (isPath || c != '/');
   }
 
@@ -82,13 +82,13 @@ final class SituationWords {
   /// Notes what the next word may be.
   void offer(Collection<String> texts) {
     if (next.text().isEmpty()) {
-      missed.addAll(texts);
+      expectedAtEnd.addAll(texts);
     }
   }
 
   /// The words that were looked for at the end of the text.
-  List<String> missed() {
-    return List.copyOf(missed);
+  List<String> expectedAtEnd() {
+    return List.copyOf(expectedAtEnd);
   }
 
   Word peek() {

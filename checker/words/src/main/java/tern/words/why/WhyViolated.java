@@ -14,14 +14,14 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
-import tern.words.story.Claims;
 import tern.words.story.Node;
+import tern.words.story.RankQueries;
 import tern.words.story.Words;
 
 /// Describes how the last state violates an invariant, and which steps brought that about.
 
-final class WhyBroken extends Paragraph {
-  WhyBroken(TraceIndex trace) {
+final class WhyViolated extends Paragraph {
+  WhyViolated(TraceIndex trace) {
     super(trace);
   }
 
@@ -33,7 +33,7 @@ final class WhyBroken extends Paragraph {
       case "SessionsAccountedInv" -> running.forEach(this::marks);
       case "FlagsAccountedInv" -> running.forEach(this::files);
       case "EvictionInv" -> running.forEach(this::evictions);
-      case "BlacklistInv" -> running.forEach(this::spared);
+      case "BlacklistInv" -> running.forEach(this::blacklisted);
       case "UnmountInv" -> end.clients().keySet().forEach(c -> running.forEach(r -> unmount(c, r)));
       case "QueueMovesInv" -> running.forEach(this::queue);
       case "QuietOwnerInv" -> dirs(Mds::cache).forEach(this::owner);
@@ -79,7 +79,7 @@ final class WhyBroken extends Paragraph {
           count(rank.importing()),
           since(at(rank, Mds::importing)),
           countHas(imports),
-          since(at(rank, WhyBroken::started)));
+          since(at(rank, WhyViolated::started)));
     }
   }
 
@@ -157,7 +157,7 @@ final class WhyBroken extends Paragraph {
   }
 
   /// Describes the sessions that a rank keeps for blacklisted clients without an import mark.
-  private void spared(Mds rank) {
+  private void blacklisted(Mds rank) {
     for (var client : rank.sessionMap().blacklist()) {
       if (rank.sessionMap().sessions().containsKey(client) && marked(rank, client) == 0) {
         say(
@@ -208,7 +208,7 @@ final class WhyBroken extends Paragraph {
   /// If no rank owns a dirfrag, describes when each rank lost it and where it is ambiguous.
   private void owner(Dir dir) {
     Function<Mds, Boolean> owns =
-        mds -> !mds.halted() && Claims.authority(mds, dir).equals("(" + mds.rank() + ")");
+        mds -> !mds.halted() && RankQueries.authority(mds, dir).equals("(" + mds.rank() + ")");
     if (end.mds().values().exists(owns::apply)) {
       return;
     }
@@ -224,7 +224,7 @@ final class WhyBroken extends Paragraph {
             "r%s has seen its authority as %s, which is ambiguous, %s.",
             rank.rank(),
             Words.auth(dirfrag.dirAuth()),
-            since(at(rank, mds -> Claims.dirAuth(mds, dir))));
+            since(at(rank, mds -> RankQueries.dirAuth(mds, dir))));
       }
     }
   }

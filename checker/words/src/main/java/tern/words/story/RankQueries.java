@@ -7,8 +7,8 @@ import tern.kernel.cache.Dirfrag;
 
 /// Queries on the state of one rank, shared by situations, explanations and the page.
 
-public final class Claims {
-  private Claims() {}
+public final class RankQueries {
+  private RankQueries() {}
 
   /// Returns the state that the rank has in its own map, or `halted`.
   public static String state(Mds mds) {

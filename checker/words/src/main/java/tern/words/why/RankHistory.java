@@ -18,7 +18,7 @@ import tern.words.story.Words;
 ///
 /// @param step the number of steps taken so far
 
-record Standing(TraceIndex trace, Node node, int step) {
+record RankHistory(TraceIndex trace, Node node, int step) {
   Mds mds() {
     return node.mds(trace.state(step));
   }
