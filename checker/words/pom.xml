@@ -11,16 +11,16 @@
   </parent>
   <artifactId>words</artifactId>
   <name>Tern words</name>
-  <description>What is said of a trace of the kernel: scenes, causes, diagrams, and the language in which one asks for a situation</description>
+  <description>Explains traces of the kernel: steps, causes, diagrams, and the language for describing a state to search for</description>
 
   <dependencies>
-    <!-- What happens. -->
+    <!-- The protocol whose traces are explained. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>kernel</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Its states as values of TLA+, and the formats of traces. -->
+    <!-- TLA+ values and trace formats. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>tla</artifactId>
@@ -30,7 +30,7 @@
 
   <build>
     <plugins>
-      <!-- Models that tests of this artifact and of the checker share. -->
+      <!-- Test helpers that this module shares with the tests of other modules. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -15,7 +15,8 @@ import tern.words.story.InFlight;
 import tern.words.story.Node;
 import tern.words.story.Scene;
 
-/// A run as it is told: its scenes, and what is in flight after each.
+/// The description of a run for the page: a scene for each step, and the messages in flight after
+/// it.
 final class Told {
   private static final ClusterCodec CLUSTERS = ClusterCodec.remembering();
 
@@ -30,7 +31,7 @@ final class Told {
     inFlight.add(commentary.inFlight());
   }
 
-  /// Tells the steps of the run that have not been told yet.
+  /// Describes the steps of the run that have no scene yet.
   void goOn() {
     for (int i = scenes.size(); i < run.moves().size(); i++) {
       scenes.add(scene(run.moves().get(i)));
@@ -38,7 +39,7 @@ final class Told {
     }
   }
 
-  /// Forgets all after so many steps.
+  /// Discards the scenes after the given number of steps. The run must already have been rewound.
   void back(int steps) {
     if (steps < scenes.size()) {
       scenes.clear();
@@ -53,7 +54,7 @@ final class Told {
     return scenes;
   }
 
-  /// What is in flight after so many steps.
+  /// Returns the messages in flight after the given number of steps.
   List<InFlight> inFlight(int steps) {
     return inFlight.get(steps);
   }
@@ -74,7 +75,7 @@ final class Told {
     return scene(commentary.follow(move.from(), move.call(), move.next()), move.mishap());
   }
 
-  /// A scene as the page reads it.
+  /// Returns a scene as the JSON object that the page's scripts read.
   static Map<String, Object> scene(Scene scene, Mishap mishap) {
     return object(
         "n", scene.number(),
@@ -113,7 +114,7 @@ final class Told {
             "sentIn", arrival.sentIn());
   }
 
-  /// What can happen after so many steps.
+  /// Returns the moves that the user can choose after the given number of steps.
   List<Map<String, Object>> offers(int steps) {
     var offers = new ArrayList<Map<String, Object>>();
     for (var move : run.next(steps)) {
@@ -134,7 +135,8 @@ final class Told {
         "kind", kind(move));
   }
 
-  /// Whether a step refuses is known only when it has been tried.
+  /// Returns the reason for a move. If the reason depends on whether the move declines, tries the
+  /// move.
   private static String sentence(Move move) {
     var usual = Actions.plainly(move.call(), false);
     if (usual.equals(Actions.plainly(move.call(), true)) || !move.mishap().equals(Mishap.NONE)) {
@@ -150,7 +152,7 @@ final class Told {
     return move.event() instanceof Event.Environment ? "world" : "protocol";
   }
 
-  /// Which of the messages in flight a step takes.
+  /// Returns the index in `messages` of the message that a move receives, or null.
   private static @Nullable Integer receivedIndex(Move move, List<InFlight> messages) {
     var to = Node.at(move.event());
     var from = Node.sender(move.event());
@@ -164,7 +166,7 @@ final class Told {
     return null;
   }
 
-  /// The state after so many steps, as the spec writes it.
+  /// Returns the state after the given number of steps, as a TLA+ value.
   Value state(int steps) {
     return CLUSTERS.encode(run.state(steps));
   }

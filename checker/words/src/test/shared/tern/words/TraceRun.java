@@ -14,14 +14,14 @@ import tern.words.format.Account;
 import tern.words.format.TraceFormat;
 import tern.words.format.TraceModule;
 
-/// TLC on the module of a trace, run as the module's header tells.
+/// Runs TLC on the module of a trace, with the command in the module's header.
 public final class TraceRun {
   private TraceRun() {}
 
-  /// What TLC says.
+  /// Writes the module and its configuration, and returns TLC's output.
   ///
-  /// @param directory where the two files go
-  /// @param spec the directory of the modules that the trace is one of
+  /// @param directory the directory for the two files
+  /// @param spec the directory of the spec's modules
   public static String tlc(Account account, String name, Path directory, Path spec)
       throws IOException, InterruptedException {
     String module = TraceFormat.TLA.text(account, name, Paper.PLAIN);
@@ -32,7 +32,7 @@ public final class TraceRun {
     return tlc(directory.resolve(name + ".tla"), spec);
   }
 
-  /// The same for a module that is written already, with its configuration beside it.
+  /// Returns TLC's output for an existing module whose configuration is in the same directory.
   public static String tlc(Path file, Path spec) throws IOException, InterruptedException {
     Path directory = file.toAbsolutePath().resolveSibling("");
     Process tlc =
@@ -45,7 +45,7 @@ public final class TraceRun {
     return report;
   }
 
-  /// The command of the header, with what differs from machine to machine.
+  /// Returns the command from the module's header, with this machine's paths filled in.
   private static List<String> command(String module, Path directory, Path spec) {
     List<String> command = new ArrayList<>();
     String line =

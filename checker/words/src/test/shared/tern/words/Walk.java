@@ -12,7 +12,7 @@ import tern.words.story.KernelMachine;
 /// A random walk of the kernel.
 public record Walk(KernelMachine machine, Behaviour behaviour) {
 
-  /// At most `length` steps, each drawn by `random`.
+  /// Returns a walk of at most `length` steps, each chosen by `random`.
   public static Walk of(KernelMachine machine, int length, Random random) {
     Value state = machine.initial();
     List<Behaviour.Move> moves = new ArrayList<>();

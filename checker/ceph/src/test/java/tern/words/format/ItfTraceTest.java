@@ -30,7 +30,7 @@ import tern.words.why.Ending;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// ITF as its definition has it, read and written.
+/// Reads and writes ITF as its specification defines it.
 final class ItfTraceTest {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final KernelMachine MACHINE =
@@ -50,7 +50,7 @@ final class ItfTraceTest {
             TraceHead.of("seed"), null, behaviour, List.of(), new Ending(false, "The end.")));
   }
 
-  /// The first states of the walk as ITF, with more keys.
+  /// Returns the first states of the walk as ITF, with extra text before and after them.
   private static String itf(int states, String before, String after) {
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < states; i++) {
@@ -68,7 +68,7 @@ final class ItfTraceTest {
         assertThrows(BadTrace.class, () -> TraceFile.parse("t", text)).getMessage());
   }
 
-  /// The same states, and no actions.
+  /// Returns a copy of a behaviour without its actions.
   private static Behaviour nameless(Behaviour behaviour) {
     return new Behaviour(
         behaviour.initial(),
@@ -127,7 +127,7 @@ final class ItfTraceTest {
     assertTrue(!write(WALK).contains("\"loop\""));
   }
 
-  /// So many steps, and one back to an earlier state.
+  /// Returns the first `steps` steps of the walk, and a step that loops back to state `back`.
   private static Behaviour closed(int steps, int back) {
     List<Behaviour.Move> moves = new ArrayList<>(WALK.moves().subList(0, steps));
     moves.add(new Behaviour.Move(new Call("PublishEpoch"), WALK.state(back)));
@@ -222,7 +222,8 @@ final class ItfTraceTest {
         refusal(text + "\n" + text));
   }
 
-  /// There, a map is an object in one state and a list in the next.
+  /// In a file of the first release, the same map may be an object in one state and a list in the
+  /// next.
   @Test
   void whatTheFirstVersionWroteIsReadAsItsSource() {
     Path traces = SmallModel.SPEC.resolveSibling("checker/ceph/src/test/resources/traces");

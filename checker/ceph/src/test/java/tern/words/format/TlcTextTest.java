@@ -21,7 +21,7 @@ import tern.words.story.KernelMachine;
 import tern.words.story.Scene;
 import tern.words.story.Story;
 
-/// What TLC prints when a user runs it on the spec is replayed and told.
+/// Replays and describes the output that TLC prints when a user runs it on the spec.
 final class TlcTextTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home", ".."), "spec");
 
@@ -45,7 +45,7 @@ final class TlcTextTest {
     assertEquals("ExportDir", alone.getFirst().title());
   }
 
-  /// What TLC prints about the model, with the invariant that no rank dies.
+  /// Returns TLC's output for the model, with the invariant that no assertion fails.
   private static String tlc(Path directory, ModelFile model) throws Exception {
     try (Stream<Path> files = Files.list(SPEC)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".tla")).toList()) {

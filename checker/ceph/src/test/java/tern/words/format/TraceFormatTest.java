@@ -27,7 +27,7 @@ import tern.words.why.Ending;
 import tern.words.why.Endings;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The formats that other tools read, read as they do.
+/// Reads each format that is meant for another tool the way that tool does.
 final class TraceFormatTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Path TRACES =
@@ -37,7 +37,7 @@ final class TraceFormatTest {
 
   @TempDir private Path directory = Path.of("");
 
-  /// The behaviour of a file of the test's resources, with how it ends.
+  /// Returns the trace in a test resource, with its outcome.
   private static Account account(String file) {
     var model = ModelCodec.decode(CANCEL.config().constants());
     Trace trace = TraceFile.read(TRACES.resolve(file));

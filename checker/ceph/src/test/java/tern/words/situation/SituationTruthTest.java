@@ -30,8 +30,8 @@ import tern.kernel.session.Client;
 import tern.words.causality.Breach;
 import tern.words.codec.SmallModel;
 
-/// Every claim about ranks and clients is true in exactly the states in which the kernel's own
-/// values say so: all states of small models.
+/// Compares every claim about ranks and clients with a direct test of the kernel's values, on a
+/// sample of the states of small models.
 final class SituationTruthTest {
   private static final int MOST = 20_000;
 
@@ -157,7 +157,7 @@ final class SituationTruthTest {
     return claims;
   }
 
-  /// Who answers for a dirfrag, by its own pair or by that of the subtree that it is in.
+  /// Returns the `dir_auth` pair of a dirfrag, or that of its subtree if the pair is inherited.
   private static DirAuth authority(Mds m, Dir dir, Model model) {
     DirAuth pair = m.dirfrag(dir).dirAuth();
     return pair.equals(DirAuth.INHERIT)

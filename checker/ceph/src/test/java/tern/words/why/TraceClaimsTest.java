@@ -24,7 +24,7 @@ final class TraceClaimsTest {
     return file.model(file.changed(finding.changes(), finding.head().repairs()));
   }
 
-  /// Failures, clients, stopped ranks: their states name nobody and nothing that is not there.
+  /// Checks every finding, including those with failures, clients and stopped ranks.
   @Test
   void whatIsFoundNamesOnlyWhatIsThereAndViolatesWhatItSays() {
     for (Finding finding : Findings.of(SmallModel.SPEC).all()) {

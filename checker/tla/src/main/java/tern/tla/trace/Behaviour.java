@@ -7,41 +7,41 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 
-/// An initial state and the steps from there, each with the state that it leads to.
+/// An initial state and a sequence of steps, each with its successor state.
 ///
-/// @param repeated how many of the last steps are repeated for ever; 0 where nothing happens any
-///   more, empty if nothing is said of what comes then
+/// @param repeated the number of final steps that repeat forever; 0 if the last state is final;
+///   empty if the behaviour makes no claim about its future
 public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
 
-  /// One step; the action is null if nobody has told it.
+  /// One step and its successor state. `call` is null if the action is unknown.
   public record Move(@Nullable Call call, Value next) {}
 
   public Behaviour {
     moves = List.copyOf(moves);
   }
 
-  /// One that ends.
+  /// Creates a finite behaviour.
   public Behaviour(Value initial, List<Move> moves) {
     this(initial, moves, OptionalInt.empty());
   }
 
-  /// The state after so many steps.
+  /// Returns the state after the given number of steps.
   public Value state(int steps) {
     return steps == 0 ? initial : moves.get(steps - 1).next();
   }
 
-  /// The state at the end.
+  /// Returns the last state.
   public Value last() {
     return state(moves.size());
   }
 
-  /// How many steps come before those that are repeated; all of them if none is.
+  /// Returns the number of steps before the loop, or of all steps if there is no loop.
   public int stem() {
     return moves.size() - repeated.orElse(0);
   }
 
-  /// The same without steps in which nothing happens. Where all that is repeated is such steps,
-  /// nothing happens any more.
+  /// Returns a copy without the steps that leave the state unchanged. If the loop consists only of
+  /// such steps, the last state becomes final.
   public Behaviour withoutStuttering() {
     List<Move> moving = new ArrayList<>();
     int before = 0;
@@ -55,7 +55,7 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
     return new Behaviour(initial, moving, repeated.isEmpty() ? repeated : OptionalInt.of(again));
   }
 
-  /// Why the last steps cannot be repeated as is said; empty if they can or nothing is said.
+  /// Returns an error message if the loop does not return to its first state, and empty otherwise.
   Optional<String> whyNotRepeated() {
     return last().equals(state(stem()))
         ? Optional.empty()
@@ -64,7 +64,8 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
                 + (stem() == 0 ? "at the start" : "after step " + stem()));
   }
 
-  /// A trace that tells states, as it tells them.
+  /// Returns the states and actions of a trace as written, without replaying them. Throws
+  /// [BadTrace] if a step has no state.
   public static Behaviour of(Trace trace) {
     List<Move> moves = new ArrayList<>();
     Value initial = null;
@@ -91,7 +92,7 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
     return behaviour;
   }
 
-  /// What a trace with so many steps says of those that are repeated, if it can be.
+  /// Returns the length of a trace's loop, after checking that it does not exceed `steps`.
   static OptionalInt repeated(Trace trace, int steps) {
     int repeated = trace.repeated().orElse(0);
     if (repeated < 0 || repeated > steps) {

@@ -12,11 +12,11 @@ import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 
-/// Reads values of an expected form: a function may be a [Tuple] or an [Fn], depending on its
-/// domain.
+/// Accessors for TLA+ values of an expected form. A function may be a [Tuple] or an [Fn], depending
+/// on its domain.
 public final class Fields {
 
-  /// A value has not the form that a state of the spec has.
+  /// Thrown if a value does not have the expected form.
   public static final class Misshapen extends BadTrace {
     private static final long serialVersionUID = 1;
 
@@ -31,7 +31,7 @@ public final class Fields {
     return value instanceof Tuple || value instanceof Fn;
   }
 
-  /// The mappings of a function, in the order of its domain.
+  /// Returns the mappings of a function, ordered by key.
   public static Map<Value, Value> mappings(Value function) {
     Map<Value, Value> mappings = new TreeMap<>();
     if (function instanceof Tuple tuple) {
@@ -50,7 +50,7 @@ public final class Fields {
     return mappings;
   }
 
-  /// The domain of a function that maps strings.
+  /// Returns the domain of a function whose keys are strings.
   public static Set<String> names(Value function) {
     Set<String> names = new TreeSet<>();
     mappings(function).keySet().forEach(key -> names.add(text(key)));
@@ -82,7 +82,7 @@ public final class Fields {
     return at(function, Value.of(key));
   }
 
-  /// `record.name`
+  /// Returns `record.name`.
   public static Value field(Value record, String name) {
     return get(record, name)
         .orElseThrow(() -> new Misshapen("no field " + name + " in " + brief(record)));

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 
-/// What a trace is replayed on: where it begins, and every step from a state, with its action and
-/// all of that action's parameters.
+/// A state machine on which traces are replayed. It gives the initial state and the steps from any
+/// state, each with its action and all parameters.
 public interface Machine {
 
   Value initial();

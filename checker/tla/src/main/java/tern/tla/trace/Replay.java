@@ -11,29 +11,30 @@ import tern.checker.value.Diff;
 import tern.checker.value.Difference;
 import tern.checker.value.Value;
 
-/// Takes a trace step by step on a machine, to the first step that the machine does not know.
+/// Replays a trace on a [Machine], up to the first step that the machine cannot take.
 ///
-/// A step with a state is one of the machine's if that leads to the same state, by the same action
-/// if the trace names one. A step without a state is taken if exactly one of the machine's matches.
-/// What the trace says to be repeated for ever must end in the state that it begins in.
+/// A step that gives a state is accepted if the machine can reach that state, by the step's action
+/// if the step names one. A step without a state is accepted if exactly one of the machine's steps
+/// matches its action. A loop at the end of the trace must return to the state in which it began.
 public final class Replay {
 
-  /// How it went.
+  /// The result of a replay.
   public sealed interface Outcome {
-    /// What was replayed, with every action and every state filled in.
+    /// Returns the replayed steps, with all actions and states filled in.
     Behaviour behaviour();
   }
 
-  /// Every step is one of the machine's.
+  /// The machine took every step of the trace.
   public record Agreement(Behaviour behaviour) implements Outcome {}
 
-  /// One step is not, or the last one does not close the loop that it is said to.
+  /// The machine cannot take a step, or the last step does not close the trace's loop.
   ///
-  /// @param behaviour what was replayed before it
-  /// @param line the line of the file that the step is on
-  /// @param step its number; 0 is the initial state
-  /// @param what what is wrong with it
-  /// @param differences from the trace's state (left) to the machine's nearest one (right)
+  /// @param behaviour the steps that were replayed before the failure
+  /// @param line the line of the failing step in the file
+  /// @param step the number of the failing step; 0 for the initial state
+  /// @param what the reason for the failure
+  /// @param differences the differences between the trace's state (left) and the machine's closest
+  ///   state (right)
   public record Divergence(
       Behaviour behaviour, int line, int step, String what, List<Difference> differences)
       implements Outcome {
@@ -81,7 +82,7 @@ public final class Replay {
     return closed(new Behaviour(machine.initial(), done, repeated), steps.getLast());
   }
 
-  /// Whether what is said to be repeated ends where it begins.
+  /// Returns an agreement, unless the trace has a loop that does not return to its first state.
   private Outcome closed(Behaviour behaviour, Step last) {
     Optional<String> why = behaviour.whyNotRepeated();
     return why.isEmpty()

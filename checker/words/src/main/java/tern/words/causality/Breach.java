@@ -14,16 +14,17 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 
-/// One thing that is wrong with a step, or in the state that it leads to.
+/// A violation in a step or in the state that it leads to: a failed assertion or a violated
+/// property.
 public sealed interface Breach {
 
-  /// The assertion's or the property's name.
+  /// Returns the name of the assertion or property.
   String name();
 
-  /// Whether the step from one cluster to the other is wrong in this way.
+  /// Whether the step from `before` to `after` has this violation.
   boolean isIn(Model model, Cluster before, Cluster after);
 
-  /// A rank or a client has died.
+  /// An assertion has failed at a rank or a client.
   record Death(Assertion assertion) implements Breach {
     @Override
     public String name() {
@@ -36,7 +37,7 @@ public sealed interface Breach {
     }
   }
 
-  /// A property does not hold in the state.
+  /// The state violates an invariant.
   record Broken(Property property) implements Breach {
     @Override
     public String name() {
@@ -49,7 +50,7 @@ public sealed interface Breach {
     }
   }
 
-  /// A property does not allow the step.
+  /// The step violates an action property.
   record Forbidden(Property property) implements Breach {
     @Override
     public String name() {
@@ -62,7 +63,7 @@ public sealed interface Breach {
     }
   }
 
-  /// The one with the name of an assertion or a property.
+  /// Returns the violation of the assertion or property with the given name.
   static Optional<Breach> named(String name) {
     return Stream.<Breach>concat(
             Stream.of(Assertion.values()).map(Death::new),
@@ -73,7 +74,7 @@ public sealed interface Breach {
         .findFirst();
   }
 
-  /// What ranks and clients have died of.
+  /// Returns the assertions that have failed at ranks and clients.
   static List<Assertion> deaths(Cluster cluster) {
     return Stream.concat(
             cluster.mds().values().toJavaStream().map(Mds::assertion),
@@ -82,13 +83,13 @@ public sealed interface Breach {
         .toList();
   }
 
-  /// Everything that is wrong with a step, or in the state that it leads to: assertions first, then
-  /// properties in the order of the spec.
+  /// Returns all violations of a step and of the state that it leads to: first the assertions, then
+  /// the properties in the order of the spec.
   static List<Breach> in(Model model, Cluster before, Cluster after) {
     var breaches = new ArrayList<Breach>();
     deaths(after).forEach(assertion -> breaches.add(new Death(assertion)));
     for (var property : Invariants.violated(model, after)) {
-      // What NoAssertionInv says is told assertion by assertion.
+      // NoAssertionInv is reported above, as one violation for each failed assertion.
       if (!property.name().equals("NoAssertionInv")) {
         breaches.add(new Broken(property));
       }
@@ -101,7 +102,7 @@ public sealed interface Breach {
     return breaches;
   }
 
-  /// What is wrong at the end of a behaviour.
+  /// Returns the violations of the last step and the last state of a path.
   static List<Breach> at(Model model, Path<Cluster, ?> path) {
     int last = path.length() - 1;
     var before = last > 0 ? path.steps().get(last - 1).next() : path.initial();

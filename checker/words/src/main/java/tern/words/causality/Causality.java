@@ -16,22 +16,24 @@ import tern.tla.ReadOnly;
 import tern.words.story.DeliveryLog;
 import tern.words.story.Node;
 
-/// Happens-before in a behaviour: a step comes after every earlier step of its node, a delivery
-/// after what sent the message, a rank's map after what published it, a publication after the
-/// request that it grants, what is said on a connection after what said it, and one that lets a new
-/// instance begin after the end of the one before. Nothing else orders steps; that the
-/// environment's budgets are shared does not.
+/// The happens-before relation of a trace. A step comes after
 ///
-/// Steps have the numbers 1 up. A set of steps with the past of each of them is a behaviour again,
-/// in which every node does the same: nothing reads another node's state. Lamport, "Time, clocks,
-/// and the ordering of events in a distributed system"; the clocks are Mattern's and Fidge's.
+/// - every earlier step of the same node;
+/// - the step that sent the message, or published the map, that it receives;
+/// - the step at another node that enables it: a rank's request for a state, the start or end of an
+///   incarnation, or a client's crash or blacklisting.
+///
+/// Nothing else orders steps; in particular, shared budgets do not. Steps are numbered from 1.
+///
+/// A set of steps that includes the past of each of its steps is again a trace, in which every node
+/// behaves the same, because no step reads another node's state. See Lamport, "Time, clocks, and
+/// the ordering of events in a distributed system". The vector clocks are Mattern's and Fidge's.
 public final class Causality {
-  /// One step.
+  /// The causal links of one step.
   ///
-  /// @param at where it is taken
-  /// @param sentIn the step that sent what it takes, 0 if it takes nothing or what was there at the
-  ///   start
-  /// @param past the numbers of the steps that it comes after, its own included
+  /// @param at the node that takes the step
+  /// @param sentIn the step at another node that this step directly depends on, or 0
+  /// @param past the steps that happen before this step, and the step itself
   private record Link(Node at, int sentIn, BitSet past) {}
 
   private final List<Link> links = new ArrayList<>();
@@ -112,34 +114,34 @@ public final class Causality {
     return links.get(step - 1);
   }
 
-  /// How many steps there are.
+  /// Returns the number of steps.
   public int steps() {
     return links.size();
   }
 
-  /// Where a step is taken.
+  /// Returns the node that takes a step.
   public Node at(int step) {
     return link(step).at();
   }
 
-  /// The step that sent what this one takes; empty if it takes nothing, or what was there at the
-  /// start.
+  /// Returns the step that sent the message that `step` receives, or that enabled `step` from
+  /// another node. The result is empty if there is no such step in the trace.
   public OptionalInt sentIn(int step) {
     int sentIn = link(step).sentIn();
     return sentIn == 0 ? OptionalInt.empty() : OptionalInt.of(sentIn);
   }
 
-  /// Whether one step comes before another, or is the same.
+  /// Whether `earlier` happens before `later` or is the same step.
   public boolean isBefore(int earlier, int later) {
     return link(later).past().get(earlier);
   }
 
-  /// The steps that this one comes after, its own number included.
+  /// Returns the steps that happen before `step`, and `step` itself.
   public BitSet past(int step) {
     return (BitSet) link(step).past().clone();
   }
 
-  /// The steps that come after this one, its own number included.
+  /// Returns the steps that happen after `step`, and `step` itself.
   public BitSet future(int step) {
     var future = new BitSet();
     for (int later = step; later <= steps(); later++) {
@@ -148,7 +150,7 @@ public final class Causality {
     return future;
   }
 
-  /// The last step of a node that comes before this one or is it; 0 if there is none.
+  /// Returns the last step of `node` in the past of `step`, or 0 if there is none.
   public int lastKnown(Node node, int step) {
     var past = link(step).past();
     int last = past.length() - 1;
@@ -158,7 +160,7 @@ public final class Causality {
     return Math.max(last, 0);
   }
 
-  /// The vector clock of a step: how many steps of each node it comes after, itself included.
+  /// Returns the vector clock of a step: for each node, the number of its steps in the step's past.
   public SortedMap<Node, Integer> clock(int step) {
     var clock = new TreeMap<Node, Integer>();
     link(step).past().stream().forEach(earlier -> clock.merge(at(earlier), 1, Integer::sum));

@@ -8,21 +8,21 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Drops what a violation does not need, and judges by nothing but taking what is left again on the
-/// kernel: it must be a behaviour that ends with the same things wrong.
+/// Shortens a counterexample by dropping the steps that its violation does not need. Each candidate
+/// is replayed on the kernel, and is kept only if it ends in the same violations.
 ///
-/// First whatever lies outside the causal past of the violation: a step with all that comes after
-/// it. For an assertion that leaves the past of the last step; what it leaves for a property over
-/// many ranks, the replay tells. Then steps one by one, and what cannot happen without them, as in
-/// delta debugging (Zeller and Hildebrandt), until none can be spared. No chance is involved.
+/// The reducer first drops steps outside the causal past of the violation, each with its causal
+/// future. For an assertion, this leaves the past of the last step. It then drops ever shorter runs
+/// of steps, as in delta debugging (Zeller and Hildebrandt), until no single step can be dropped.
+/// The result is deterministic.
 public final class Reducer {
 
-  /// What came of it.
+  /// The result of a reduction.
   ///
-  /// @param path the behaviour that is left
-  /// @param breaches what is wrong at its end, as at the end of the one that was given
-  /// @param outside how many steps were outside the causal past
-  /// @param unneeded how many more could be spared
+  /// @param path the shortened trace
+  /// @param breaches the violations that both the original and the shortened trace have
+  /// @param outside the number of dropped steps that were outside the causal past
+  /// @param unneeded the number of other dropped steps
   public record Reduced(
       Path<Cluster, Event> path, List<Breach> breaches, int outside, int unneeded) {
     public Reduced {
@@ -40,8 +40,8 @@ public final class Reducer {
     this.breaches = breaches;
   }
 
-  /// Reduces a behaviour to what is wrong at its end, or if nothing is, to what is wrong first;
-  /// empty if nothing ever is.
+  /// Reduces a trace to the violations at its end or, if there are none, to its first violation.
+  /// Returns empty if the trace has no violation.
   public static Optional<Reduced> reduce(Model model, Path<Cluster, Event> path) {
     return wrong(model, path).map(breaches -> new Reducer(model, path, breaches).reduced());
   }
@@ -72,7 +72,8 @@ public final class Reducer {
     return new Reduced(path, breaches, all - inside, inside - path.length());
   }
 
-  /// Drops causally closed sets, from the end.
+  /// Drops all steps outside the past of the last step, then tries each step with its causal
+  /// future.
   private void dropOutside() {
     var past = new Rerun(model, path, breaches).causality().past(path.length());
     var others = new BitSet();
@@ -86,13 +87,13 @@ public final class Reducer {
     }
   }
 
-  /// Drops runs of steps, ever shorter ones, until no single step can go.
+  /// Drops ever shorter runs of steps, until no single step can be dropped.
   private void dropUnneeded() {
     for (int size = path.length() / 2; size > 1; size /= 2) {
       dropRuns(size);
     }
     while (dropRuns(1)) {
-      // The next round may spare what this one could not.
+      // Dropping one step may make an earlier attempt succeed, so repeat.
     }
   }
 

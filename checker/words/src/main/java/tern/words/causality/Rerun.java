@@ -14,11 +14,10 @@ import tern.words.story.DeliveryLog;
 import tern.words.story.InFlight;
 import tern.words.story.Node;
 
-/// Takes the events of a behaviour again on the kernel without some of them, to where the same
-/// things are wrong.
+/// Replays a trace on the kernel without some of its steps, until the wanted violations occur.
 ///
-/// What can no longer happen is passed over. A map is the one that was published in the same step,
-/// whichever number among those unseen it has now.
+/// An event that is no longer enabled is skipped. An event that receives a map is renumbered, so
+/// that it still receives the map that the same step published.
 final class Rerun {
   private final Model model;
   private final Path<Cluster, Event> path;
@@ -36,8 +35,8 @@ final class Rerun {
     return causality;
   }
 
-  /// The behaviour without these steps, up to the first state in which all that is wanted is wrong;
-  /// empty if there is none.
+  /// Returns the trace without the `dropped` steps, up to the first step that has all wanted
+  /// violations. Returns empty if there is no such step.
   Optional<Path<Cluster, Event>> without(BitSet dropped) {
     var taken = new ArrayList<Step<Cluster, Event>>();
     var cluster = path.initial();
@@ -63,7 +62,8 @@ final class Rerun {
     return wanted.stream().allMatch(breach -> breach.isIn(model, before, after));
   }
 
-  /// The event of a step as it is to be called now; empty if its map was not published.
+  /// Returns the event of a step, renumbered if it receives a map; empty if that map was not
+  /// published.
   private Optional<Event> event(int number, DeliveryLog log) {
     var event = path.steps().get(number - 1).event();
     if (!(event instanceof Event.Seeing map)) {

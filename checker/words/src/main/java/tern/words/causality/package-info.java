@@ -1,9 +1,8 @@
-/// What caused what in a behaviour of the kernel: happens-before, and what a violation does not
-/// need.
+/// Computes the causal order of the steps in a trace of the kernel, and shortens counterexamples.
 ///
 /// ```text
 /// Path --Causality--> past, future, vector clocks
-/// Path --Reducer----> a shorter Path to the same violation, taken again on the kernel
+/// Path --Reducer----> a shorter Path to the same violation, replayed on the kernel
 /// ```
 ///
 /// Internal: this package may change with any release.

@@ -10,31 +10,31 @@ import tern.tla.trace.Behaviour;
 import tern.tla.trace.TraceHead;
 import tern.words.why.Ending;
 
-/// A behaviour with all that is to be told of it, in whichever format.
+/// A trace with everything that an output format may print about it.
 ///
-/// @param head what it is a behaviour of
-/// @param config the model with all changes, null if it is not known
-/// @param legend what one has to know first
-/// @param ending how it ended
+/// @param head the model and protocol that the trace belongs to
+/// @param config the model's configuration with all overrides; null if unknown
+/// @param legend the lines to print before the first step
+/// @param ending the outcome of the trace
 public record Account(
     TraceHead head,
     @Nullable Config config,
     Behaviour behaviour,
     List<String> legend,
     Ending ending) {
-  /// The protocol that has them.
+  /// The name of the protocol that has all repairs.
   private static final String ALL_REPAIRS = "sound";
 
   public Account {
     legend = List.copyOf(legend);
   }
 
-  /// The same for whoever knows already what one has to know first.
+  /// Returns a copy with an empty legend.
   public Account withoutLegend() {
     return new Account(head, config, behaviour, List.of(), ending);
   }
 
-  /// The repairs in force as far as they are known: a foreign trace may name others.
+  /// Returns the repairs in force in a trace. Unknown repair names are ignored.
   static InForce inForce(TraceHead head) {
     boolean all = ALL_REPAIRS.equals(head.protocol());
     var named = new TreeSet<>(head.repairs());
@@ -44,7 +44,7 @@ public record Account(
             .toList());
   }
 
-  /// `cancel (seed)`
+  /// Returns the model and the protocol, such as `cancel (seed)`.
   String title() {
     String model = head.model() == null ? "an unnamed model" : head.model();
     return head.protocol() == null ? model : model + " (" + inForce(head).word() + ")";

@@ -11,11 +11,11 @@ import tern.words.story.Scene;
 import tern.words.story.Story;
 import tern.words.why.Ending;
 
-/// A story as a sequence diagram for a terminal: at the top what one has to know, then the steps
-/// with a line for each node at the left and what they mean at the right, at the end how it ended.
+/// Prints a story as a sequence diagram for a terminal: the legend, then the steps, then the
+/// outcome. Each node has a vertical line on the left, and each step is explained on the right.
 public final class Diagram {
 
-  /// A line of text and how it looks.
+  /// A line of text with its style.
   private record Line(String text, Ink ink) {}
 
   private final Paper paper;
@@ -25,7 +25,7 @@ public final class Diagram {
     this.paper = paper;
   }
 
-  /// The whole diagram.
+  /// Returns the text of the diagram.
   public static String of(Story story, List<String> legend, Ending ending, Paper paper) {
     Diagram diagram = new Diagram(paper);
     legend.forEach(line -> diagram.paragraph(line, Ink.NORMAL, 2));

@@ -15,13 +15,13 @@ import tern.kernel.invariant.Invariants;
 import tern.words.story.Actions;
 import tern.words.story.Side;
 
-/// The state graph of a small model for Graphviz: a box for each state with the migrations that are
-/// under way, an arrow for each step.
+/// Writes the state graph of a small model for Graphviz: a box for each state, listing its
+/// migrations, and an arrow for each transition.
 ///
-/// States are numbered as breadth first comes by them. The initial one has a bold frame, one in
-/// which something is wrong is red, and a dashed arrow is what need never happen.
+/// States are numbered in breadth-first order. The initial state has a bold frame, and a state that
+/// violates an invariant is red. An arrow is dashed if its action is not weakly fair.
 public final class Dot {
-  /// More states than this make a drawing that nobody can read.
+  /// The largest number of states to draw; a larger graph would be unreadable.
   public static final int MOST = 400;
 
   private final Model model;
@@ -34,7 +34,7 @@ public final class Dot {
     this.model = model;
   }
 
-  /// The graph of `model`; empty if it has more than [#MOST] states.
+  /// Returns the graph of `model`, or empty if it has more than [#MOST] states.
   public static Optional<String> of(String name, Model model) {
     var dot = new Dot(model);
     return dot.draw()
@@ -44,7 +44,7 @@ public final class Dot {
         : Optional.empty();
   }
 
-  /// Whether all of it was drawn.
+  /// Explores and draws the graph. Returns false if it has too many states.
   private boolean draw() {
     List<Cluster> found = new ArrayList<>(List.of(Cluster.initial(model)));
     numbers.put(found.getFirst(), 0);
@@ -108,7 +108,7 @@ public final class Dot {
             .formatted(from, to, quoted(Actions.call(event).toString()), style));
   }
 
-  /// Graphviz reads `&...;` in a string as a character's name.
+  /// Escapes text for a quoted Graphviz string, in which `&...;` would be a character entity.
   private static String quoted(String text) {
     return Plain.of(text).replace("\\", "\\\\").replace("\"", "\\\"").replace("&", "&amp;");
   }

@@ -7,18 +7,18 @@ import java.util.EnumSet;
 import java.util.List;
 import tern.kernel.Repair;
 
-/// A set of repairs, and how it is labelled: by those in force, or by those that are not where
-/// these are fewer.
+/// A set of repairs with its label. The label lists the repairs in force, or the missing repairs if
+/// those are fewer.
 public record InForce(EnumSet<Repair> repairs) {
-  /// These repairs.
+  /// Returns the set of the given repairs.
   public static InForce of(Iterable<Repair> repairs) {
     var set = EnumSet.noneOf(Repair.class);
     repairs.forEach(set::add);
     return new InForce(set);
   }
 
-  /// What `sound` has meant since the first release, by the names of its repairs, the latest first.
-  /// New repairs are appended to [Repair], so each is a prefix of them.
+  /// Returns each earlier meaning of `sound` since the first release as a list of repair names, the
+  /// latest first. New repairs are appended to [Repair], so each list is a prefix of its values.
   public static List<List<String>> formerlySound() {
     var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
     var former = new ArrayList<List<String>>();
@@ -29,7 +29,7 @@ public record InForce(EnumSet<Repair> repairs) {
     return former;
   }
 
-  /// Whether all there are.
+  /// Whether every repair is in force.
   public boolean isAll() {
     return missing().isEmpty();
   }
@@ -42,15 +42,16 @@ public record InForce(EnumSet<Repair> repairs) {
     return missing().size() < repairs.size();
   }
 
-  /// As `tern diff` takes it: `seed`, `sound`, `seed+MatchCancel`, `sound-MatchCancel`.
+  /// Returns the label in the syntax of `tern diff`: `seed`, `sound`, `seed+MatchCancel`,
+  /// `sound-MatchCancel`.
   public String word() {
     return isMost()
         ? String.join("-", names("sound", missing()))
         : String.join("+", names("seed", repairs));
   }
 
-  /// In a sentence: `protocol seed`, `protocol seed with MatchCancel`, `all repairs but
-  /// MatchCancel`.
+  /// Returns the label for use in a sentence: `protocol seed`, `protocol seed with MatchCancel`,
+  /// `all repairs but MatchCancel`.
   public String words() {
     if (isAll()) {
       return "protocol sound";

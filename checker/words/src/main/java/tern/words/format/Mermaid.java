@@ -9,7 +9,8 @@ import tern.words.story.Scene;
 import tern.words.story.Story;
 import tern.words.why.Ending;
 
-/// A story as a Mermaid `sequenceDiagram`, for Markdown. A message is drawn where it arrives.
+/// Writes a story as a Mermaid `sequenceDiagram`, for Markdown. A message is drawn at the step that
+/// receives it.
 public final class Mermaid {
   private static final String SPECIAL = ";#%<&";
 
@@ -54,7 +55,7 @@ public final class Mermaid {
     return steps == 0 ? "at the start" : "after step " + steps;
   }
 
-  /// A note over all nodes.
+  /// Appends a note that spans all nodes.
   private static void note(StringBuilder out, Story story, String text) {
     Node first = story.nodes().getFirst();
     Node last = story.nodes().getLast();
@@ -66,8 +67,8 @@ public final class Mermaid {
     out.append("    ").append(line).append('\n');
   }
 
-  /// Mermaid ends a text at `;`, reads `%%` as a comment or a directive, and the rest as HTML. Such
-  /// a character is written as its number, `#59;`.
+  /// Escapes the characters that are special to Mermaid as numbers, such as `#59;`. Mermaid ends a
+  /// text at `;`, reads `%%` as a comment or a directive, and reads the rest as HTML.
   private static String text(String text) {
     StringBuilder escaped = new StringBuilder();
     for (char c : Plain.of(text).toCharArray()) {
@@ -80,13 +81,13 @@ public final class Mermaid {
     return escaped.toString();
   }
 
-  /// A node, with its name if that is no word.
+  /// Returns the declaration of a participant, with an alias if its name is not a single word.
   private static String named(Node node) {
     String name = node.toString();
     return word(node).equals(name) ? name : word(node) + " as " + text(name);
   }
 
-  /// A node's name where Mermaid wants one word.
+  /// Returns the node's name as a Mermaid identifier.
   private static String word(Node node) {
     return node.toString().replaceAll("\\W", "_");
   }

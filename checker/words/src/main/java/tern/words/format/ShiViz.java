@@ -13,11 +13,11 @@ import tern.words.story.Node;
 import tern.words.story.Scene;
 import tern.words.story.Story;
 
-/// A behaviour as a log for ShiViz, which draws who knew of what.
+/// Writes a trace as a log for ShiViz, a tool that draws the causal order of events.
 ///
-/// As ShiViz wants it, the first line is the regular expression that its parser is to take, the
-/// second separates several executions and is empty, and the log is the rest: two lines a step,
-/// with the step's vector clock on the second.
+/// The first line is the regular expression for ShiViz's parser. The second would separate several
+/// executions, and is empty. Each step then takes two lines, the second of which has its vector
+/// clock.
 final class ShiViz {
   static final String PARSER =
       "(?<step>\\d+) (?<event>.*)\\n(?<host>\\S+) (?<clock>\\{.*?\\}) (?<changes>.*)";
@@ -40,7 +40,7 @@ final class ShiViz {
     return log.toString();
   }
 
-  /// What the last step says of how it goes on.
+  /// Returns a note on how the trace continues, if `step` is its last step and it is infinite.
   private static Optional<String> forEver(Story story, int step) {
     if (story.forEver().isEmpty() || step < story.scenes().size()) {
       return Optional.empty();

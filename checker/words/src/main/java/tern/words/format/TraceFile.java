@@ -21,9 +21,10 @@ import tern.words.codec.ClusterCodec;
 import tern.words.story.Actions;
 import tern.words.story.KernelMachine;
 
-/// Reads a trace of Tern's own spec, in any format, and checks that it is one.
+/// Reads a trace of Tern's migration spec in any supported format, and checks the names of its
+/// actions, parameters and variables.
 public final class TraceFile {
-  /// What the kernel's types and [Actions] say of the spec.
+  /// The variables and actions of the spec, derived from the kernel's types.
   static final TraceSpec SPEC =
       new TraceSpec(
           new ClusterCodec().form().fields(),
@@ -36,19 +37,19 @@ public final class TraceFile {
 
   private TraceFile() {}
 
-  /// Reads `file`; a [BadTrace] says why it is no trace.
+  /// Reads a trace file. Throws [BadTrace] if the file is not a valid trace.
   public static Trace read(Path file) {
     return parse(file.toString(), TextFiles.read(file));
   }
 
-  /// Reads the text of `file`.
+  /// Parses the text of a trace. `file` is used only in error messages.
   public static Trace parse(String file, String text) {
     Trace trace = TraceReader.parse(file, text, SPEC);
     trace.steps().forEach(step -> checkNames(trace, step, VARIABLES));
     return trace;
   }
 
-  /// The same where a step may have any part of a state.
+  /// Parses a partial log, in which a step may give any part of a state.
   public static Trace parsePartial(String file, String text) {
     Trace trace = TraceReader.parseSteps(file, text, SPEC);
     trace.steps().forEach(step -> checkNames(trace, step, Set.of()));
@@ -105,7 +106,7 @@ public final class TraceFile {
     }
   }
 
-  /// The first step of a trace whose state is none that the kernel knows.
+  /// Returns the first step whose state the kernel cannot decode.
   public static Optional<Step> misshapen(Trace trace) {
     Predicate<Value> foreign =
         state -> KernelMachine.states(new Behaviour(state, List.of())).isEmpty();

@@ -6,29 +6,33 @@ import tern.tla.trace.ItfTrace;
 import tern.tla.trace.NdjsonTrace;
 import tern.words.story.Story;
 
-/// The formats in which a behaviour can be told.
+/// The output formats for a trace.
 public enum TraceFormat {
   /// A sequence diagram for a terminal.
   TERMINAL,
   /// A Mermaid `sequenceDiagram`, for Markdown.
   MERMAID,
-  /// Tern's own: a line for each step.
+  /// Tern's own format: one line of JSON for each step.
   NDJSON,
-  /// Apalache's: every state as JSON.
+  /// Apalache's Informal Trace Format: every state as JSON.
   ITF,
   /// A log with vector clocks, for ShiViz.
   SHIVIZ,
-  /// A module that TLC checks, with its configuration.
+  /// A TLA+ module, with a configuration, with which TLC replays the trace.
   TLA,
-  /// The page with the trace in it. Its text here is the trace that the page is given.
+  /// The browser page with the trace embedded. For this format, [#text] returns only the trace to
+  /// embed.
   HTML;
 
-  /// Whether it can be told of a behaviour whose model is not known.
+  /// Whether the format can be written for a trace whose model is unknown.
   public boolean isForAnyModel() {
     return this != SHIVIZ && this != TLA;
   }
 
-  /// The text in this format; `name` is the module's, `paper` is for a terminal.
+  /// Returns a trace in this format.
+  ///
+  /// @param name the module name; used only by [#TLA]
+  /// @param paper the width and colours; used only by [#TERMINAL]
   public String text(Account account, String name, Paper paper) {
     return switch (this) {
       case TERMINAL ->

@@ -7,15 +7,15 @@ import tern.kernel.invariant.Property;
 import tern.tla.trace.Behaviour;
 import tern.words.why.Ending;
 
-/// What TLC is to find when it takes a trace again.
+/// The violation that TLC must report when it replays a trace.
 ///
-/// @param extended the module of the spec that has what is checked
-/// @param continuation how the trace goes on after its last step
-/// @param definitions what is checked, as far as the spec does not have it
+/// @param extended the spec module that defines the checked property
+/// @param continuation the steps that are allowed after the last step of the trace
+/// @param definitions additional TLA+ definitions that the check needs
 /// @param invariants the names of the invariants to check
 /// @param properties the names of the temporal properties to check
-/// @param options of TLC, beyond the usual ones
-/// @param report what it must say, and what it means if it says something else
+/// @param options additional command-line options for TLC
+/// @param report a description of TLC's expected output, and of what any other output means
 record TraceGoal(
     String extended,
     Continuation continuation,
@@ -30,13 +30,13 @@ record TraceGoal(
   private static final String NO_ASSERTION = "NoAssertionInv";
   private static final String UNFINISHED = "TraceUnfinished";
 
-  /// What comes after the last step.
+  /// The steps that are allowed after the last step of a trace.
   enum Continuation {
-    /// Nothing.
+    /// No further step.
     ENDS,
-    /// The steps that are repeated, if there are any.
+    /// The loop of the trace, if it has one.
     REPEATS,
-    /// Whatever the spec allows.
+    /// Any step of the spec.
     FREELY
   }
 
@@ -45,7 +45,8 @@ record TraceGoal(
     properties = List.copyOf(properties);
   }
 
-  /// What is wrong at the end of a behaviour, else that its end is reached.
+  /// Returns the goal for the violation at the end of a trace. If there is no violation, the goal
+  /// is to reach the end.
   static TraceGoal of(Account account) {
     Ending ending = account.ending();
     if (ending.violated().isEmpty()) {
@@ -93,7 +94,7 @@ record TraceGoal(
         "TLC must report \"Invariant %s is violated\";\n%s".formatted(UNFINISHED, NOT_ALLOWED));
   }
 
-  /// A liveness property is violated by what is repeated.
+  /// Returns the goal for a liveness property that the loop of the trace violates.
   private static TraceGoal lasso(Behaviour behaviour, String property, List<String> fair) {
     int steps = behaviour.moves().size();
     String whole =
@@ -131,7 +132,7 @@ record TraceGoal(
             .formatted(TEMPORAL, property));
   }
 
-  /// No way leads from the end of the trace to rest.
+  /// Returns the goal for a trace from whose end no state of rest is reachable.
   private static TraceGoal neverAtRest(Behaviour behaviour) {
     int steps = behaviour.moves().size();
     return new TraceGoal(

@@ -10,14 +10,14 @@ import tern.tla.trace.Call;
 import tern.tla.trace.TraceHead;
 import tern.words.codec.ModelCodec;
 
-/// A behaviour as a TLA+ module of which it is the only one: TLC checks it again, with nothing of
-/// the kernel in between.
+/// Writes a TLA+ module that restricts the spec to one trace, so that TLC can check the trace
+/// independently of the kernel.
 public final class TraceModule {
   private static final int WIDTH = 77;
 
   private TraceModule() {}
 
-  /// The module; its file must have the same name.
+  /// Returns the text of the module. The file must be named after the module.
   static String module(String name, Account account) {
     TraceGoal goal = TraceGoal.of(account);
     StringBuilder text = new StringBuilder();
@@ -55,7 +55,7 @@ public final class TraceModule {
     text.append("    \\/ traceStep = %d /\\ traceStep' = %d /\\ %s\n".formatted(from, to, action));
   }
 
-  /// What TLC is to check it with.
+  /// Returns the TLC configuration for the module.
   public static String configuration(Config config, Account account) {
     TraceGoal goal = TraceGoal.of(account);
     return config
@@ -91,12 +91,12 @@ public final class TraceModule {
             goal.report().replace("\n", "\n   "));
   }
 
-  /// A text inside a comment: it neither ends the comment nor begins another one.
+  /// Escapes text so that it can neither close a TLA+ comment nor open a nested one.
   private static String comment(String text) {
     return text.replaceAll("\\p{Cntrl}+", " ").replaceAll("(?<=\\()(?=\\*)|(?<=\\*)(?=\\))", " ");
   }
 
-  /// `HandleMdsMap(0, 1)`
+  /// Formats a call in TLA+ syntax, such as `HandleMdsMap(0, 1)`.
   private static String tla(Call call) {
     return call.parameters().isEmpty()
         ? call.action()

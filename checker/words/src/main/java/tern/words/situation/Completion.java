@@ -2,15 +2,16 @@ package tern.words.situation;
 
 import java.util.List;
 
-/// The words that can complete the last word of an unfinished [Situation].
+/// The possible completions of the last word of an unfinished [Situation].
 ///
-/// @param from where that word begins
+/// @param from the index in the text at which that word begins
 public record Completion(int from, List<String> words) {
   public Completion {
     words = List.copyOf(words);
   }
 
-  /// They are the words that the parser looks for when it reaches the end of what comes before.
+  /// Parses the text before the last word, and returns the words that the parser would accept next
+  /// and that begin with the last word.
   public static Completion of(String text, Vocabulary vocabulary) {
     int from = text.length();
     while (from > 0 && " (),".indexOf(text.charAt(from - 1)) < 0) {
@@ -21,7 +22,7 @@ public record Completion(int from, List<String> words) {
     try {
       var _ = new SituationParser(before, vocabulary).parse();
     } catch (Situation.BadSituation _) {
-      // An unfinished text is expected to be wrong at its end.
+      // An unfinished text normally fails to parse at its end.
     }
     return new Completion(
         from,

@@ -4,13 +4,13 @@ import java.util.function.Predicate;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// A question about a state, put in the language of `tern find`.
+/// A predicate on states, written in the language of `tern find`.
 ///
-/// @param text the question
-/// @param test its answer for a state
+/// @param text the source text
+/// @param test the compiled predicate
 public record Situation(String text, Predicate<View> test) {
 
-  /// The language, for `--help`.
+  /// The grammar of the language, for `--help`.
   public static final String GRAMMAR =
       """
       predicate = claim | ( predicate ) | not predicate
@@ -39,22 +39,23 @@ public record Situation(String text, Predicate<View> test) {
       NODE      = RANK | CLIENT
       """;
 
-  /// Reads `text`; a [BadSituation] says where it is wrong and what was expected there.
+  /// Parses `text`. Throws [BadSituation], with the position and the expected words, if it is
+  /// invalid.
   public static Situation parse(String text, Vocabulary vocabulary) {
     return new Situation(text, new SituationParser(new SituationLexer(text), vocabulary).parse());
   }
 
-  /// The same question about the states of a model; for as many threads as there are.
+  /// Returns this predicate for the states of a model. The result is thread-safe.
   public Predicate<Cluster> in(Model model) {
     return cluster ->
         test.test(new View(cluster, name -> Vocabulary.property(name).holds(model, cluster)));
   }
 
-  /// The text is not in the language.
+  /// Thrown if a text is not a valid predicate.
   public static final class BadSituation extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// @param before how many characters stand before the place
+    /// @param before the number of characters before the error
     BadSituation(int before, String message) {
       super("character " + (before + 1) + " of the predicate: " + message);
     }

@@ -15,7 +15,7 @@ import tern.words.story.RankQueries;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
-/// Reads a single claim of the language of [Situation].
+/// Parses a single claim: an atom of the language of [Situation].
 final class SituationClaim {
   private static final List<String> VERBS =
       List.of(
@@ -30,7 +30,7 @@ final class SituationClaim {
           "is",
           "aborted");
 
-  /// The same as `aborted`.
+  /// A synonym of `aborted`.
   private static final String DIED = "died";
 
   private final SituationLexer words;
@@ -59,7 +59,7 @@ final class SituationClaim {
       return property(property.get());
     }
     if (names.isRank()) {
-      // Of any rank or client it can be said that it has aborted.
+      // In "any aborted", "any" also matches the clients.
       List<Node> more = names.isAny() ? names.clients() : List.of();
       return ofRank(names.ranks(), more);
     }
@@ -233,8 +233,8 @@ final class SituationClaim {
     return view -> channels.exists(it -> type.inFlight(view.state(), it._1, it._2).exists(wanted));
   }
 
-  /// Who sends or gets a message of a type: those that are named, which must be of the right kind,
-  /// or whoever can.
+  /// Parses an optional `from` or `to` clause, and returns the nodes that it names. Without the
+  /// clause, returns all nodes that can send or receive this type of message.
   private List<Node> ends(String word, SituationMessage type, boolean client) {
     if (!words.accept(word)) {
       return client ? names.clients() : names.allRanks();

@@ -9,13 +9,13 @@ import tern.harness.OneLine;
 import tern.tla.config.Nearest;
 import tern.words.situation.Situation.BadSituation;
 
-/// The words of a predicate, taken one by one. Their case does not matter, nor do quotation marks:
-/// they come along when text is copied.
+/// Splits a predicate into words. Case is ignored, and so are quotation marks, which often come
+/// with pasted text.
 final class SituationLexer {
   private static final String SINGLE = "(),";
   private static final String QUOTES = "\"'`´";
 
-  /// A word, empty at the end, and its place.
+  /// A word and its index in the text. The word is empty at the end of the text.
   record Word(String text, int position) {}
 
   private final String text;
@@ -49,7 +49,7 @@ final class SituationLexer {
     return !isBetweenWords(c) && SINGLE.indexOf(c) < 0 && (isPath || c != '/');
   }
 
-  /// Whether it is a space or a quotation mark, of whatever kind.
+  /// Whether a code point is any kind of space or quotation mark.
   private static boolean isBetweenWords(int c) {
     return Character.isWhitespace(c)
         || switch (Character.getType(c)) {
@@ -62,7 +62,8 @@ final class SituationLexer {
         };
   }
 
-  /// Takes the next word, which must be one of these; `what` introduces them in the message.
+  /// Consumes the next word, which must be one of `texts`. In the error message, `what` precedes
+  /// the list.
   String oneOf(Collection<String> texts, String what) {
     Optional<String> one = among(texts);
     if (one.isEmpty()) {
@@ -73,20 +74,20 @@ final class SituationLexer {
     return one.get();
   }
 
-  /// The one of these that the next word is.
+  /// Returns the element of `texts` that equals the next word, without consuming the word.
   Optional<String> among(Collection<String> texts) {
     offer(texts);
     return texts.stream().filter(next.text()::equalsIgnoreCase).findFirst();
   }
 
-  /// Notes what the next word may be.
+  /// Records `texts` as possible completions if the lexer is at the end of the text.
   void offer(Collection<String> texts) {
     if (next.text().isEmpty()) {
       expectedAtEnd.addAll(texts);
     }
   }
 
-  /// The words that were looked for at the end of the text.
+  /// Returns the words that the parser would have accepted at the end of the text.
   List<String> expectedAtEnd() {
     return List.copyOf(expectedAtEnd);
   }
@@ -101,7 +102,7 @@ final class SituationLexer {
     return word;
   }
 
-  /// Takes the next word if it is this one.
+  /// Consumes the next word if it equals `word`, and returns whether it did.
   boolean accept(String word) {
     offer(List.of(word));
     boolean is = next.text().equalsIgnoreCase(word);
@@ -126,12 +127,12 @@ final class SituationLexer {
     return wrong(next, "expected " + what + "; found " + found + suggestion);
   }
 
-  /// What the next word may be meant to be.
+  /// Returns a "did you mean" suggestion for the next word, or an empty string.
   String suggestion(Collection<String> known) {
     return Nearest.suggestion(OneLine.name(next.text()), List.copyOf(known));
   }
 
-  /// Something is wrong with a word.
+  /// Returns an error at the position of a word.
   BadSituation wrong(Word word, String message) {
     return new BadSituation(text.codePointCount(0, word.position()), message);
   }

@@ -24,13 +24,14 @@ import tern.words.codec.Anatomy.Component;
 import tern.words.codec.JavaType;
 import tern.words.story.Node;
 
-/// A type of message and what a predicate can say of it, which follows from the kernel's type.
+/// A message type as predicates see it. Everything here is derived from the kernel's record type,
+/// so a new message needs no entry.
 ///
-/// @param name the type's name
-/// @param fromClient whether a client sends it, else a rank
-/// @param toClient whether a client gets it, else a rank
-/// @param answer the field that says yes or no; null if there is none
-/// @param subjects the fields with the directories that it is about; none if it is about none
+/// @param name the name of the type
+/// @param fromClient whether the sender is a client rather than a rank
+/// @param toClient whether the receiver is a client rather than a rank
+/// @param answer the field that `saying yes` tests; null if there is none
+/// @param subjects the fields that `about DIR` tests; empty if the message names no directory
 public record SituationMessage(
     String name,
     boolean fromClient,
@@ -39,8 +40,8 @@ public record SituationMessage(
     List<Component> subjects) {
   private static final Set<String> ANSWERS = Set.of("success", "pinned");
 
-  /// Of a message about one directory, the fields with others that it is about, too. What else it
-  /// names belongs to the tree: bounds, replicas, caps.
+  /// The fields that `about DIR` tests if a message has a field `dir`. Its other directories, such
+  /// as bounds, only describe the subtree.
   private static final Set<String> MORE = Set.of("dir", "want", "wants", "pinned");
 
   private static final Map<String, SituationMessage> ALL = all();
@@ -69,28 +70,28 @@ public record SituationMessage(
             .toList());
   }
 
-  /// Whether a field is a directory, a set of them, or a map from them.
+  /// Whether a type is a directory, a set of directories, or a map keyed by directory.
   private static boolean isOfDirs(JavaType type) {
     return type.raw() == Dir.class
         || (!type.arguments().isEmpty() && type.arguments().getFirst().raw() == Dir.class);
   }
 
-  /// The names of all types.
+  /// Returns the names of all message types.
   public static List<String> names() {
     return List.copyOf(ALL.keySet());
   }
 
-  /// The type with this name, which there is.
+  /// Returns the type with the given name, which must exist.
   static SituationMessage named(String name) {
     return Optional.ofNullable(ALL.get(name)).orElseThrow();
   }
 
-  /// Whether it is on the connection of a client.
+  /// Whether the message travels between a rank and a client.
   boolean isOfClients() {
     return fromClient || toClient;
   }
 
-  /// From whom to whom it goes.
+  /// Returns the direction, such as `from a client to a rank`.
   String way() {
     return "from a " + kind(fromClient) + " to a " + kind(toClient);
   }

@@ -8,7 +8,8 @@ import tern.kernel.Dir;
 import tern.words.codec.Names;
 import tern.words.story.Node;
 
-/// Reads the names of who and what there is in a model, as the language of [Situation] has them.
+/// Parses the names of ranks, clients and directories in a [Situation], and checks that the model
+/// has them.
 final class SituationNames {
   private static final String ANY = "any";
   private static final Pattern RANK = Pattern.compile("[rR]\\d{1,4}");
@@ -34,7 +35,7 @@ final class SituationNames {
     return clients;
   }
 
-  /// What can stand where the next word is, as the beginning of a list.
+  /// Returns the beginning of an error message's list of expected words: the ranks and the clients.
   String expected() {
     return "a rank ("
         + names.allRanks()
@@ -42,13 +43,13 @@ final class SituationNames {
         + (clients.isEmpty() ? "" : "a client (" + clientNames() + "), ");
   }
 
-  /// Notes that a rank may stand here.
+  /// Offers the ranks as completions at the current position.
   void offerRanks() {
     words.offer(ranks.stream().map(Node::toString).toList());
     words.offer(List.of(ANY));
   }
 
-  /// Notes that a directory may stand here.
+  /// Offers the directories as completions at the current position.
   void offerDirs() {
     words.offer(names.dirs());
   }
@@ -75,7 +76,7 @@ final class SituationNames {
     return words.peek().text().equalsIgnoreCase(ANY);
   }
 
-  /// The rank that is named, or all of them for `any`.
+  /// Parses a rank. Returns all ranks for `any`.
   List<Node> ranks() {
     if (!isRank()) {
       throw words.expected("a rank: " + names.allRanks() + ", any");
@@ -91,7 +92,7 @@ final class SituationNames {
     return Node.ofClient(words.oneOf(names.clients(), "a client:"));
   }
 
-  /// Ranks, or a client.
+  /// Parses a rank, `any` or a client.
   List<Node> nodes() {
     if (isClient()) {
       return List.of(client());
@@ -103,7 +104,7 @@ final class SituationNames {
     return ranks();
   }
 
-  /// A rank's number.
+  /// Parses the bare number of a rank.
   int number() {
     if (!NUMBER.matcher(words.peek().text()).matches()) {
       throw words.expected("a rank's number");
@@ -111,7 +112,8 @@ final class SituationNames {
     return existing(0);
   }
 
-  /// Takes the next word, which names a rank by the number that begins at a place in it.
+  /// Consumes a word that has a rank's number from index `digits` on, and checks that the rank
+  /// exists.
   private int existing(int digits) {
     SituationLexer.Word word = words.peek();
     int rank = Integer.parseInt(word.text().substring(digits));

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Reads the language of [Situation] by recursive descent: how claims are put together.
+/// Parses the boolean operators and parentheses of a [Situation] by recursive descent.
 final class SituationParser {
   private static final int MAX_DEPTH = 200;
   private static final int MAX_CLAIMS = 10_000;

@@ -16,11 +16,11 @@ import tern.words.codec.Names;
 
 /// The names that a predicate may use.
 ///
-/// @param names who and what there is
-/// @param assertions what a rank can die of
-/// @param properties what can hold or fail in a state
+/// @param names the ranks, clients and directories of the model
+/// @param assertions the names of the assertions that can fail
+/// @param properties the names of the properties of single states
 public record Vocabulary(Names names, Set<String> assertions, Set<String> properties) {
-  /// In the order of the normal path; last the one that a failure leads to.
+  /// The phases of an export in their normal order, followed by the phase of a cancelled export.
   static final List<String> EXPORT_PHASES =
       List.of(
           "LOCKING",
@@ -33,7 +33,7 @@ public record Vocabulary(Names names, Set<String> assertions, Set<String> proper
           "NOTIFYING",
           "CANCELLING");
 
-  /// The same of imports.
+  /// The phases of an import in their normal order, followed by the phase of an aborted import.
   static final List<String> IMPORT_PHASES =
       List.of(
           "DISCOVERING",
@@ -66,7 +66,7 @@ public record Vocabulary(Names names, Set<String> assertions, Set<String> proper
     properties = Set.copyOf(properties);
   }
 
-  /// The vocabulary of a model of the kernel.
+  /// Returns the vocabulary of a model of the kernel.
   public static Vocabulary of(Model model) {
     return new Vocabulary(
         Names.of(model.shape()),

@@ -1,14 +1,12 @@
-/// What happened, told so that a person understands it: traces, the files they come in, sequence
-/// diagrams, and the small language in which one asks for a situation.
+/// Describes the steps of a trace for a reader.
 ///
 /// ```text
 /// file ──TraceFile──▶ Trace ──Replay──▶ Behaviour ──Story──▶ Scene ... ──TraceFormat──▶ text
-///                                                 └──Why──▶ a paragraph
-/// predicate ──SituationParser──▶ Situation: whether it holds at a state
 /// ```
 ///
-/// All of it works on states as [tern.checker.value.Value]s, so a trace can be told whichever tool
-/// made it.
+/// [tern.words.story.Story] decodes the states of a trace into the kernel's types, whichever tool
+/// wrote it. [tern.words.story.DeliveryLog] follows the messages, and [tern.words.story.Labels]
+/// holds the text for every action and message.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

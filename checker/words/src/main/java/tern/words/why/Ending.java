@@ -5,14 +5,14 @@ import java.util.stream.Stream;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 
-/// How a story ended.
+/// The outcome of a trace, as printed below its diagram.
 ///
-/// @param bad whether that is a violation
-/// @param headline one line
-/// @param lines what it means and what would repair it
-/// @param violated the names of the assertions and properties that are violated
-/// @param fair under which conditions of fairness, by their names in the module `Liveness`; none
-///   where that does not matter
+/// @param bad whether the outcome is a violation
+/// @param headline the outcome in one line
+/// @param lines the explanation, and the repair if one is known
+/// @param violated the names of the violated assertions and properties
+/// @param fair the assumed fairness conditions, by their names in the module `Liveness`; empty if
+///   fairness does not matter
 public record Ending(
     boolean bad, String headline, List<String> lines, List<String> violated, List<String> fair) {
   public Ending {
@@ -21,17 +21,17 @@ public record Ending(
     fair = List.copyOf(fair);
   }
 
-  /// One for which fairness does not matter.
+  /// Creates an outcome that does not depend on fairness.
   public Ending(boolean bad, String headline, List<String> lines, List<String> violated) {
     this(bad, headline, lines, violated, List.of());
   }
 
-  /// One that says nothing of assertions and properties.
+  /// Creates an outcome that has only a headline.
   public Ending(boolean bad, String headline) {
     this(bad, headline, List.of(), List.of());
   }
 
-  /// That of a trace which is replayed as far as it can be.
+  /// Returns the outcome of a replay that stopped at a step that the machine cannot take.
   public static Ending of(Trace trace, Replay.Divergence divergence) {
     var headline =
         trace.file()
@@ -45,12 +45,12 @@ public record Ending(
         .with(divergence.differences().stream().limit(20).map(Object::toString).toList());
   }
 
-  /// The same with more to say.
+  /// Returns a copy with `notes` appended to the lines.
   public Ending with(List<String> notes) {
     return new Ending(bad, headline, joined(lines, notes), violated, fair);
   }
 
-  /// The same with what else is wrong.
+  /// Combines this outcome with another violation of the same trace.
   public Ending and(Ending other) {
     return new Ending(
         true,

@@ -6,17 +6,18 @@ import tern.tla.trace.Behaviour;
 import tern.words.causality.Reducer;
 import tern.words.story.KernelMachine;
 
-/// A behaviour without what its violation does not need.
+/// A counterexample without the steps that its violation does not need.
 ///
-/// @param behaviour what is left
-/// @param sentence what was dropped
+/// @param behaviour the remaining steps
+/// @param sentence a summary of the dropped steps, for the user
 public record Reduction(Behaviour behaviour, String sentence) {
   private static final String WHOLE =
       "Not reduced: only a trace that violates a safety property can be reduced, and this one does not.";
 
-  /// Reduces a behaviour of `model` to a state or a step that is wrong. What is repeated after that
-  /// is dropped, and a behaviour in which nothing else is wrong stays whole; a [BadTrace] if
-  /// nothing is repeated either.
+  /// Reduces a trace of `model` to a violating state or step, and drops any loop after it. A trace
+  /// that has a loop but no such violation is returned unchanged.
+  ///
+  /// @throws BadTrace if the trace has neither a violation nor a loop
   public static Reduction of(Model model, Behaviour behaviour) {
     return Reducer.reduce(model, KernelMachine.path(behaviour))
         .map(reduced -> of(model, behaviour, reduced))

@@ -24,20 +24,21 @@ import tern.words.codec.EventCodec;
 import tern.words.codec.Names;
 import tern.words.story.KernelMachine;
 
-/// What a trace says that can be wrong by itself, whatever the kernel does: whom it names, and what
-/// it is said to violate. A [BadTrace] says where it is wrong.
+/// Checks the claims of a trace file: the ranks, clients and directories that it names, and the
+/// violation that its header declares. A failed check throws [BadTrace] with the line.
 public final class TraceClaims {
   private static final String NO_ASSERTION = "NoAssertionInv";
 
   private TraceClaims() {}
 
-  /// Requires that steps and states name only ranks, clients and directories of the model, and the
-  /// head something that can be violated.
+  /// Checks that steps and states name only ranks, clients and directories of the model, and that
+  /// the declared violation names an existing property or assertion.
   public static void requireNames(Trace trace, Model model) {
     requireNames(trace, model, Set.of());
   }
 
-  /// The same where the head may name one of these properties, too.
+  /// Checks the names like [#requireNames(Trace, Model)], but also accepts a violation named in
+  /// `more`.
   public static void requireNames(Trace trace, Model model, Set<String> more) {
     requireViolable(trace, more);
     Names names = Names.of(model.shape());
@@ -80,8 +81,7 @@ public final class TraceClaims {
     }
   }
 
-  /// Requires that a behaviour of the model, which the trace tells, ends with what the trace is
-  /// said to violate.
+  /// Checks that `behaviour`, the replay of `trace`, ends in the violation that the trace declares.
   public static void requireViolation(Trace trace, Model model, Behaviour behaviour) {
     String violated = trace.head().violates();
     if (violated == null) {

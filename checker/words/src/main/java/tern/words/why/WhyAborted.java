@@ -32,7 +32,7 @@ final class WhyAborted extends Paragraph {
   /// The dirfrag that the last step concerns, or [Dir#NONE].
   private final Dir dir;
 
-  /// The node before the last step. Valid only if the node is a rank.
+  /// The failing node before the last step. Valid only if that node is a rank.
   private final RankHistory history;
 
   WhyAborted(TraceIndex trace) {
@@ -71,7 +71,7 @@ final class WhyAborted extends Paragraph {
     return sentences;
   }
 
-  /// Returns the dirfrag of the last step, or else all dirfrags that the node is migrating.
+  /// Returns the dirfrag of the last step, or else all dirfrags that the failing node is migrating.
   private Vector<Dir> dirs() {
     return dir.equals(Dir.NONE) && !node.isClient() ? migrating() : Vector.of(dir);
   }
@@ -80,7 +80,7 @@ final class WhyAborted extends Paragraph {
     return Side.both(history.mds()).map(Side.Migration::dir).distinct().sorted();
   }
 
-  /// Describes the node's migrations, map and sessions before the last step.
+  /// Describes the failing node's migrations, map and sessions before the last step.
   private void state() {
     var mds = history.mds();
     var facts = new ArrayList<String>();
@@ -103,14 +103,14 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Whether to mention that a migration is absent: it once existed, or the node never had any.
+  /// Whether to mention that a migration is absent: it once existed, or the rank had none.
   private boolean absenceMatters(Side side) {
     return history.everHad(side, dir)
         || (side == Side.IMPORT && !history.everHad(Side.EXPORT, dir));
   }
 
   /// Describes the previous message from the same sender about the same dirfrag. If the last step
-  /// receives nothing, describes the node's last step that sent a message of a migration.
+  /// receives nothing, describes the failing node's last step that sent a message of a migration.
   private void earlier() {
     var steps =
         fatal != null
@@ -139,7 +139,7 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Describes the journal entry that the last step completes, and the node's state when it
+  /// Describes the journal entry that the last step completes, and the failing node's state when it
   /// submitted the entry.
   private void journal(TraceIndex.Written entry) {
     say(
@@ -195,7 +195,7 @@ final class WhyAborted extends Paragraph {
     return dir.equals(Dir.NONE) && !trace.scene(sentIn).actor().isMonitor();
   }
 
-  /// Describes the node's steps after step `known`, the last that the sender could know of.
+  /// Describes the failing node's steps after step `known`, the last that the sender could know of.
   private void crossing(int sentIn, int known) {
     var sender = trace.scene(sentIn).actor();
     var unknown =
@@ -213,7 +213,7 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Whether a step of the node changed its state in the map, its exports or its imports.
+  /// Whether a step of the failing node changed its state in the map, its exports or its imports.
   private boolean progresses(int step) {
     Function<Mds, Object> progress = mds -> List.of(mds.state(), mds.exports(), mds.imports());
     return node.isClient() || trace.since(step, state -> progress.apply(node.mds(state))) == step;

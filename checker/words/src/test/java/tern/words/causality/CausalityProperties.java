@@ -19,7 +19,7 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
 import tern.words.story.Node;
 
-/// What holds of happens-before in random walks, and of what is left of them.
+/// Properties of happens-before and of reduction, checked on random walks.
 final class CausalityProperties {
 
   @Provide
@@ -27,8 +27,8 @@ final class CausalityProperties {
     return Arbitraries.longs().map(seed -> Walks.of(new Random(seed), 80));
   }
 
-  /// That is what makes happens-before right: if an edge were missing, a past could not be taken
-  /// alone.
+  /// Checks that happens-before has enough edges: if one were missing, some step's past could not
+  /// be replayed alone.
   @Property(tries = 40)
   void thePastOfAStepIsABehaviourInWhichItsNodeDoesTheSame(@ForAll("walks") Walks walk) {
     var causality = Causality.of(walk.path());
@@ -44,7 +44,7 @@ final class CausalityProperties {
     }
   }
 
-  /// What is known at a place.
+  /// Returns the state of a rank or a client, or a constant for the monitor.
   private static Object known(Cluster cluster, Node at) {
     return at.isMonitor() ? "" : at.isClient() ? at.clientState(cluster) : at.mds(cluster);
   }

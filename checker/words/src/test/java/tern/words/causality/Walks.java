@@ -11,9 +11,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.words.codec.SmallModel;
 
-/// Random walks of the kernel.
+/// A random walk of the kernel.
 ///
-/// @param path steps drawn until none can be taken, or there are enough
+/// @param path random steps, up to a length limit or a state without successors
 record Walks(Model model, Path<Cluster, Event> path) {
   private static final List<Model> MODELS =
       Stream.of("one", "bound", "bystander", "attempts", "away").map(Walks::model).toList();
@@ -35,7 +35,7 @@ record Walks(Model model, Path<Cluster, Event> path) {
         .model();
   }
 
-  /// A walk of at most `length` steps, with model and steps drawn by `random`.
+  /// Returns a walk of at most `length` steps; `random` chooses the model and the steps.
   static Walks of(Random random, int length) {
     var model = MODELS.get(random.nextInt(MODELS.size()));
     var initial = Cluster.initial(model);

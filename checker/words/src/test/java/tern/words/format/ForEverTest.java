@@ -15,11 +15,11 @@ import tern.words.story.KernelMachine;
 import tern.words.story.Story;
 import tern.words.why.Ending;
 
-/// The part of a behaviour that is repeated is told as such.
+/// Checks that each format marks the loop of an infinite trace.
 final class ForEverTest {
   private static final Ending BAD = new Ending(true, "✗ It never ends.");
 
-  /// Three steps, of which the last are said to be repeated.
+  /// Returns three steps, of which the last `repeated` are declared to be a loop.
   private static Behaviour behaviour(OptionalInt repeated) {
     var machine = new KernelMachine(SmallModel.of("one").with("Exports", 1).model());
     var moves = new ArrayList<Behaviour.Move>();

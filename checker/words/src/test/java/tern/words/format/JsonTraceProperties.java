@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Traces that Tern writes in JSON, changed in the ways in which people change such files.
+/// Reads JSON traces that Tern wrote, after the kinds of edit that users make to such files.
 final class JsonTraceProperties {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final TraceHead HEAD = TraceHead.of("seed", "MatchCancel");
@@ -43,7 +43,7 @@ final class JsonTraceProperties {
       new KernelMachine(
           SmallModel.of("oneCaps").with("Exports", 1).with("Pins", 1).with("Stops", 1).model());
 
-  /// A change after which a trace in Tern's own format means the same.
+  /// An edit that does not change the meaning of a trace in Tern's own format.
   enum Change {
     PRETTY(object -> JSON.writerWithDefaultPrettyPrinter().writeValueAsString(object) + "\n"),
     REVERSED(object -> reversed(object) + "\n"),
@@ -76,7 +76,8 @@ final class JsonTraceProperties {
     }
   }
 
-  /// Walks of the kernel: some end, some rest where they are, some go back to an earlier state.
+  /// Generates walks of the kernel: finite ones, ones whose last state is final, and ones with a
+  /// loop.
   @Provide
   Arbitrary<Behaviour> behaviours() {
     return Combinators.combine(
@@ -183,7 +184,7 @@ final class JsonTraceProperties {
     assertRefused(cutItf, (int) cutItf.lines().count());
   }
 
-  /// The head may say that more steps are repeated than are left.
+  /// Parses a trace without its `repeated` field, which may exceed the number of remaining steps.
   private static Trace withoutClaim(String text) {
     return TraceFile.parse("t", text.replaceFirst(",\"repeated\":\\d+", ""));
   }

@@ -17,7 +17,7 @@ import tern.tla.trace.BadTrace;
 import tern.tla.trace.Step;
 import tern.tla.trace.Trace;
 
-/// Tern's own format as people save it, and with what they get wrong.
+/// Reads Tern's own trace format as users save it, including their mistakes.
 final class JsonTraceTest {
   private static final String HEAD =
       "{\"tern\":1,\"model\":\"cancel\",\"protocol\":\"seed\",\"repairs\":[],\"set\":{}}";

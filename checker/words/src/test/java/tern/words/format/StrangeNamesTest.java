@@ -18,9 +18,9 @@ import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Names stay text in every format, whoever has written the trace.
+/// Checks that every format escapes control characters and markup in the names of a trace.
 final class StrangeNamesTest {
-  /// A directory of a foreign trace.
+  /// A directory name with characters that are special to terminals, Mermaid or HTML.
   private static final String NAME = "/\033[31mx\n\u202E;#1;<b>&lt;%%{a}%%\"\\";
 
   private static String told(TraceFormat format) throws IOException {

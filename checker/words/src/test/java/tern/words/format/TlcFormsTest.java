@@ -17,7 +17,7 @@ import tern.tla.trace.Call;
 import tern.tla.trace.Step;
 import tern.tla.trace.Trace;
 
-/// The forms in which TLC, and those who pass its text on, give a counterexample.
+/// Reads the forms of a counterexample that TLC prints, and that other programs make of its output.
 final class TlcFormsTest {
   private static final String REST =
       "/\\ budget = 0\n/\\ calls = 0\n/\\ clients = 0\n/\\ maps = 0\n/\\ monitor = 0\n/\\ net = 0\n";
@@ -26,7 +26,8 @@ final class TlcFormsTest {
   private static final String RECEIVE =
       "<Receive line 36, col 5 to line 39, col 42 of module Network>";
 
-  /// Three states; the second is reached by an action, the third by an operator that is none.
+  /// Three states. The second is labelled with an action, the third with an operator that is not
+  /// one.
   private static final String PLAIN =
       "State 1: <Initial predicate>\n"
           + variables("1")
@@ -50,7 +51,7 @@ final class TlcFormsTest {
     return Value.record(variables);
   }
 
-  /// What the steps of `text` are, without their lines.
+  /// Parses `text` and returns its steps without line numbers.
   private static List<Step> steps(String text) {
     return TraceFile.parse("t", text).steps().stream()
         .map(step -> new Step(0, step.call(), step.state()))
@@ -260,7 +261,7 @@ final class TlcFormsTest {
     assertSame(PLAIN + "see State 3:\n");
   }
 
-  /// The limit is far above what it takes when each character is looked at a few times.
+  /// The time limit is far above the time that a linear parser needs.
   @Test
   void theCostOfALongTraceIsLinear() {
     StringBuilder text = new StringBuilder();

@@ -23,7 +23,7 @@ import tern.words.Walk;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
 
-/// What TLC writes with `-dumpTrace json`.
+/// Reads the traces that TLC writes with `-dumpTrace json`.
 final class TlcJsonTraceTest {
   private static final Behaviour WALK =
       Walk.of(
@@ -33,7 +33,7 @@ final class TlcJsonTraceTest {
               new Random(2))
           .behaviour();
 
-  /// As TLC writes values: a set as a list, a function as an object.
+  /// Formats a value as TLC does: a set as a list, a function as an object.
   private static String json(Value value) {
     return switch (value) {
       case SetOf set -> json(set.elements());
@@ -66,7 +66,8 @@ final class TlcJsonTraceTest {
         .formatted(state(from), call == null ? "Next" : call.action(), state(to));
   }
 
-  /// The first states; the last one is followed by `next`, if that is not 0.
+  /// Returns a dump of the first `states` states. Unless `next` is 0, the last state loops back to
+  /// state `next`.
   private static String dump(int states, int next) {
     List<String> told = new ArrayList<>();
     List<String> steps = new ArrayList<>();

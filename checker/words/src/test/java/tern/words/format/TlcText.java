@@ -19,7 +19,7 @@ import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
 import util.UniqueString;
 
-/// Values as TLC itself prints them.
+/// Formats values as TLC prints them.
 final class TlcText {
   private TlcText() {}
 

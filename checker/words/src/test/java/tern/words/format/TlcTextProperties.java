@@ -31,12 +31,13 @@ import tern.words.Walk;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
 
-/// Traces of the kernel as TLC prints them, changed as people and programs change them.
+/// Reads traces of the kernel in TLC's text format, after the changes that users and programs make
+/// to such text.
 final class TlcTextProperties {
   private static final KernelMachine MACHINE =
       new KernelMachine(SmallModel.of("one").with("Exports", 1).with("Locks", 1).model());
 
-  /// What TLC is asked for.
+  /// A TLC option that changes the output.
   enum Option {
     TOOL,
     DIFFERENCES,
@@ -44,7 +45,7 @@ final class TlcTextProperties {
     STUTTERING
   }
 
-  /// What is done to the text afterwards, in this order.
+  /// A change to TLC's output. Changes are applied in this order.
   enum Change {
     OPERATORS(text -> text.replace("/\\ ", "\u2227 ").replace("|->", "\u21a6")),
     BRACKETS(text -> text.replace("<<", "\u00ab").replace(">>", "\u00bb")),
@@ -77,7 +78,7 @@ final class TlcTextProperties {
     return timed.toString();
   }
 
-  /// A text of TLC, and the same changed.
+  /// TLC's output before and after the changes.
   record Pasted(String original, String changed, String how) {
     @Override
     public String toString() {
@@ -142,7 +143,7 @@ final class TlcTextProperties {
     return "<" + call.action() + " line 115, col 8 to line 121, col 45 of module Environment>";
   }
 
-  /// The steps without their lines.
+  /// Returns the steps without line numbers.
   private static List<Step> steps(Trace trace) {
     return trace.steps().stream().map(step -> new Step(0, step.call(), step.state())).toList();
   }

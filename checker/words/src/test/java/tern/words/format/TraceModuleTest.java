@@ -22,8 +22,8 @@ import tern.tla.trace.TraceHead;
 import tern.words.TraceRun;
 import tern.words.why.Ending;
 
-/// TLC says of a trace that is repeated for ever what the header of its module promises. The spec
-/// is a small one with the names that such a module uses.
+/// Checks that TLC reports for an infinite trace the result that the header of its module
+/// announces. The spec is a small stand-in that defines the names which such a module uses.
 final class TraceModuleTest {
   private static final String LIVENESS =
       """
@@ -66,7 +66,7 @@ final class TraceModuleTest {
     Files.writeString(spec.resolve("Reachability.tla"), REACHABILITY);
   }
 
-  /// A trace of these actions; what its states are does not matter to a module.
+  /// Returns a trace of the given actions. Its states are arbitrary, because a module ignores them.
   private static Account account(
       String model, OptionalInt repeated, String violated, List<String> fair, String... actions) {
     var moves = new ArrayList<Behaviour.Move>();

@@ -39,7 +39,7 @@ import tern.words.story.Story;
 import tern.words.why.Ending;
 import tern.words.why.Endings;
 
-/// Random walks of the kernel, written in each format, read again, replayed and told.
+/// Writes random walks of the kernel in each format, then reads, replays and describes them.
 final class TraceProperties {
   private static final List<KernelMachine> MACHINES =
       Stream.of("bound", "oneCaps", "oneWaits", "attempts", "enclosing", "bystander", "away")
@@ -86,7 +86,8 @@ final class TraceProperties {
     return new Account(HEAD, null, walk.behaviour(), List.of(), new Ending(false, "The end."));
   }
 
-  /// Two actions may lead to the same state, so a trace that names none may be told otherwise.
+  /// Compares only states: two actions may lead to the same state, so the replay of a trace without
+  /// action names may choose another action.
   private static void assertSameStates(Walk walk, Replay.Outcome outcome) {
     assertInstanceOf(Replay.Agreement.class, outcome, outcome.toString());
     assertEquals(
@@ -140,7 +141,8 @@ final class TraceProperties {
     }
   }
 
-  /// What is deduced from the states alone is right, and every step is told.
+  /// Checks that actions deduced from the states alone are correct, and that every step is
+  /// described.
   @Property(tries = 25)
   void aStoryNeedsNoNames(@ForAll("walks") Walk walk) {
     var steps = KernelMachine.path(walk.behaviour()).steps();
@@ -225,7 +227,7 @@ final class TraceProperties {
     return Value.function(variables);
   }
 
-  /// As other tools write.
+  /// Writes traces in the formats of other tools.
   private static final class Written {
     static String itf(Behaviour behaviour) {
       List<String> states =

@@ -15,7 +15,7 @@ import net.jqwik.api.Provide;
 import tern.checker.value.Value;
 import tern.tla.trace.ValueReader;
 
-/// What TLC prints is read as the value that it printed.
+/// Checks that parsing TLC's text for a value returns that value.
 final class ValueReaderProperties {
 
   @Property(tries = 300)
@@ -57,7 +57,8 @@ final class ValueReaderProperties {
     return depth == 0 ? atoms : Arbitraries.oneOf(atoms, composite(values(depth - 1)));
   }
 
-  /// TLC escapes nothing but quotes and backslashes, and its text has one line ending.
+  /// Replaces control characters, because TLC escapes only quotes and backslashes, and line endings
+  /// are normalised.
   private static String plain(String text) {
     return text.replaceAll("\\p{Cntrl}", "?");
   }
@@ -77,7 +78,7 @@ final class ValueReaderProperties {
     return Arbitraries.oneOf(sets, some.map(Value::tuple), functions);
   }
 
-  /// A function whose domain has keys of one kind, that of the first.
+  /// Returns a function of those keys that have the same kind as the first key.
   private static Value function(List<Value> keys, List<Value> values) {
     Map<Value, Value> mappings = new TreeMap<>();
     for (int i = 0; i < keys.size(); i++) {

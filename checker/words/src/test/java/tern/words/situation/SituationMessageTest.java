@@ -30,8 +30,8 @@ import tern.words.codec.Names;
 import tern.words.codec.SmallModel;
 import tern.words.story.DeliveryLog;
 
-/// Of every type of message that the kernel has, each part of a claim is either true of a message
-/// or refused.
+/// Checks for every message type of the kernel that each clause of a `message` claim is either
+/// evaluated correctly or rejected by the parser.
 final class SituationMessageTest {
   private static final Cluster START = Cluster.initial(SmallModel.of("client").model());
 
@@ -56,7 +56,7 @@ final class SituationMessageTest {
         : Stream.of(type);
   }
 
-  /// What a predicate says of a state.
+  /// The result of evaluating a predicate on a state.
   private enum Answer {
     TRUE,
     FALSE,
@@ -135,7 +135,7 @@ final class SituationMessageTest {
     return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
   }
 
-  /// A message from r0 to r1, or between r0 and c1, as the only one that is under way.
+  /// Returns a state in which only `message` is in flight, from r0 to r1 or between r0 and c1.
   private static Cluster underWay(Object message) {
     var net = START.net();
     var calls = START.calls();
@@ -153,8 +153,9 @@ final class SituationMessageTest {
     return START.calls().put(C1, START.calls().get(C1).get().put(R0, line));
   }
 
-  /// Makes values of the kernel's types, each directory another one: with all that there can be, or
-  /// with nothing.
+  /// Builds sample values of the kernel's types, with a different directory in each field. If
+  /// `full` is set, flags are true and collections have an element; otherwise they are false and
+  /// empty.
   private static final class Sample {
     private final boolean full;
     private int dirs;

@@ -24,7 +24,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.words.codec.SmallModel;
 
-/// Predicates from the grammar of `find`, as they are and as people change them.
+/// Parses predicates generated from the grammar of `find`, both unchanged and after typical edits.
 final class SituationProperties {
   private static final Model MODEL =
       SmallModel.of("client")
@@ -56,7 +56,7 @@ final class SituationProperties {
     return states;
   }
 
-  /// In which of the states a predicate is true, or where it is refused.
+  /// Returns a 1 or a 0 for each sample state, according to whether the predicate holds in it.
   private static String meaning(String text) {
     Situation situation = Situation.parse(text, VOCABULARY);
     return STATES.stream()
@@ -64,7 +64,7 @@ final class SituationProperties {
         .collect(Collectors.joining());
   }
 
-  /// Why a text is refused; nothing if it is read.
+  /// Returns the parser's error message, or empty if the text is valid.
   private static Optional<String> refusal(String text) {
     try {
       Situation.parse(text, VOCABULARY);

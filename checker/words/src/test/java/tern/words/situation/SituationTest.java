@@ -31,8 +31,8 @@ import tern.kernel.session.Client;
 import tern.words.codec.Names;
 import tern.words.codec.SmallModel;
 
-/// The language of `find`, on one state: r0 exports /a to r1 and warns, r1 has died, a cancel is
-/// under way.
+/// Tests the language of `find` on one state: r0 exports /a to r1 and is in WARNING, r1 has
+/// aborted, and a cancel is in flight.
 final class SituationTest {
   private static final Cluster START = Cluster.initial(SmallModel.of("client").model());
   private static final Rank R0 = new Rank(0);
@@ -300,7 +300,7 @@ final class SituationTest {
     }
   }
 
-  /// However many there are: this took minutes for a hundred thousand.
+  /// Checks that a long run of spaces does not make parsing slow.
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void spacesCostNothing() {

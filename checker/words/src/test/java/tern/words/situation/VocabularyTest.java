@@ -19,7 +19,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.session.Call;
 import tern.words.codec.SmallModel;
 
-/// The names that a predicate may use are the kernel's.
+/// Checks that the names which a predicate may use match the kernel's.
 final class VocabularyTest {
 
   private static Set<String> alternatives(Class<?> sealed) {
@@ -55,7 +55,7 @@ final class VocabularyTest {
         Arrays.stream(MdsMap.State.values())
             .map(MdsMap.State::toString)
             .collect(Collectors.toCollection(ArrayList::new));
-    // No rank ever sees itself failed: it halts.
+    // A rank never sees itself as failed; it halts instead.
     states.set(states.indexOf("failed"), "halted");
     assertEquals(states, Vocabulary.RANK_STATES);
   }

@@ -19,9 +19,9 @@ import tern.tla.trace.Step;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 
-/// What is repeated for ever stays so on every way that a trace takes.
+/// Checks that replaying and transforming a trace preserves its loop.
 final class BehaviourTest {
-  /// A light that goes on, then green and red in turn.
+  /// A traffic light that switches on, then alternates between green and red.
   private static final Machine LIGHT =
       new Machine() {
         @Override

@@ -11,7 +11,7 @@ import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
 
-/// The paragraph that says why, of traces that end in different ways.
+/// Pins the "Why" paragraph for traces that end in different kinds of violation.
 final class WhyTest {
   private static final Path TRACES =
       SmallModel.SPEC.resolveSibling("checker/ceph/src/test/resources/traces");

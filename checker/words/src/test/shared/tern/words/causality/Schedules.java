@@ -12,7 +12,7 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
 import tern.words.codec.SmallModel;
 
-/// Behaviours by their events.
+/// Builds traces for tests from lists of events.
 public final class Schedules {
   public static final Rank R0 = new Rank(0);
   public static final Rank R1 = new Rank(1);
@@ -27,7 +27,7 @@ public final class Schedules {
           .with("Epochs", 2)
           .model();
 
-  /// An importer that has declined gets the cancel of the same attempt, and dies.
+  /// An importer declines, then receives the cancel of the same attempt and aborts.
   public static final List<Event> UNKNOWN_CANCEL =
       List.of(
           new Event.ExportDir(R0, A, R1),
@@ -40,7 +40,7 @@ public final class Schedules {
 
   private Schedules() {}
 
-  /// The behaviour in which these events happen, all of which can.
+  /// Returns the trace of the given events, each of which must be enabled in its turn.
   public static Path<Cluster, Event> path(List<Event> events) {
     return path(MODEL, events);
   }
