@@ -22,12 +22,12 @@ import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
 import tern.tla.trace.Machine;
-/// A model of the kernel as a [Machine] on which traces are replayed. Also converts between typed
-/// paths and behaviours, whose states are TLA+ values.
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 
+/// A model of the kernel as a [Machine] on which traces are replayed. Also converts between typed
+/// paths and behaviours, whose states are TLA+ values.
 public final class KernelMachine implements Machine {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 

@@ -28,6 +28,7 @@ abstract class Paragraph {
     this.end = trace.path().last();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation needs a dependency
   final void say(String format, Object... arguments) {
     sentences.add(format.formatted(arguments));
   }

@@ -1,8 +1,6 @@
 package tern.words.why;
 
 import io.vavr.Tuple;
-/// Explains why a migration or a recovery never ends: its phase, the node that it waits for, and
-/// what happened to that node and its messages.
 import io.vavr.collection.TreeSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +20,8 @@ import tern.words.story.Node;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
+/// Explains why a migration or a recovery never ends: its phase, the node that it waits for, and
+/// what happened to that node and its messages.
 final class WhyStuck extends Paragraph {
   WhyStuck(TraceIndex trace) {
     super(trace);

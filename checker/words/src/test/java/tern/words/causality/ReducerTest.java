@@ -30,7 +30,7 @@ final class ReducerTest {
   }
 
   private static void assertReduced(int outside, int unneeded, List<Event> events) {
-    var expected = new Reduced(Schedules.path(UNKNOWN_CANCEL), DIES, outside, spared);
+    var expected = new Reduced(Schedules.path(UNKNOWN_CANCEL), DIES, outside, unneeded);
     assertEquals(Optional.of(expected), reduce(events));
   }
 
