@@ -79,7 +79,7 @@ public final class Bench {
   }
 
   private Sample explore(Workload workload, int threads) {
-    told.accept("exploring %s, threads: %d".formatted(workload, threads));
+    told.accept("exploring %s (threads: %d)".formatted(workload, threads));
     return start(workload, threads).explored();
   }
 
@@ -92,7 +92,7 @@ public final class Bench {
 
   /// What two processes of one thread each reach side by side.
   private List<Sample> exploreTwice(Workload workload) {
-    told.accept("exploring %s in two processes at once".formatted(workload));
+    told.accept("exploring %s in two concurrent processes".formatted(workload));
     var first = start(workload, 1);
     var second = start(workload, 1);
     return List.of(first.explored(), second.explored());
@@ -118,7 +118,8 @@ public final class Bench {
     arguments.add("--json");
     var json = Child.start(arguments).await();
     if (!json.path("equal").asBoolean()) {
-      throw new UserError("spec and kernel differ on " + workload + ": see tern conform");
+      throw new UserError(
+          "spec and kernel differ on " + workload + "; run tern conform on it to see where");
     }
     return new Sample(
         json.path("states").asLong(),
@@ -130,7 +131,7 @@ public final class Bench {
   }
 
   private Sample checkAlone(Workload workload) {
-    told.accept("TLC alone on %s, workers: %d".formatted(workload, THREADS));
+    told.accept("running TLC on %s (workers: %d)".formatted(workload, THREADS));
     return Tlc.run(
         tlc,
         spec.resolve("Reachability.tla"),
@@ -138,7 +139,7 @@ public final class Bench {
         THREADS,
         at ->
             told.accept(
-                "TLC alone on %s: %,d states, %,d to go"
+                "running TLC on %s: %,d states, %,d queued"
                     .formatted(workload, at.distinct(), at.queue())));
   }
 
@@ -154,7 +155,7 @@ public final class Bench {
   private static void requireEqual(Sample tlc, Sample kernel) {
     if (tlc.states() != kernel.states() || tlc.transitions() != kernel.transitions()) {
       throw new UserError(
-          "TLC finds %,d states and %,d transitions, the explorer %,d and %,d"
+          "TLC finds %,d states and %,d transitions, but the explorer finds %,d and %,d"
               .formatted(tlc.states(), tlc.transitions(), kernel.states(), kernel.transitions()));
     }
   }

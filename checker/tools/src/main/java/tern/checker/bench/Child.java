@@ -64,7 +64,8 @@ final class Child {
       var text = out.readAllBytes();
       int code = process.waitFor();
       if (!Set.of(Main.HOLDS, Main.VIOLATED).contains(code)) {
-        throw new UserError("tern " + String.join(" ", arguments) + " ended with " + code);
+        throw new UserError(
+            "tern " + String.join(" ", arguments) + " failed with exit code " + code);
       }
       return JSON.readTree(text);
     } catch (IOException e) {

@@ -121,7 +121,7 @@ record CommitBench(Path sources, TlcJar tlc) {
     }
     var text = TextFiles.peek(output);
     if (process.exitValue() != 0 || text.contains("Error")) {
-      throw new UserError("TLC's simulator has failed: " + text);
+      throw new UserError("TLC's simulator failed: " + text);
     }
     return figure("TLC -simulate", text.contains("all commit"), time.toNanos() / 1e9);
   }

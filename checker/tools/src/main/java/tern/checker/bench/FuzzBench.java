@@ -85,7 +85,7 @@ public final class FuzzBench {
     if (Files.isDirectory(examples)) {
       new CommitBench(examples, tlc).run(bench.report);
     } else {
-      print.accept("Two-phase commit is left out: it needs " + examples);
+      print.accept("Skipped two-phase commit: its sources are not in " + examples);
     }
     return JsonMapper.shared()
         .writeValueAsString(new TreeMap<>(Map.of("machine", machine, "figures", figures)));

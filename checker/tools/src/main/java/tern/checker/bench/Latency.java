@@ -26,7 +26,7 @@ final class Latency {
     int to = walk(next, from);
     long took = System.nanoTime() - begin;
     if (to == from) {
-      throw new IllegalStateException("a walk of " + READS + " steps that leads nowhere");
+      throw new IllegalStateException("the chain of " + READS + " reads ended where it began");
     }
     return (double) took / READS;
   }

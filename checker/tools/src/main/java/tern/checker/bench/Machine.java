@@ -53,7 +53,7 @@ record Machine(
 
   @Override
   public String toString() {
-    return "%d cores (%s), %.0f GB, a read of which takes %.0f ns, Java %s, %s, load %.1f at the start"
+    return "%d cores (%s), %.0f GB RAM, %.0f ns memory latency, Java %s, %s, initial load %.1f"
         .formatted(cores, processor, memory / 1e9, latency, java, system, load);
   }
 }

@@ -26,7 +26,7 @@ public final class ResultsText {
 
   private static List<String> rates(Results results) {
     var table = new TextTable(1);
-    table.add("what", "model", "states", "transitions", "seconds", "states/s", "peak MB");
+    table.add("tool", "model", "states", "transitions", "seconds", "states/s", "peak MB");
     var both = results.both();
     add(table, "TLC, 2 workers", both.workload(), both.tlc());
     add(table, "explorer, 1 thread", both.workload(), both.kernel().one());
@@ -60,18 +60,18 @@ public final class ResultsText {
     var large = results.large();
     var huge = results.huge().sample();
     return List.of(
-        "The explorer visits %.0f times as many distinct states a second as TLC, two threads against two workers."
+        "With two threads each, the explorer visits %.0f times as many distinct states per second as TLC."
             .formatted(results.both().ratio()),
-        "Two threads are %.2f times as fast as one; two processes of one thread each reach %.2f times the rate of one alone."
+        "Two threads are %.2f times as fast as one; two single-threaded processes together are %.2f times as fast as one."
             .formatted(
                 large.kernel().speedup(), large.rateTogether() / large.kernel().one().rate()),
-        "Visited set, index and paths take %.1f bytes a state at %,d states."
+        "The visited set, its index and the paths take %.1f bytes per state at %,d states."
             .formatted(large.kernel().two().bytesPerState(), large.kernel().two().states()),
-        "%,d states take %.1f GB of memory at the most, %.1f bytes a state of it for visited set, index and paths."
+        "Exploring %,d states peaks at %.1f GB of memory; the visited set, its index and the paths take %.1f bytes per state."
             .formatted(huge.states(), huge.peakBytes() / 1e9, huge.bytesPerState()),
         "Comparing spec and kernel state by state runs at %.2f times the rate of TLC alone."
             .formatted(results.comparison().ratio()),
-        "A small model takes %.1f s with the start of the process."
+        "A small model takes %.1f s, including JVM start-up."
             .formatted(results.small().sample().wall()));
   }
 
@@ -88,10 +88,10 @@ public final class ResultsText {
           "%,d".formatted(sample.peakBytes() >> 20));
     }
     var lines = new ArrayList<String>();
-    lines.add("How cost grows: " + ladder.workload());
+    lines.add("Growth with one bound, on the model " + ladder.workload());
     lines.addAll(table.lines());
     lines.add(
-        "%.1f times the states for each more; %s=%d would have about %,.0f"
+        "Each increment multiplies the states by %.1f; %s=%d would have about %,.0f states."
             .formatted(ladder.growth().factor(), ladder.rung(), ladder.next(), ladder.forecast()));
     return lines;
   }

@@ -21,7 +21,8 @@ final class Tlc {
     try (var run = tlc.start(new TlcSpec(module, checked.text()), workers, at)) {
       var result = run.await();
       if (!(result.verdict() instanceof Verdict.Holds)) {
-        throw new UserError("TLC does not end as it should: " + result.verdict());
+        throw new UserError(
+            "TLC should find that all properties hold, but reports: " + result.verdict());
       }
       return new Sample(result.distinct(), result.transitions(), result.seconds(), 0, 0, 0);
     }

@@ -30,12 +30,12 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     var lost = new ArrayList<String>();
     for (var cell : coverage.cells(SEED)) {
       if (!coverage.cells(SOUND).contains(cell) && !matrix.forbids(cell)) {
-        lost.add("no model reaches " + cell + " under sound");
+        lost.add(cell + " is reached under seed, but by no model under sound");
       }
     }
     for (var edge : coverage.edges(SEED)) {
       if (!coverage.edges(SOUND).contains(edge)) {
-        lost.add("no model takes " + edge + " under sound");
+        lost.add(edge + " is taken under seed, but by no model under sound");
       }
     }
     return lost;
@@ -64,7 +64,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
               .formatted(
                   i + 1,
                   switch (reason.kind()) {
-                    case BEYOND -> "possible: ";
+                    case BEYOND -> "possible, but beyond the models: ";
                     case LARGE -> "in a large model: ";
                     case CANNOT, FORBIDDEN -> "";
                   },

@@ -56,20 +56,23 @@ public record Matrix(
             .filter(_ -> !forbidden)
             .forEach(number ->
                 problems.add(
-                    "%s is explained (reason %d) but %s reaches it"
+                    "%s is listed in unreached.json (reason %d), but model %s reaches it"
                         .formatted(cell, number, reached.model())));
       } else if (numbers.isEmpty()) {
         cells.put(cell, new Entry.Empty());
-        problems.add(cell + " is neither reached nor explained");
+        problems.add(cell + " is reached by no model, and has no reason in unreached.json");
       } else {
         int number = numbers.getFirst();
         cells.put(
             cell, new Entry.Explained(number, unreached.reasons().get(number - 1).possible()));
         if (unreached.forbids(cell)) {
-          problems.add(cell + " is forbidden by a repair but no model reaches it under seed");
+          problems.add(
+              cell + " is listed as forbidden by a repair, but no model reaches it under seed");
         }
         if (numbers.size() > 1) {
-          problems.add("%s is explained twice (reasons %s)".formatted(cell, numbers));
+          problems.add(
+              "%s is listed more than once in unreached.json (reasons %s)"
+                  .formatted(cell, numbers));
         }
       }
     }

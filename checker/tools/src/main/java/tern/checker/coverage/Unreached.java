@@ -58,7 +58,7 @@ public record Unreached(List<Reason> reasons) {
         json.object("role", "phases", "messages", "cannot", "beyond", "large", "forbidden");
     var kinds = Arrays.stream(Kind.values()).filter(kind -> fields.has(name(kind))).toList();
     if (kinds.size() != 1) {
-      throw json.error("expected one of cannot, beyond, large and forbidden");
+      throw json.error("expected exactly one of the fields cannot, beyond, large and forbidden");
     }
     var machine = machine(fields.get("role"));
     var cells = new TreeSet<Cell>();
@@ -81,7 +81,7 @@ public record Unreached(List<Reason> reasons) {
         return machine;
       }
     }
-    throw json.error("no such role; there are " + Machine.all());
+    throw json.error("no such role; the roles are " + Machine.all());
   }
 
   /// Single phases, and `FIRST..LAST` for all from one to another.
@@ -92,7 +92,8 @@ public record Unreached(List<Reason> reasons) {
           int first = machine.phases().indexOf(ends[0]);
           int last = machine.phases().indexOf(ends[ends.length - 1]);
           if (first < 0 || last < first) {
-            throw part.error("no such phase; there are " + String.join(", ", machine.phases()));
+            throw part.error(
+                "no such phase; the phases are " + String.join(", ", machine.phases()));
           }
           return machine.phases().subList(first, last + 1).stream();
         })
@@ -101,7 +102,7 @@ public record Unreached(List<Reason> reasons) {
 
   private static String mail(Machine machine, LocatedJson json) {
     if (!machine.mails().contains(json.string())) {
-      throw json.error("no such message; there are " + String.join("; ", machine.mails()));
+      throw json.error("no such message; the messages are " + String.join("; ", machine.mails()));
     }
     return json.string();
   }

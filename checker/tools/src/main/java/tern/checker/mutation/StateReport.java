@@ -22,12 +22,14 @@ public record StateReport(List<Line> lines) {
     /// What is wrong with it.
     Optional<String> problem() {
       if (!noticedBy.isEmpty()) {
-        return reason.map(
-            _ -> "%s has a reason but %s notices it".formatted(component, noticedBy.getFirst()));
+        return reason.map(_ ->
+            "%s is listed in unnoticed.json, but %s detects a wrong value"
+                .formatted(component, noticedBy.getFirst()));
       }
       return reason.isPresent()
           ? Optional.empty()
-          : Optional.of("no property notices " + component + ", and it has no reason");
+          : Optional.of(
+              "no property detects a wrong " + component + ", and unnoticed.json gives no reason");
     }
   }
 
@@ -55,12 +57,14 @@ public record StateReport(List<Line> lines) {
 
   private static String outcome(Line line) {
     return line.noticedBy().isEmpty()
-        ? line.reason().map(reason -> "none: " + reason).orElse("NEITHER NOTICED NOR EXPLAINED")
+        ? line.reason()
+            .map(reason -> "not detected: " + reason)
+            .orElse("NEITHER DETECTED NOR EXPLAINED")
         : String.join(", ", line.noticedBy());
   }
 
   private String summary() {
-    return "%n%d components, %d noticed, %d with a reason, %d problems%n"
+    return "%n%d components, %d detected, %d explained, %d problems%n"
         .formatted(
             lines.size(),
             lines.stream().filter(line -> !line.noticedBy().isEmpty()).count(),

@@ -27,7 +27,7 @@ public record Unnoticed(Map<String, String> why) {
           throw component.error("no such component");
         }
         if (why.put(component.string(), reason.get("why").string()) != null) {
-          throw component.error("has a reason already");
+          throw component.error("already has a reason");
         }
       }
     }

@@ -28,7 +28,8 @@ final class CacheRows {
     return table
         .step(
             "adjust.root",
-            "What was no subtree root becomes one, and what is in it stays with it.",
+            "A notify makes a dirfrag a subtree root, and the dirfrags below it follow its"
+                + " authority.",
             HandleExportNotify.class,
             step ->
                 step.takes(
@@ -36,21 +37,24 @@ final class CacheRows {
                     m -> !isRoot(step, m.dir(), true) && isRoot(step, m.dir(), false)))
         .step(
             "adjust.new-bound",
-            "A bound that was no root becomes one, with the pair of before.",
+            "A bound named in a message becomes a subtree root, and keeps its previous authority.",
             AtRank.class,
             step -> trees(step).exists(tree -> tree._2.exists(b -> isNewBound(step, tree._1, b))))
         .step(
             "adjust.swallows",
-            "A root inside that is no bound is swallowed.",
+            "A nested subtree root that a message does not name as a bound is absorbed by the"
+                + " enclosing subtree.",
             AtRank.class,
             step -> trees(step).exists(tree -> swallows(step, tree._1, tree._2)))
         .dies(
             "adjust.stuck",
-            "With two answering, or at the bound of an export, it cannot be: asserted against.",
+            "An assertion fails if a nested subtree cannot be absorbed: it is the bound of an export,"
+                + " or the enclosing subtree's authority is ambiguous.",
             Assertion.AdjustBoundedSubtreeAuthExtra)
         .step(
             "merge",
-            "A subtree merges with the enclosing one of the same single authority.",
+            "A subtree merges into the enclosing subtree if both have the same unambiguous"
+                + " authority.",
             HandleExportNotify.class,
             step ->
                 step.takes(
@@ -58,7 +62,7 @@ final class CacheRows {
                     m -> isRoot(step, m.dir(), true) && !isRoot(step, m.dir(), false)))
         .step(
             "merge.bound",
-            "A subtree that is the bound of an export does not merge.",
+            "A subtree that is the bound of an export does not merge into the enclosing subtree.",
             AtRank.class,
             step ->
                 step.after()
@@ -118,13 +122,14 @@ final class CacheRows {
         .section("3.7")
         .imported(
             "expire.prepped",
-            "The importer puts expires aside in PREPPED.",
+            "An importer in PREPPED defers cache expires for the subtree.",
             Import.Prepped.class,
             HandleCacheExpire.class,
             i -> isPutAside(i.step(), i.dir()))
         .imported(
             "expire.importing",
-            "From LOGGINGSTART on it takes them at once.",
+            "From LOGGINGSTART on, the importer processes cache expires for the subtree"
+                + " immediately.",
             Import.Named.class,
             HandleCacheExpire.class,
             i ->
@@ -134,17 +139,19 @@ final class CacheRows {
                     && isTaken(i.step(), i.dir()))
         .export(
             "expire.cancelling",
-            "CANCELLING takes them at once.",
+            "An exporter in CANCELLING processes cache expires for the subtree immediately.",
             Export.Cancelling.class,
             HandleCacheExpire.class,
             e -> isTaken(e.step(), e.dir()))
         .dies(
             "expire.notified",
-            "NOTIFYING, from one that has received the notification: asserted against.",
+            "An assertion fails if an exporter in NOTIFYING gets a cache expire from a bystander"
+                + " that has already acked the notify.",
             Assertion.HandleCacheExpireNotified)
         .step(
             "expire.enclosing",
-            "From one that was not warned the container may be an enclosing tree: taken at once.",
+            "A rank that was not warned may name an enclosing subtree in its cache expire. The"
+                + " exporter processes that expire immediately.",
             HandleCacheExpire.class,
             step ->
                 step.takes(

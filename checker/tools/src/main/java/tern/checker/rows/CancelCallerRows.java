@@ -27,127 +27,134 @@ final class CancelCallerRows {
     return table
         .export(
             "cancel.by.dispatch",
-            "LOCKING: a look at the locks makes it, with a live peer.",
+            "dispatch_export_dir cancels an export in LOCKING while the importer is still up.",
             Locking.class,
             DispatchExportDir.class,
             ExportStep::isOver)
         .export(
             "cancel.by.any-loss.locking",
-            "LOCKING: the failure of a third rank makes it.",
+            "The failure or stop of a third rank cancels an export in LOCKING.",
             Locking.class,
             HandleMdsMap.class,
             e -> e.losesAnother() && e.isOver())
         .export(
             "cancel.by.stale-freeze.discovering",
-            "DISCOVERING: a freeze without progress makes it.",
+            "A freeze that makes no progress cancels an export in DISCOVERING.",
             Discovering.class,
             FindStaleExportFreeze.class,
             ExportStep::isOver)
         .export(
             "cancel.by.any-failure.discovering",
-            "DISCOVERING: the failure of a third rank makes it.",
+            "The failure of a third rank cancels an export in DISCOVERING.",
             Discovering.class,
             HandleMdsMap.class,
             e -> fails(e) && e.isOver())
         .export(
             "cancel.by.any-stop.discovering",
-            "DISCOVERING: the stop of a third rank makes it.",
+            "The stop of a third rank cancels an export in DISCOVERING.",
             Discovering.class,
             HandleMdsMap.class,
             e -> stops(e) && e.isOver())
         .export(
             "cancel.by.stale-freeze.freezing",
-            "FREEZING: a freeze without progress makes it.",
+            "A freeze that makes no progress cancels an export in FREEZING.",
             Freezing.class,
             FindStaleExportFreeze.class,
             ExportStep::isOver)
         .export(
             "cancel.by.locks.freezing",
-            "FREEZING: a lock that cannot be had makes it, once the tree is frozen.",
+            "An export in FREEZING is cancelled if a lock is unavailable once the subtree is"
+                + " frozen.",
             Freezing.class,
             ExportFrozen.class,
             ExportStep::isOver)
         .export(
             "cancel.by.any-failure.freezing",
-            "FREEZING: the failure of a third rank makes it.",
+            "The failure of a third rank cancels an export in FREEZING.",
             Freezing.class,
             HandleMdsMap.class,
             e -> fails(e) && e.isOver())
         .export(
             "cancel.by.any-stop.freezing",
-            "FREEZING: the stop of a third rank makes it.",
+            "The stop of a third rank cancels an export in FREEZING.",
             Freezing.class,
             HandleMdsMap.class,
             e -> stops(e) && e.isOver())
         .export(
             "cancel.by.any-failure.prepping",
-            "PREPPING: the failure of a third rank makes it.",
+            "The failure of a third rank cancels an export in PREPPING.",
             Prepping.class,
             HandleMdsMap.class,
             e -> fails(e) && e.isOver())
         .export(
             "cancel.by.any-stop.prepping",
-            "PREPPING: the stop of a third rank makes it.",
+            "The stop of a third rank cancels an export in PREPPING.",
             Prepping.class,
             HandleMdsMap.class,
             e -> stops(e) && e.isOver())
         .export(
             "cancel.by.peer-failure.warning",
-            "WARNING: the peer's failure makes it.",
+            "The failure of the importer cancels an export in WARNING.",
             Warning.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && !e.step().failures().isEmpty() && CancelRows.cancels(e))
         .export(
             "cancel.by.peer-failure.exporting",
-            "EXPORTING: the peer's failure makes it.",
+            "The failure of the importer cancels an export in EXPORTING.",
             Exporting.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && !e.step().failures().isEmpty() && CancelRows.cancels(e))
         .section("3.7")
         .export(
             "cancel.by.peer-stop.warning",
-            "WARNING: the peer's stop makes it, too.",
+            "The stop of the importer cancels an export in WARNING.",
             Warning.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && !e.step().stopped().isEmpty() && CancelRows.cancels(e))
         .export(
             "cancel.by.peer-stop.exporting",
-            "EXPORTING: the peer's stop makes it, too.",
+            "The stop of the importer cancels an export in EXPORTING.",
             Exporting.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && !e.step().stopped().isEmpty() && CancelRows.cancels(e))
         .step(
             "cancel.killed-request",
-            "A look at the locks that comes after the cancel finds no entry.",
+            "A queued dispatch_export_dir that runs after the export was cancelled finds no"
+                + " export.",
             DispatchExportDir.class,
             CancelCallerRows::findsNoEntry)
         .export(
             "cancel.told.restarted.discovering",
-            "DISCOVERING: a restarted peer is notified, as another instance.",
+            "If the importer has stopped and restarted, an exporter in DISCOVERING sends the"
+                + " cancel to the new incarnation.",
             Discovering.class,
             HandleMdsMap.class,
             CancelCallerRows::tellsRestarted)
         .export(
             "cancel.told.restarted.freezing",
-            "FREEZING: the same.",
+            "If the importer has stopped and restarted, an exporter in FREEZING sends the cancel"
+                + " to the new incarnation.",
             Freezing.class,
             HandleMdsMap.class,
             CancelCallerRows::tellsRestarted)
         .export(
             "cancel.told.restarted.prepping",
-            "PREPPING: the same.",
+            "If the importer has stopped and restarted, an exporter in PREPPING sends the cancel"
+                + " to the new incarnation.",
             Prepping.class,
             HandleMdsMap.class,
             CancelCallerRows::tellsRestarted)
         .export(
             "cancel.told.restarted.warning",
-            "WARNING: the same.",
+            "If the importer has stopped and restarted, an exporter in WARNING sends the cancel to"
+                + " the new incarnation.",
             Warning.class,
             HandleMdsMap.class,
             CancelCallerRows::tellsRestarted)
         .step(
             "cancel.aborted-request",
-            "A request that waits for a remote pin is marked, and keeps its pins until the reply.",
+            "If a cancelled export's request waits for a remote auth pin, the request is marked as"
+                + " aborted and keeps its pins until the reply arrives.",
             AtRank.class,
             s ->
                 !s.before()
@@ -157,7 +164,7 @@ final class CancelCallerRows {
                     .containsAll(s.after().remoteRequests().aborted().keySet()))
         .step(
             "cancel.kick",
-            "The cancel lets the next in the queue of exports begin.",
+            "Cancelling an export starts the next export in the queue.",
             AtRank.class,
             s ->
                 s.exports().exists(e -> e.isOver() && e.before() instanceof Export.Freezable)

@@ -32,62 +32,65 @@ final class CancelRows {
     table
         .export(
             "cancel.locking",
-            "LOCKING: the pin goes and the entry ends.",
+            "A cancel in LOCKING releases the auth pin and ends the export.",
             Locking.class,
             AtRank.class,
             e -> e.isOver() && pins(e) < pinsBefore(e))
         .export(
             "cancel.discovering.told",
-            "DISCOVERING: thaws, unpins, and the peer is notified.",
+            "A cancel in DISCOVERING unfreezes the subtree, releases the auth pin and notifies the"
+                + " importer.",
             Discovering.class,
             AtRank.class,
             e -> e.isOver() && e.tellsPeer() && thaws(e) && pins(e) < pinsBefore(e))
         .export(
             "cancel.discovering.declined",
-            "DISCOVERING: a peer that declined is not notified.",
+            "A cancel in DISCOVERING does not notify an importer that has declined.",
             Discovering.class,
             HandleExportDiscoverAck.class,
             e -> e.isOver() && !e.tellsPeer())
         .export(
             "cancel.freezing.told",
-            "FREEZING: thaws, and the peer is notified.",
+            "A cancel in FREEZING unfreezes the subtree and notifies the importer.",
             Freezing.class,
             AtRank.class,
             e -> e.isOver() && e.tellsPeer() && thaws(e))
         .export(
             "cancel.freezing.root",
-            "FREEZING: a tree that is a subtree root by now merges.",
+            "A cancel in FREEZING merges a directory that has become a subtree root into the"
+                + " enclosing subtree.",
             Freezing.class,
             AtRank.class,
             e -> e.isOver() && isRoot(e) && !isRootThen(e))
         .export(
             "cancel.freezing.no-root",
-            "FREEZING: one that is none has nothing to merge.",
+            "A cancel in FREEZING merges nothing unless the directory is a subtree root.",
             Freezing.class,
             AtRank.class,
             e -> e.isOver() && !isRoot(e))
         .export(
             "cancel.prepping.told",
-            "PREPPING: thaws, merges, and the peer is notified.",
+            "A cancel in PREPPING unfreezes the subtree, merges it into the enclosing subtree and"
+                + " notifies the importer.",
             Prepping.class,
             AtRank.class,
             e -> e.isOver() && e.tellsPeer() && thaws(e) && !isRootThen(e))
         .export(
             "cancel.prepping.declined",
-            "PREPPING: a peer that declined is not notified.",
+            "A cancel in PREPPING does not notify an importer that has declined.",
             Prepping.class,
             HandleExportPrepAck.class,
             e -> e.isOver() && !e.tellsPeer())
         .export(
             "cancel.prepping.bounds",
-            "PREPPING: the bounds are marked no more.",
+            "A cancel in PREPPING clears the EXPORTBOUND flag of the subtree's bounds.",
             Prepping.class,
             AtRank.class,
             e -> e.isOver() && unmarksBound(e))
         .export(
             "cancel.warning.waits",
-            "WARNING: CANCELLING; the warned bystanders are notified, the root is pinned until all have"
-                + " answered.",
+            "A cancel in WARNING enters CANCELLING, notifies the warned bystanders, and auth-pins"
+                + " the subtree root until all have acked.",
             Warning.class,
             AtRank.class,
             e ->
@@ -97,25 +100,26 @@ final class CancelRows {
                     && thaws(e))
         .export(
             "cancel.warning.nobody",
-            "WARNING: with no rank warned the entry ends at once.",
+            "A cancel in WARNING ends the export immediately if no bystander was warned.",
             Warning.class,
             AtRank.class,
             e -> e.isOver() && e.waitedFor().isEmpty() && thaws(e))
         .export(
             "cancel.warning.expires",
-            "WARNING: expires that were deferred are processed.",
+            "A cancel in WARNING processes the deferred cache expires.",
             Warning.class,
             AtRank.class,
             e -> cancels(e) && e.hasLateExpires() && !hasLateExpiresThen(e))
         .export(
             "cancel.warning.bounds",
-            "WARNING: the bounds are marked no more.",
+            "A cancel in WARNING clears the EXPORTBOUND flag of the subtree's bounds.",
             Warning.class,
             AtRank.class,
             e -> cancels(e) && unmarksBound(e))
         .export(
             "cancel.exporting.waits",
-            "EXPORTING: CANCELLING; taken back, the warned bystanders are notified; no cancel is sent.",
+            "A cancel in EXPORTING takes the subtree back, enters CANCELLING and notifies the"
+                + " warned bystanders. It sends nothing to the importer.",
             Exporting.class,
             AtRank.class,
             e ->
@@ -126,44 +130,47 @@ final class CancelRows {
                     && thaws(e))
         .export(
             "cancel.exporting.nobody",
-            "EXPORTING: with no rank warned the entry ends at once.",
+            "A cancel in EXPORTING ends the export immediately if no bystander was warned.",
             Exporting.class,
             AtRank.class,
             e -> e.isOver() && e.waitedFor().isEmpty() && !e.tellsPeer() && thaws(e))
         .export(
             "cancel.exporting.expires",
-            "EXPORTING: expires that were deferred are processed.",
+            "A cancel in EXPORTING processes the deferred cache expires.",
             Exporting.class,
             AtRank.class,
             e -> cancels(e) && e.hasLateExpires() && !hasLateExpiresThen(e))
         .export(
             "cancel.exporting.bounds",
-            "EXPORTING: the bounds are marked no more.",
+            "A cancel in EXPORTING clears the EXPORTBOUND flag of the subtree's bounds.",
             Exporting.class,
             AtRank.class,
             e -> cancels(e) && unmarksBound(e))
         .export(
             "cancel.logging-finish",
-            "LOGGINGFINISH: has succeeded, nothing happens.",
+            "An export in LOGGINGFINISH has already succeeded and cannot be cancelled.",
             LoggingFinish.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.stays())
         .export(
             "cancel.notifying",
-            "NOTIFYING: has succeeded, nothing happens.",
+            "An export in NOTIFYING has already succeeded and cannot be cancelled.",
             Notifying.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.stays())
-        .none("cancel.cancelling", "CANCELLING: nothing happens.")
+        .none(
+            "cancel.cancelling",
+            "Cancelling an export that is already in CANCELLING has no effect.")
         .export(
             "cancel.untold.failed",
-            "A peer that recovers is not notified while the cluster is degraded.",
+            "While the cluster is degraded, the exporter sends no cancel to an importer that has"
+                + " failed or is recovering.",
             Prepping.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.isOver() && e.step().map().isDegraded() && !e.tellsPeer())
         .export(
             "cancel.untold.stopped",
-            "To a peer that has stopped the cancel is dropped by the sender.",
+            "The exporter drops its cancel message if the importer has stopped.",
             Prepping.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.isOver() && !e.step().map().isDegraded() && !e.tellsPeer());
@@ -174,7 +181,7 @@ final class CancelRows {
     return table
         .export(
             "cancelled.unmarked",
-            "At the end of the entry the root is no longer marked as being exported.",
+            "When a cancelled export ends, the subtree root loses its EXPORTING flag.",
             Locking.class,
             AtRank.class,
             e ->
@@ -183,13 +190,13 @@ final class CancelRows {
                     && !Held.isMarked(e.step().after(), e.dir(), Flag.EXPORTING))
         .export(
             "cancelled.unpinned",
-            "At the end of CANCELLING the root's pin goes.",
+            "When CANCELLING ends, the exporter releases its auth pin on the subtree root.",
             Cancelling.class,
             HandleExportNotifyAck.class,
             e -> e.isOver() && pins(e) < pinsBefore(e))
         .export(
             "cancelled.resolves",
-            "At the end of the entry a resolve that waited for it goes out.",
+            "When a cancelled export ends, the rank sends the resolve messages that waited for it.",
             Export.class,
             AtRank.class,
             e ->
@@ -199,7 +206,7 @@ final class CancelRows {
                     && !e.step().told(Message.MMDSResolve.class, _ -> true).isEmpty())
         .export(
             "cancelled.child",
-            "A part of a split is counted off.",
+            "A cancelled export that is part of a split is removed from the split's pending parts.",
             Freezable.class,
             AtRank.class,
             e ->
@@ -208,7 +215,8 @@ final class CancelRows {
                     && !e.step().after().exportQueue().isPart(e.dir()))
         .export(
             "cancelled.locks",
-            "The locks go when the cancel starts, also when it has to wait.",
+            "A cancel releases the export's locks immediately, even if it must then wait for"
+                + " bystanders.",
             Warning.class,
             AtRank.class,
             e ->
@@ -219,19 +227,20 @@ final class CancelRows {
                     && c.pins().isEmpty())
         .export(
             "cancelling.ack",
-            "An answer to the abort counts, and others are waited for.",
+            "In CANCELLING, one bystander acks the abort, and the exporter keeps waiting for the"
+                + " others.",
             Cancelling.class,
             HandleExportNotifyAck.class,
             e -> e.waitedForNow().size() < e.waitedFor().size() && !e.isOver())
         .export(
             "cancelling.last-ack",
-            "The last answer to the abort ends the entry.",
+            "In CANCELLING, the last bystander's ack of the abort ends the export.",
             Cancelling.class,
             HandleExportNotifyAck.class,
             e -> e.isOver())
         .export(
             "cancelling.late-warning-ack",
-            "A late answer to the warning does not count.",
+            "In CANCELLING, a late ack of the warning is ignored.",
             Cancelling.class,
             HandleExportNotifyAck.class,
             e ->

@@ -26,35 +26,41 @@ final class DisambiguateRows {
     return table
         .dies(
             "resolve.finished.survivor",
-            "Who serves must have no import in doubt left.",
+            "An assertion fails if a surviving rank still has an ambiguous import after the last"
+                + " resolve message.",
             Assertion.DisambiguateMyImports)
         .step(
             "resolve.mine",
-            "At a recovering rank: an ambiguous import that no rank claims is its own, which is logged.",
+            "A recovering rank keeps an ambiguous import that no other rank claims, and journals"
+                + " the success.",
             HandleResolve.class,
             step -> resolves(step, true))
         .step(
             "resolve.theirs",
-            "At a recovering rank: one that another rank has claimed is not, which is logged.",
+            "A recovering rank gives up an ambiguous import that another rank claims, and journals"
+                + " the failure.",
             HandleResolve.class,
             step -> resolves(step, false))
         .dies(
             "resolve.finished.ambiguous",
-            "Who recovers must have no subtree left for which two may answer.",
+            "An assertion fails if a recovering rank still has a subtree with ambiguous authority"
+                + " at the end of resolve.",
             Assertion.DisambiguateMyImportsAmbiguous)
         .step(
             "resolve.finished.asks",
-            "Who recovers asks for its next state.",
+            "At the end of resolve, a recovering rank asks the monitor for its next state.",
             HandleResolve.class,
             step -> step.asksFor(State.REJOIN) || step.asksFor(State.RECONNECT))
         .step(
             "resolve.finished.reconnect",
-            "In reconnect, the clients declare their caps.",
+            "At the end of resolve, a recovering rank asks for the state reconnect, in which its"
+                + " clients declare their caps.",
             HandleResolve.class,
             step -> step.asksFor(State.RECONNECT))
         .step(
             "resolve.finished.rejoins",
-            "Who serves sends the rejoins that waited for it.",
+            "After the last resolve message, a surviving rank sends the rejoins that it had"
+                + " postponed.",
             HandleResolve.class,
             step ->
                 step.serves()
@@ -62,24 +68,26 @@ final class DisambiguateRows {
                     && !step.recoveryNow().rejoinsPending())
         .step(
             "others.imported.recovering",
-            "At a recovering rank, at the end of its resolve: what another one imported and no rank claims is"
-                + " that one's.",
+            "At the end of resolve, a recovering rank assigns another rank's ambiguous import to"
+                + " that importer if no rank claims it.",
             HandleResolve.class,
             step -> step.state() == State.RESOLVE && settlesOther(step, true))
         .step(
             "others.imported.survivor",
-            "Who serves, before its rejoins: the same.",
+            "Before it sends its rejoins, a surviving rank assigns another rank's ambiguous import"
+                + " to that importer if no rank claims it.",
             AtRank.class,
             step -> step.serves() && settlesOther(step, true))
         .step(
             "others.claimed",
-            "What another rank has claimed is not the importer's.",
+            "Another rank's ambiguous import is not assigned to that importer if some rank has"
+                + " claimed the subtree.",
             AtRank.class,
             step -> settlesOther(step, false))
         .step(
             "others.on-its-way",
-            "Two may still answer if the one that recovers stands before one that does not: that one's"
-                + " word is on its way.",
+            "A survivor may send rejoins while an authority is ambiguous between a recovering"
+                + " exporter and a surviving importer: the importer's notify is in flight.",
             AtRank.class,
             step ->
                 step.serves()
@@ -87,15 +95,18 @@ final class DisambiguateRows {
                     && step.after().cache().exists(held -> held._2.dirAuth().isAmbiguous()))
         .dies(
             "others.ambiguous.first",
-            "The one that recovers must get a rejoin now.",
+            "An assertion fails if a rank sends its rejoins while a subtree is ambiguous, and the"
+                + " exporter is not among the recipients.",
             Assertion.RejoinSendRejoinsFirst)
         .dies(
             "others.ambiguous.second",
-            "The other one must get none.",
+            "An assertion fails if a rank sends its rejoins while a subtree is ambiguous, and the"
+                + " importer is among the recipients.",
             Assertion.RejoinSendRejoinsSecond)
         .none(
             "others.trust",
-            "A rank in rejoin knows of every abort, since no rank resolves before.");
+            "A rank in rejoin knows of every aborted migration, because no rank sends its resolve"
+                + " before its migrations have ended.");
   }
 
   private static boolean resolves(RankStep step, boolean mine) {

@@ -29,31 +29,34 @@ final class ExportLossRows {
     return table
         .export(
             "loss.export.peer.warning",
-            "The peer of an export in WARNING is gone: the export is cancelled.",
+            "The importer fails or stops while the export is in WARNING: the export is cancelled.",
             Warning.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && (e.isOver() || e.isNow(Cancelling.class)))
         .export(
             "loss.export.peer.exporting",
-            "The peer of an export in EXPORTING is gone: the export is cancelled.",
+            "The importer fails or stops while the export is in EXPORTING: the export is"
+                + " cancelled.",
             Exporting.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && (e.isOver() || e.isNow(Cancelling.class)))
         .export(
             "loss.export.peer.logging-finish",
-            "The peer of an export in LOGGINGFINISH is gone: goes on.",
+            "The importer fails or stops while the export is in LOGGINGFINISH: the export"
+                + " continues.",
             LoggingFinish.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.stays())
         .export(
             "loss.export.peer.notifying",
-            "The peer of an export in NOTIFYING is gone: goes on.",
+            "The importer fails or stops while the export is in NOTIFYING: the export continues.",
             Notifying.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.stays())
         .export(
             "loss.export.peer.cancelling",
-            "The peer of an export in CANCELLING is gone once more: goes on.",
+            "The importer is lost a second time while the export is in CANCELLING: the"
+                + " cancellation continues.",
             Cancelling.class,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.stays());
@@ -64,15 +67,17 @@ final class ExportLossRows {
     table
         .export(
             "loss.export.peer." + id,
-            "The peer of an export in " + phase + " is gone: the export is cancelled.",
+            "The importer fails or stops while the export is in "
+                + phase
+                + ": the export is cancelled.",
             type,
             HandleMdsMap.class,
             e -> e.losesPeer() && e.isOver())
         .export(
             "loss.export.third." + id,
-            "A third rank is gone while an export is in "
+            "A third rank fails or stops while an export is in "
                 + phase
-                + ": the export is cancelled, too.",
+                + ": the export is cancelled.",
             type,
             HandleMdsMap.class,
             e -> e.losesAnother() && e.isOver());
@@ -82,14 +87,15 @@ final class ExportLossRows {
     return table
         .export(
             "loss.bystander.warning.more",
-            "WARNING: who has not answered is waited for no more, others are; it will not be notified"
-                + " the outcome either.",
+            "In WARNING, a bystander fails or stops before it acks: the exporter waits only for"
+                + " the others, and will not send it the outcome.",
             Warning.class,
             HandleMdsMap.class,
             e -> e.losesAwaited() && losesUnwarned(e) && !e.unwarnedNow().isEmpty())
         .export(
             "loss.bystander.warning.last",
-            "WARNING: when all have answered the data may go.",
+            "In WARNING, the last bystander that has not acked fails or stops: the exporter goes"
+                + " on to send the subtree.",
             Warning.class,
             HandleMdsMap.class,
             e ->
@@ -99,7 +105,8 @@ final class ExportLossRows {
                     && e.step().submits(Entry.ExportGo.class::isInstance))
         .export(
             "loss.bystander.warning.heard",
-            "WARNING: who had answered is only removed from those to be notified of the outcome.",
+            "In WARNING, a bystander fails or stops after it has acked: the exporter will not send"
+                + " it the outcome.",
             Warning.class,
             HandleMdsMap.class,
             e ->
@@ -109,43 +116,47 @@ final class ExportLossRows {
                     && !e.waitedForNow().contains(e.step().lost().head()))
         .export(
             "loss.bystander.exporting",
-            "EXPORTING: removed from those to be told.",
+            "In EXPORTING, a bystander fails or stops: the exporter will not send it the outcome.",
             Exporting.class,
             HandleMdsMap.class,
             e -> e.losesAwaited() && e.forgets(e.step().lost().head()))
         .export(
             "loss.bystander.logging-finish",
-            "LOGGINGFINISH: removed from those to be told.",
+            "In LOGGINGFINISH, a bystander fails or stops: the exporter will not send it the"
+                + " outcome.",
             LoggingFinish.class,
             HandleMdsMap.class,
             e -> e.losesAwaited() && e.forgets(e.step().lost().head()))
         .export(
             "loss.bystander.notifying.more",
-            "NOTIFYING: waited for no more, others are.",
+            "In NOTIFYING, a bystander fails or stops before it acks: the exporter waits only for"
+                + " the others.",
             Notifying.class,
             HandleMdsMap.class,
             e -> e.losesAwaited() && e.isNow(Notifying.class))
         .export(
             "loss.bystander.notifying.last",
-            "NOTIFYING: when all have answered the export ends.",
+            "In NOTIFYING, the last bystander that has not acked fails or stops: the export ends.",
             Notifying.class,
             HandleMdsMap.class,
             e -> e.losesAwaited() && e.isOver())
         .export(
             "loss.bystander.cancelling.more",
-            "CANCELLING: waited for no more, others are.",
+            "In CANCELLING, a bystander fails or stops before it acks: the exporter waits only for"
+                + " the others.",
             Cancelling.class,
             HandleMdsMap.class,
             e -> e.losesAwaited() && e.isNow(Cancelling.class))
         .export(
             "loss.bystander.cancelling.last",
-            "CANCELLING: when all have answered the entry ends.",
+            "In CANCELLING, the last bystander that has not acked fails or stops: the export ends.",
             Cancelling.class,
             HandleMdsMap.class,
             e -> e.losesAwaited() && e.isOver())
         .export(
             "loss.export.stranger",
-            "A rank that has nothing to do with an export past PREPPING is gone: goes on.",
+            "A rank that is neither importer nor bystander fails or stops after PREPPING: the"
+                + " export continues.",
             Export.Notified.class,
             HandleMdsMap.class,
             e ->

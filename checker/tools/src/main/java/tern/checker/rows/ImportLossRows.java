@@ -26,13 +26,15 @@ final class ImportLossRows {
     return table
         .imported(
             "loss.import.discovering",
-            "The exporter of an import in DISCOVERING is gone: forgotten.",
+            "The exporter fails or stops while the import is in DISCOVERING: the importer drops"
+                + " the import.",
             Import.Discovering.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.isOver())
         .imported(
             "loss.import.discovered",
-            "DISCOVERED: the inode is unpinned, the entry forgotten.",
+            "The exporter fails or stops while the import is in DISCOVERED: the importer unpins"
+                + " the inode and drops the import.",
             Import.Discovered.class,
             HandleMdsMap.class,
             i ->
@@ -41,19 +43,22 @@ final class ImportLossRows {
                     && i.step().after().inodes().get(i.dir()).exists(pins -> pins.isEmpty()))
         .imported(
             "loss.import.prepping",
-            "PREPPING: root, bounds and their inodes are let go, the entry forgotten.",
+            "The exporter fails or stops while the import is in PREPPING: the importer unpins the"
+                + " root, the bounds and their inodes, and drops the import.",
             Import.Prepping.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.isOver())
         .imported(
             "loss.import.prepped",
-            "PREPPED: let go, the exporter alone answers, and the warned bystanders are notified.",
+            "The exporter fails or stops while the import is in PREPPED: the importer unpins,"
+                + " restores the exporter's authority and notifies the bystanders.",
             Prepped.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && isExporters(i) && (i.isNow(Aborting.class) || i.isOver()))
         .imported(
             "loss.import.logging-start",
-            "LOGGINGSTART: given back, which is logged, and the warned bystanders are notified.",
+            "The exporter fails or stops while the import is in LOGGINGSTART: the importer reverts"
+                + " the import, journals that and notifies the bystanders.",
             LoggingStart.class,
             HandleMdsMap.class,
             i ->
@@ -63,25 +68,27 @@ final class ImportLossRows {
                     && (i.isNow(Aborting.class) || i.isOver()))
         .imported(
             "loss.import.acking",
-            "ACKING: noted as ambiguous; it stays as it is, and frozen.",
+            "The exporter fails or stops while the import is in ACKING: the import is recorded as"
+                + " ambiguous, and the subtree stays frozen.",
             Acking.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.stays() && isNoted(i) && isFrozen(i))
         .imported(
             "loss.import.finishing",
-            "FINISHING: ends as a success, and the warned bystanders are notified.",
+            "The exporter fails or stops while the import is in FINISHING: the import succeeds,"
+                + " and the importer notifies the bystanders.",
             Finishing.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.isOver() && i.logsEnd(true))
         .imported(
             "loss.import.aborting",
-            "ABORTING: goes on.",
+            "The exporter fails or stops while the import is in ABORTING: the abort continues.",
             Aborting.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.stays())
         .imported(
             "loss.import.bystander",
-            "Another rank is gone: this rank will not notify it.",
+            "A bystander of an import fails or stops: the importer will not notify it.",
             Import.Named.class,
             HandleMdsMap.class,
             i ->
@@ -90,13 +97,15 @@ final class ImportLossRows {
                     && i.bystandersNow().size() == i.bystanders().size() - 1)
         .imported(
             "loss.import.aborting.more",
-            "ABORTING: a bystander that is gone is waited for no more, others are.",
+            "In ABORTING, a bystander fails or stops before it acks: the importer waits only for"
+                + " the others.",
             Aborting.class,
             HandleMdsMap.class,
             i -> i.losesBystander() && i.isNow(Aborting.class))
         .imported(
             "loss.import.aborting.last",
-            "ABORTING: when all have answered the tree thaws and the import ends.",
+            "In ABORTING, the last bystander that has not acked fails or stops: the importer"
+                + " unfreezes the subtree and ends the import.",
             Aborting.class,
             HandleMdsMap.class,
             i -> i.losesBystander() && i.isOver() && thaws(i));
@@ -106,7 +115,7 @@ final class ImportLossRows {
     return table
         .imported(
             "reverse.cleared",
-            "import_reverse: nothing in the region is this rank's any more.",
+            "import_reverse clears the importer's auth bits throughout the subtree.",
             LoggingStart.class,
             HandleMdsMap.class,
             i ->
@@ -115,8 +124,8 @@ final class ImportLossRows {
                     && !Held.isAuth(i.step().after(), i.dir()))
         .imported(
             "reverse.caps",
-            "import_reverse: the block about caps that tests for ACKING never runs: the mark on the"
-                + " sessions stays.",
+            "import_reverse never runs its cap cleanup for the phase ACKING, so the client"
+                + " sessions stay marked as importing.",
             Acking.class,
             AtRank.class,
             i ->
@@ -125,13 +134,14 @@ final class ImportLossRows {
                     && i.step().after().importing() == i.step().before().importing())
         .imported(
             "abort.told",
-            "import_notify_abort: each bystander is notified, and its answer waited for.",
+            "import_notify_abort notifies each bystander and waits for its ack.",
             Prepped.class,
             HandleMdsMap.class,
             i -> i.isNow(Aborting.class) && i.tellsAbort().equals(i.bystandersNow()))
         .imported(
             "abort.skips",
-            "import_notify_abort: a bystander that recovers is not notified and not waited for.",
+            "import_notify_abort neither notifies nor waits for a bystander that has failed or is"
+                + " recovering.",
             Import.Named.class,
             HandleMdsMap.class,
             i ->
@@ -142,7 +152,8 @@ final class ImportLossRows {
                         .exists(b -> i.step().failed().contains(b) && b.compareTo(i.peer()) > 0))
         .imported(
             "abort.nobody",
-            "import_notify_abort: with no rank to notify the tree thaws and the import ends.",
+            "With no bystander to notify, import_notify_abort unfreezes the subtree and ends the"
+                + " import.",
             Import.Named.class,
             HandleMdsMap.class,
             i ->
@@ -152,41 +163,44 @@ final class ImportLossRows {
                     && thaws(i))
         .imported(
             "abort.expires",
-            "At the end of an abort expires that were deferred are dropped.",
+            "When an aborted import ends, the importer discards the deferred cache expires.",
             Aborting.class,
             AtRank.class,
             i -> i.isOver() && dropsExpires(i))
         .imported(
             "abort.resolves",
-            "At the end of an abort a resolve that waited for it goes out.",
+            "When an aborted import ends, the rank sends the resolve messages that waited for it.",
             Aborting.class,
             AtRank.class,
             i -> i.isOver() && !i.step().told(Message.MMDSResolve.class, _ -> true).isEmpty())
         .imported(
             "abort.ack",
-            "A bystander has acknowledged an abort, others are waited for.",
+            "In ABORTING, one bystander acks the abort, and the importer keeps waiting for the"
+                + " others.",
             Aborting.class,
             HandleExportNotifyAck.class,
             i -> i.isNow(Aborting.class) && !i.stays())
         .imported(
             "abort.last-ack",
-            "The last bystander has acknowledged an abort: the tree thaws and the import ends.",
+            "In ABORTING, the last bystander acks the abort: the importer unfreezes the subtree"
+                + " and ends the import.",
             Aborting.class,
             HandleExportNotifyAck.class,
             i -> i.isOver() && thaws(i))
         .imported(
             "abort.merges",
-            "At the end of an abort the tree merges with what is around it.",
+            "When an aborted import ends, the subtree merges into the enclosing subtree.",
             Import.Named.class,
             HandleExportNotifyAck.class,
             i -> i.isOver() && merges(i))
         .dies(
             "abort.stranger",
-            "An answer to an abort from a rank that is not waited for is asserted against.",
+            "An assertion fails if an importer in ABORTING gets an ack from a rank that it is not"
+                + " waiting for.",
             Assertion.HandleExportNotifyAckBystander)
         .imported(
             "finish.told",
-            "import_notify_finish: bystanders are notified, no answer is wanted.",
+            "import_notify_finish notifies the bystanders, and asks for no ack.",
             Finishing.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.isOver() && !i.tellsFinish().isEmpty());

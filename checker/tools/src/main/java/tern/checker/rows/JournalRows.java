@@ -33,7 +33,8 @@ final class JournalRows {
     return table
         .imported(
             "journal.import-start",
-            "EImportStart: with the tree, when this rank stands first and is in LOGGINGSTART.",
+            "The importer journals EImportStart when the subtree arrives. It enters LOGGINGSTART"
+                + " with the authority (importer, exporter).",
             Import.Prepped.class,
             HandleExportDir.class,
             i ->
@@ -42,7 +43,8 @@ final class JournalRows {
                     && Held.has(i.step().after(), i.dir(), new DirAuth(i.step().rank(), i.peer())))
         .export(
             "journal.export",
-            "EExport: at the acknowledgement, when the importer stands first already.",
+            "The exporter journals EExport when the importer's ack arrives. The authority is then"
+                + " already (importer, exporter).",
             Export.Exporting.class,
             HandleExportAck.class,
             e ->
@@ -51,40 +53,44 @@ final class JournalRows {
                     && Held.has(e.step().after(), e.dir(), new DirAuth(e.peer(), e.step().rank())))
         .imported(
             "journal.import-finish",
-            "EImportFinish of a success: when the entry has ended.",
+            "The importer journals a successful EImportFinish when the import ends.",
             Import.Named.class,
             HandleExportFinish.class,
             i -> i.isOver() && i.logsEnd(true))
         .imported(
             "journal.import-finish.failure",
-            "EImportFinish of a failure: the entry is ABORTING, the exporter alone answers.",
+            "The importer journals a failed EImportFinish on entering ABORTING, with the exporter"
+                + " as sole authority.",
             Import.LoggingStart.class,
             HandleMdsMap.class,
             i -> i.isNow(Import.Aborting.class) && i.logsEnd(false))
         .step(
             "journal.subtree-map",
-            "ESubtreeMap: at the beginning of a segment, what is this rank's.",
+            "Each journal segment starts with an ESubtreeMap, which lists the rank's subtrees.",
             StartSegment.class,
             step -> step.submits(Entry.ESubtreeMap.class::isInstance))
         .step(
             "journal.subtree-map.importing",
-            "It lists imports that may still go back.",
+            "An ESubtreeMap lists the imports that may still be reverted.",
             StartSegment.class,
             step ->
                 step.submits(e -> e instanceof Entry.ESubtreeMap map && !map.imports().isEmpty())
                     && step.before().ambiguousImports().isEmpty())
         .step(
             "journal.subtree-map.noted",
-            "It lists imports whose exporter is gone.",
+            "An ESubtreeMap lists the ambiguous imports, whose exporter has failed.",
             StartSegment.class,
             step ->
                 step.submits(e -> e instanceof Entry.ESubtreeMap map && !map.imports().isEmpty())
                     && !step.before().ambiguousImports().isEmpty())
-        .none("journal.subtree-map.resolve", "None is written among the entries of a resolve.")
+        .none(
+            "journal.subtree-map.resolve",
+            "No ESubtreeMap is written between the journal entries of a resolve.")
         .section("3.9")
         .step(
             "journal.import-finish.mine",
-            "At the end of a resolve: a success is logged when this rank alone answers.",
+            "At the end of resolve, a rank journals a successful EImportFinish once it is the"
+                + " subtree's sole authority.",
             HandleResolve.class,
             step ->
                 step.state() == State.RESOLVE
@@ -95,7 +101,8 @@ final class JournalRows {
                                 .equals(new DirAuth(step.rank(), step.rank()))))
         .step(
             "journal.import-finish.theirs",
-            "At the end of a resolve: a failure is logged when the entry has gone.",
+            "At the end of resolve, a rank journals a failed EImportFinish once it has dropped the"
+                + " ambiguous import.",
             HandleResolve.class,
             step ->
                 step.state() == State.RESOLVE
@@ -105,7 +112,7 @@ final class JournalRows {
                             && !step.after().ambiguousImports().containsKey(f.dir())))
         .imported(
             "journal.prepped-ends",
-            "An import that ends in PREPPED logs nothing.",
+            "An import that is cancelled or aborted in PREPPED journals nothing.",
             Import.Prepped.class,
             AtRank.class,
             i ->
@@ -118,15 +125,17 @@ final class JournalRows {
     return table
         .step(
             "replay.import-start",
-            "EImportStart: what it covers is in doubt.",
+            "Replaying EImportStart makes the subtree an ambiguous import.",
             AtRank.class,
             replays(
                 Entry.EImportStart.class,
                 step -> is(step, ((Entry.EImportStart) head(step)).dir(), Standing.AMBIGUOUS)))
-        .none("replay.import-start.metadata", "EImportStart brings the tree's contents.")
+        .none(
+            "replay.import-start.metadata",
+            "Replaying EImportStart restores the subtree's contents.")
         .step(
             "replay.import-start.sessions",
-            "EImportStart brings the clients' sessions.",
+            "Replaying EImportStart restores the sessions of the subtree's clients.",
             AtRank.class,
             replays(
                 Entry.EImportStart.class,
@@ -138,7 +147,8 @@ final class JournalRows {
                         .isEmpty()))
         .step(
             "replay.import-finish.success",
-            "EImportFinish of a success: what was in doubt is this rank's.",
+            "Replaying a successful EImportFinish makes the rank the authority of the ambiguous"
+                + " import.",
             AtRank.class,
             replays(
                 Entry.EImportFinish.class,
@@ -148,7 +158,7 @@ final class JournalRows {
                         && is(step, f.dir(), Standing.OWNED)))
         .step(
             "replay.import-finish.failure",
-            "EImportFinish of a failure: the ambiguous import is not this rank's.",
+            "Replaying a failed EImportFinish drops the ambiguous import.",
             AtRank.class,
             replays(
                 Entry.EImportFinish.class,
@@ -158,7 +168,7 @@ final class JournalRows {
                         && !step.after().durable().containsKey(f.dir())))
         .step(
             "replay.export",
-            "EExport: what it covers is not this rank's.",
+            "Replaying EExport removes the subtree from the rank's own subtrees.",
             AtRank.class,
             replays(
                 Entry.EExport.class,
@@ -171,10 +181,10 @@ final class JournalRows {
     return table
         .none(
             "replay.first-map",
-            "The first ESubtreeMap says what is this rank's, and what in doubt.")
+            "The first ESubtreeMap of a replay sets the rank's subtrees and its ambiguous imports.")
         .step(
             "replay.later-map",
-            "A later one says nothing new.",
+            "Each later ESubtreeMap of a replay agrees with the state replayed so far.",
             AtRank.class,
             step ->
                 isMadeDurable(step)
@@ -182,19 +192,22 @@ final class JournalRows {
                     && step.after().durableError() == null)
         .dies(
             "replay.later-map.differs",
-            "A later one that says anything else is asserted against.",
+            "An assertion fails if a later ESubtreeMap of a replay disagrees with the state"
+                + " replayed so far.",
             Assertion.ESubtreeMapReplay)
         .dies(
             "replay.import-start.twice",
-            "EImportStart of what is in doubt already is asserted against.",
+            "An assertion fails if an EImportStart is replayed for a subtree that is already an"
+                + " ambiguous import.",
             Assertion.EImportStartReplay)
         .dies(
             "replay.import-finish.unknown",
-            "EImportFinish of what is not in doubt: the rank is damaged.",
+            "The rank is marked as damaged if an EImportFinish is replayed for a subtree that is"
+                + " not an ambiguous import.",
             Assertion.EImportFinishReplay)
         .step(
             "replay.ends.owned",
-            "Replay ends: a tree is this rank's.",
+            "After replay, the rank is the sole authority of some subtree.",
             BootStart.class,
             step ->
                 replays(step)
@@ -207,7 +220,8 @@ final class JournalRows {
                                     .equals(DirAuth.sole(step.rank()))))
         .step(
             "replay.ends.ambiguous",
-            "Replay ends: a tree is in doubt, and this rank stands for both.",
+            "After replay, some subtree is an ambiguous import, with the rank itself in both"
+                + " places of the authority pair.",
             BootStart.class,
             step ->
                 step.after()
@@ -216,7 +230,7 @@ final class JournalRows {
                     .exists(d -> Held.has(step.after(), d, new DirAuth(step.rank(), step.rank()))))
         .step(
             "replay.ends.undefined",
-            "Replay ends: the owner of a tree is unknown.",
+            "After replay, the authority of some cached subtree is unknown.",
             BootStart.class,
             step ->
                 replays(step)
@@ -226,7 +240,7 @@ final class JournalRows {
                             !held._1.equals(Dir.ROOT) && held._2.dirAuth().equals(DirAuth.UNDEF)))
         .step(
             "replay.ends.absent",
-            "Replay ends: a tree is not held at all.",
+            "After replay, some directory is not in the rank's cache.",
             BootStart.class,
             step ->
                 replays(step) && step.tree().parent().keySet().exists(d -> !step.after().holds(d)));

@@ -23,7 +23,8 @@ final class LossRows {
     return table
         .step(
             "loss.pins.freezing",
-            "An export in FREEZING is pinned while the loop runs, frozen already or not.",
+            "handle_mds_failure_or_stop auth-pins each export in FREEZING while it loops over the"
+                + " exports, even if the subtree is already frozen.",
             HandleMdsMap.class,
             step ->
                 step.lost().size() == 1
@@ -31,18 +32,20 @@ final class LossRows {
                         Freezing.class, e -> e.isOver() && !Held.inFreeze(step.after(), e.dir())))
         .step(
             "loss.pins.nested",
-            "What that is for: an export inside a freezing tree drops the last pin that the freeze"
-                + " waits for.",
+            "Cancelling an export inside a freezing subtree may release the last auth pin there."
+                + " The failure handler's own pin keeps the freeze from completing.",
             HandleMdsMap.class,
             LossRows::unpinsOuter)
         .step(
             "loss.once",
-            "Failure and replacement come in one map: the migrator handles it once.",
+            "A rank's failure and its replacement arrive in one MDS map: the migrator handles the"
+                + " failure once.",
             HandleMdsMap.class,
             step -> step.replaced().exists(q -> step.before().map().isUp(q)))
         .step(
             "loss.twice",
-            "They come in two: it handles it twice, and waits for a resolve once more.",
+            "A rank's failure and its replacement arrive in two MDS maps: the migrator handles the"
+                + " failure twice, and the rank again waits for a resolve.",
             HandleMdsMap.class,
             step ->
                 step.replaced()
@@ -51,7 +54,8 @@ final class LossRows {
                             && step.recoveryNow().resolveGather().contains(q)))
         .imported(
             "loss.twice.acking",
-            "An import in ACKING is noted a second time, and nothing else happens to it.",
+            "When the exporter's failure is handled a second time, an import in ACKING is again"
+                + " recorded as ambiguous, and is otherwise unchanged.",
             Acking.class,
             HandleMdsMap.class,
             i ->
@@ -61,26 +65,32 @@ final class LossRows {
                     && ImportLossRows.isNoted(i))
         .step(
             "loss.kick",
-            "A stop lets the loop look at the queue of exports, which can insert a new one.",
+            "While it handles a rank's stop, the migrator checks the export queue, which can start"
+                + " a new export.",
             HandleMdsMap.class,
             s -> !s.stopped().isEmpty() && !QueueRows.begun(s).isEmpty())
         .imported(
             "reverse.order",
-            "LOGGINGSTART: the end is logged first, then bystanders are notified; ABORTING until they"
-                + " have answered.",
+            "To revert an import in LOGGINGSTART, the importer journals the failure, then notifies"
+                + " the bystanders, and stays in ABORTING until they ack.",
             LoggingStart.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.isNow(Aborting.class) && i.logsEnd(false))
-        .none("reverse.trim", "LOGGINGSTART: what was given back may be trimmed at once.")
+        .none(
+            "reverse.trim",
+            "A subtree whose import is reverted in LOGGINGSTART may be trimmed from the cache"
+                + " immediately.")
         .imported(
             "cancelled.prepped",
-            "A cancel finds PREPPED: let go, the exporter alone answers, thaws; no rank is notified.",
+            "An importer in PREPPED that gets a cancel unpins, restores the exporter's authority"
+                + " and unfreezes the subtree. It notifies no rank.",
             Prepped.class,
             HandleExportCancel.class,
             i -> i.isOver() && ImportLossRows.thaws(i) && i.step().effects().isEmpty())
         .imported(
             "cancelled.prepped.expires",
-            "A cancel that finds PREPPED drops the expires that were deferred unseen.",
+            "An importer in PREPPED that gets a cancel discards the deferred cache expires"
+                + " unprocessed.",
             Prepped.class,
             HandleExportCancel.class,
             i -> i.isOver() && ImportLossRows.dropsExpires(i));

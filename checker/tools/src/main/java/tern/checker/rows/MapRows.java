@@ -36,16 +36,18 @@ final class MapRows {
 
   private static Table delivery(Table table) {
     return table
-        .none("delivery.fifo", "Between two instances messages come in order, each once.")
-        .none("delivery.reset", "A reset of the session loses what is queued.")
+        .none("delivery.fifo", "Messages between two incarnations arrive in order, each once.")
+        .none(
+            "delivery.reset",
+            "A reset of the connection between two ranks loses the queued messages.")
         .step(
             "stale.sender",
-            "Dropped: the sender is not up in the receiver's map.",
+            "A message is dropped if its sender is not up in the receiver's MDS map.",
             DropStale.class,
             step -> step.event() instanceof Delivery d && !step.before().map().isUp(d.p()))
         .step(
             "stale.replaced",
-            "Dropped: the sender is another instance in the receiver's map.",
+            "A message is dropped if the receiver's MDS map has a newer incarnation of the sender.",
             DropStale.class,
             step ->
                 step.event() instanceof Delivery d
@@ -54,25 +56,27 @@ final class MapRows {
                     && message.sender() < step.before().map().incarnationOf(d.p()))
         .step(
             "stale.receiver",
-            "Dropped: it was for the instance before this one.",
+            "A message is dropped if it was addressed to an earlier incarnation of the receiver.",
             DropStale.class,
             step ->
                 step.input() instanceof Input.Mail(var message)
                     && message.receiver() != step.before().incarnation())
         .step(
             "stale.expire",
-            "Dropped: an expire of a rank that is not up.",
+            "A cache expire is dropped if its sender is not up in the receiver's MDS map.",
             DropStale.class,
             step ->
                 step.event() instanceof Delivery d
                     && !step.before().map().isUp(d.p())
                     && step.takes(Message.MCacheExpire.class, _ -> true))
-        .none("stale.maps", "A map is never dropped.")
+        .none("stale.maps", "An MDS map is never dropped as stale.")
         .none(
-            "causality", "A message waits until the receiver's map is as new as the sender's was.")
+            "causality",
+            "A message is not delivered until the receiver's MDS map is at least as new as the"
+                + " sender's was.")
         .export(
             "suppressed.cancel",
-            "Not sent: a cancel to a peer that is not up in the sender's map.",
+            "A cancel is not sent to an importer that is not up in the exporter's MDS map.",
             Export.class,
             HandleMdsMap.class,
             e ->
@@ -83,7 +87,8 @@ final class MapRows {
                     && !e.tellsPeer())
         .export(
             "suppressed.warning",
-            "Not sent: a warning to a bystander that is not up; its answer is waited for.",
+            "A warning is not sent to a bystander that is not up, but the exporter still waits for"
+                + " its ack.",
             Prepping.class,
             HandleExportPrepAck.class,
             e ->
@@ -95,68 +100,72 @@ final class MapRows {
     return table
         .step(
             "map.failed",
-            "A rank newly failed is handed to the migrator.",
+            "A new MDS map shows a rank as failed: the migrator handles the failure.",
             HandleMdsMap.class,
             step -> step.failed().size() == 1)
         .step(
             "map.stopped",
-            "A rank newly stopped is handed to the migrator.",
+            "A new MDS map shows a rank as stopped: the migrator handles the stop.",
             HandleMdsMap.class,
             step -> step.stopped().size() == 1)
         .step(
             "map.failed.several",
-            "Several that failed in one map are handed over in rank order.",
+            "A new MDS map shows several ranks as failed: the migrator handles them in rank order.",
             HandleMdsMap.class,
             step -> step.failed().size() > 1)
         .step(
             "map.replaced.replay",
-            "Up before, another instance now that replays: as one that has failed.",
+            "A rank that was up has a new incarnation in replay: this is handled as a failure.",
             HandleMdsMap.class,
             step -> replacedIn(step, State.REPLAY, true))
         .step(
             "map.replaced.resolve",
-            "Up before, another instance now that resolves: as one that has failed.",
+            "A rank that was up has a new incarnation in resolve: this is handled as a failure.",
             HandleMdsMap.class,
             step -> replacedIn(step, State.RESOLVE, true))
         .step(
             "map.restarted",
-            "Up before, another instance now that starts or is active: only the migrator handles it.",
+            "A rank that was up has a new incarnation that is starting or active: only the"
+                + " migrator handles the loss, and no recovery begins.",
             HandleMdsMap.class,
             step -> !step.restarted().isEmpty())
         .step(
             "map.failed.replaced",
-            "One has failed and another was replaced: the failed one comes first.",
+            "One MDS map shows one rank as failed and another as replaced: the failed rank is"
+                + " handled first.",
             HandleMdsMap.class,
             step -> !step.failed().isEmpty() && !step.replaced().isEmpty())
         .step(
             "map.replaying",
-            "A rank that starts or replays only takes note.",
+            "A rank that is starting or in replay only stores a new MDS map.",
             HandleMdsMap.class,
             step -> !step.map().stateOf(step.rank()).isAtLeast(State.RESOLVE))
         .step(
             "map.stopped.recovering",
-            "A rank that resolves or rejoins does nothing for one that stops.",
+            "A recovering rank ignores the stop of another rank.",
             HandleMdsMap.class,
             step -> step.map().stateOf(step.rank()).isRecovering() && !step.stopped().isEmpty())
         .step(
             "map.resolving",
-            "Resolving: one resolves, and none has failed or replays.",
+            "The cluster starts resolving: some rank is in resolve, and none is failed or in"
+                + " replay.",
             HandleMdsMap.class,
             step -> !step.before().map().isResolving() && step.map().isResolving())
         .step(
             "map.rejoining",
-            "Rejoining: one rejoins, and none has failed, replays or resolves.",
+            "The cluster starts rejoining: some rank is in rejoin, and none is failed, in replay"
+                + " or in resolve.",
             HandleMdsMap.class,
             step -> !step.before().map().isRejoining() && step.map().isRejoining())
         .step(
             "map.skips",
-            "A map is seen without those before it, in which something happened.",
+            "A rank skips some MDS maps, and learns of a failure or stop from a later map.",
             HandleMdsMap.class,
             step ->
                 step.event() instanceof HandleMdsMap seen && seen.k() > 1 && !step.lost().isEmpty())
         .step(
             "map.degraded",
-            "With a rank failed the cluster is degraded.",
+            "The cluster becomes degraded when a rank fails.",
             HandleMdsMap.class,
             step -> !step.before().map().isDegraded() && step.map().isDegraded());
   }
@@ -170,19 +179,23 @@ final class MapRows {
     return table
         .step(
             "journal.lost",
-            "What a rank submitted last and was not durable when it was replaced is gone.",
+            "Journal entries that are not yet durable when a rank is replaced are lost.",
             BootStart.class,
             step -> !step.before().journal().isEmpty())
-        .none("journal.fence", "The new instance reads only when the old one can write no more.")
-        .none("journal.order", "Completions come in the order in which entries were submitted.")
+        .none(
+            "journal.fence",
+            "A new incarnation reads the journal only after the old one has been fenced.")
+        .none(
+            "journal.order",
+            "Journal entries become durable in the order in which they were submitted.")
         .step(
             "journal.kept",
-            "Of a rank that has halted, what was submitted last is found durable.",
+            "A journal entry that a rank submitted just before it crashed turns out to be durable.",
             SurviveJournal.class,
             step -> !step.before().journal().isEmpty())
         .step(
             "journal.slow",
-            "An entry is durable long after the next ones are submitted.",
+            "A journal entry becomes durable only after later entries have been submitted.",
             JournalSafe.class,
             step -> step.before().journal().size() > 1);
   }
@@ -193,21 +206,24 @@ final class MapRows {
         .section("3.1")
         .step(
             "stale.resumed.discover",
-            "A discover that goes on is not tested again: its sender is down by now.",
+            "An MExportDirDiscover that resumes after a wait is not checked for staleness again,"
+                + " although its sender is now down.",
             ResumeExportDiscover.class,
             step ->
                 step.before().contexts().head() instanceof Context.ResumeExportDiscover c
                     && !step.before().map().isUp(c.from()))
         .step(
             "stale.resumed.prep",
-            "A prep that goes on is not tested again: its sender is down by now.",
+            "An MExportDirPrep that resumes after a wait is not checked for staleness again,"
+                + " although its sender is now down.",
             ResumeExportPrep.class,
             step ->
                 step.before().contexts().head() instanceof Context.ResumeExportPrep c
                     && !step.before().map().isUp(c.from()))
         .step(
             "stale.put-aside",
-            "A message that was deferred is tested again, and dropped: its sender is down by now.",
+            "A deferred MDiscover is checked for staleness again, and dropped because its sender"
+                + " is now down.",
             RetryDiscover.class,
             step ->
                 step.before().contexts().head() instanceof Context.RetryDiscover c
@@ -215,13 +231,15 @@ final class MapRows {
                     && step.effects().isEmpty())
         .cluster(
             "causality.prep-ack",
-            "A PrepAck arrives at an exporter whose map is older than the importer's.",
+            "A PrepAck arrives at an exporter whose MDS map is older than the importer's.",
             HandleExportPrepAck.class,
             step -> hasOlderMap(step))
-        .none("causality.resolve-ack", "So may an acknowledgement of a resolve.")
+        .none(
+            "causality.resolve-ack",
+            "A resolve ack arrives at a rank whose MDS map is older than the sender's.")
         .cluster(
             "causality.discover-reply",
-            "A reply to a discover arrives at a rank whose map is older than the sender's.",
+            "A discover reply arrives at a rank whose MDS map is older than the sender's.",
             HandleDiscoverReply.class,
             step -> hasOlderMap(step));
   }
@@ -237,17 +255,19 @@ final class MapRows {
         .section("3.8")
         .step(
             "map.joined.replay",
-            "Not up before, now it replays: as one that has failed, for the second time.",
+            "A rank that was not up appears in replay: this is handled as a failure, for the"
+                + " second time.",
             HandleMdsMap.class,
             step -> replacedIn(step, State.REPLAY, false))
         .step(
             "map.joined.resolve",
-            "Not up before, now it resolves: the same.",
+            "A rank that was not up appears in resolve: this is handled as a failure, for the"
+                + " second time.",
             HandleMdsMap.class,
             step -> replacedIn(step, State.RESOLVE, false))
         .step(
             "map.joined.active",
-            "Not up before, now it starts or serves: nothing.",
+            "A rank that was stopped appears as starting or active: the other ranks do nothing.",
             HandleMdsMap.class,
             step ->
                 step.map()
@@ -257,17 +277,21 @@ final class MapRows {
                             && step.before().map().stateOf(q._1) == State.STOPPED))
         .dies(
             "map.replaced.other",
-            "Up before, another instance in any other state: asserted against.",
+            "An assertion fails if a rank that was up has a new incarnation in a state other than"
+                + " replay, resolve, starting or active.",
             Assertion.HandleMdsMapIncarnation)
         .dies(
             "map.joined.other",
-            "Not up before, now in any other state: asserted against.",
+            "An assertion fails if a rank that was not up appears in a state other than replay,"
+                + " resolve, starting or active.",
             Assertion.HandleMdsMapJoined)
         .none(
-            "map.order", "Failures, own state, resolves, rejoins, discovers, stops: in this order.")
+            "map.order",
+            "A rank handles a new MDS map in this order: failures, its own state, resolves,"
+                + " rejoins, discovers, stops.")
         .step(
             "map.order.own-resolve",
-            "A rank's own step to resolve comes before its resolves go out, in one map.",
+            "One MDS map first moves a rank to resolve, then makes it send its resolve messages.",
             HandleMdsMap.class,
             step ->
                 step.state() == State.REPLAY
@@ -275,19 +299,19 @@ final class MapRows {
                     && !step.told(Message.MMDSResolve.class, _ -> true).isEmpty())
         .step(
             "map.discovers",
-            "What was asked a rank that was lost is asked again once it can answer.",
+            "A discover that was sent to a lost rank is sent again once that rank can answer.",
             HandleMdsMap.class,
             step -> !step.sent(Message.MDiscover.class).isEmpty())
         .step(
             "map.waiters.active",
-            "What waited for this rank to serve goes on.",
+            "When a rank becomes active, the operations that waited for that resume.",
             HandleMdsMap.class,
             step ->
                 step.before().waiting().exists(w -> w.on() == Waiter.On.Active)
                     && !step.after().waiting().exists(w -> w.on() == Waiter.On.Active))
         .step(
             "map.waiters",
-            "What waited for a map is queued last.",
+            "Operations that waited for a new MDS map are queued after the map has been handled.",
             HandleMdsMap.class,
             step ->
                 step.before().waiting().exists(w -> w.on() == Waiter.On.Map)
@@ -300,23 +324,24 @@ final class MapRows {
         .section("3.1")
         .step(
             "failure.halts-first",
-            "A rank halts while the map still has it up.",
+            "A rank crashes while the monitor's map still shows it as up.",
             Halt.class,
             step -> step.input() instanceof Input.Standing(var state) && state != State.FAILED)
         .step(
             "failure.map-first",
-            "A rank halts when the map has it failed already.",
+            "A rank crashes after the monitor has already marked it as failed.",
             Halt.class,
             step -> step.input() instanceof Input.Standing(var state) && state == State.FAILED)
         .cluster(
             "failure.runs-on",
-            "A rank that has failed in the map goes on for a while.",
+            "A rank keeps running for a while after the monitor has marked it as failed.",
             AtRank.class,
             step ->
                 step.event() instanceof AtRank at && !(at instanceof Halt) && step.runsOn(at.r()))
         .cluster(
             "failure.is-heard",
-            "Who does not know it yet takes a message that such a rank has sent.",
+            "A rank that is marked as failed but still runs has its message accepted by a rank"
+                + " with an older MDS map.",
             Delivery.class,
             step ->
                 step.event() instanceof Delivery d
@@ -324,7 +349,7 @@ final class MapRows {
                     && step.runsOn(d.p()))
         .cluster(
             "failure.last-words",
-            "Messages of a rank that has halted are still received.",
+            "A message is delivered after its sender has crashed.",
             Delivery.class,
             step ->
                 step.event() instanceof Delivery d
@@ -332,28 +357,33 @@ final class MapRows {
                     && step.rank(d.p()).halted())
         .cluster(
             "failure.lost-words",
-            "What a rank sent before it halted is dropped by who knows of its failure.",
+            "A message from a crashed rank is dropped by a receiver that knows of the failure.",
             DropStale.class,
             step -> step.event() instanceof Delivery d && step.rank(d.p()).halted())
         .cluster(
             "failure.lost-mail",
-            "Messages in flight to a rank that halts are lost.",
+            "Messages in flight to a rank are lost when that rank crashes.",
             Halt.class,
             step -> step.event() instanceof Halt(var r) && hasMail(step, r))
         .step(
             "restart",
-            "A number that had stopped is used again: it holds nothing, and replays nothing.",
+            "A rank that had stopped starts again, with an empty cache and no journal to replay.",
             BootStart.class,
             step -> step.map().stateOf(step.rank()) == State.STARTING)
         .step(
             "degraded.late-discover",
-            "A discover of before makes an import at a rank that knows of the failure already.",
+            "An MExportDirDiscover sent before a failure starts an import at a rank that already"
+                + " knows of the failure.",
             HandleExportDiscover.class,
             step ->
                 step.map().isDegraded()
                     && step.after().imports().size() > step.before().imports().size())
-        .none("degraded.no-export", "No rank whose map is degraded starts an export.")
-        .none("failure.fence", "Nothing that such a rank submits becomes durable.");
+        .none(
+            "degraded.no-export",
+            "A rank starts no export while its MDS map shows the cluster as degraded.")
+        .none(
+            "failure.fence",
+            "No journal entry that a rank submits after it is marked as failed becomes durable.");
   }
 
   private static boolean hasMail(ClusterStep step, Rank r) {

@@ -26,73 +26,83 @@ final class OutcomeRows {
     exporterHalts(
         table,
         "early",
-        "before PREPPED at the importer: keeps the tree.",
+        "before the importer is in PREPPED: the exporter keeps the subtree.",
         Set.of(Export.Discovering.class, Export.Freezing.class, Export.Prepping.class),
         Set.of(Import.Discovering.class, Import.Discovered.class, Import.Prepping.class));
     exporterHalts(
         table,
         "prepping-prepped",
-        "in PREPPING, the importer in PREPPED: keeps it, the importer notifies the warned bystanders.",
+        "in PREPPING, with the importer in PREPPED: the exporter keeps the subtree, and the"
+            + " importer notifies the bystanders.",
         Set.of(Export.Prepping.class),
         Set.of(Import.Prepped.class));
     exporterHalts(
         table,
         "warning-prepped",
-        "in WARNING, the importer in PREPPED: keeps it, the importer notifies the warned bystanders.",
+        "in WARNING, with the importer in PREPPED: the exporter keeps the subtree, and the"
+            + " importer notifies the bystanders.",
         Set.of(Export.Warning.class),
         Set.of(Import.Prepped.class));
     exporterHalts(
         table,
         "exporting-prepped",
-        "in EXPORTING, the importer in PREPPED: keeps it, the importer notifies the warned bystanders.",
+        "in EXPORTING, with the importer in PREPPED: the exporter keeps the subtree, and the"
+            + " importer notifies the bystanders.",
         Set.of(Export.Exporting.class),
         Set.of(Import.Prepped.class));
     exporterHalts(
         table,
         "exporting-logging-start",
-        "in EXPORTING, the importer in LOGGINGSTART: keeps it, which the importer logs.",
+        "in EXPORTING, with the importer in LOGGINGSTART: the exporter keeps the subtree, and"
+            + " the importer journals the failure.",
         Set.of(Export.Exporting.class),
         Set.of(Import.LoggingStart.class));
     exporterHalts(
         table,
         "exporting-acking",
-        "in EXPORTING, the importer in ACKING: keeps it, as its resolve says.",
+        "in EXPORTING, with the importer in ACKING: the exporter keeps the subtree, and claims"
+            + " it in its resolve message.",
         Set.of(Export.Exporting.class),
         Set.of(Import.Acking.class));
     exporterHalts(
         table,
         "logging-finish-acking",
-        "in LOGGINGFINISH, the importer in ACKING: keeps it unless EExport is found durable.",
+        "in LOGGINGFINISH, with the importer in ACKING: the exporter keeps the subtree unless"
+            + " its EExport turns out to be durable.",
         Set.of(Export.LoggingFinish.class),
         Set.of(Import.Acking.class));
     table.cluster(
         "outcome.exporter.durable-acking",
-        "The exporter has halted, its EExport is found durable: the tree is the importer's.",
+        "The exporter has crashed, and its EExport turns out to be durable: the importer gets"
+            + " the subtree.",
         SurviveJournal.class,
         OutcomeRows::survivesExport);
     exporterHalts(
         table,
         "notifying-acking",
-        "in NOTIFYING, the importer in ACKING: the tree is the importer's, which tells the others.",
+        "in NOTIFYING, with the importer in ACKING: the importer gets the subtree, and"
+            + " notifies the bystanders.",
         Set.of(Export.Notifying.class),
         Set.of(Import.Acking.class));
     exporterHalts(
         table,
         "notifying-finishing",
-        "in NOTIFYING, the importer in FINISHING: the tree is the importer's, which ends at once.",
+        "in NOTIFYING, with the importer in FINISHING: the importer gets the subtree, and ends"
+            + " the import immediately.",
         Set.of(Export.Notifying.class),
         Set.of(Import.Finishing.class));
     return table
         .section("3.8")
         .cluster(
             "outcome.exporter.done-acking",
-            "The exporter halts when it is done, the last message in flight to ACKING: the importer's.",
+            "The exporter crashes while its last MExportDirFinish is in flight to an importer in"
+                + " ACKING: the importer gets the subtree.",
             Halt.class,
             step -> haltsDone(step, Import.Acking.class))
         .cluster(
             "outcome.exporter.done-finishing",
-            "The exporter halts when it is done, the last message in flight to FINISHING: the"
-                + " importer's.",
+            "The exporter crashes while its last MExportDirFinish is in flight to an importer in"
+                + " FINISHING: the importer gets the subtree.",
             Halt.class,
             step -> haltsDone(step, Import.Finishing.class))
         .section("1.9");
@@ -102,7 +112,7 @@ final class OutcomeRows {
       Table table, String id, String words, Set<Class<?>> exports, Set<Class<?>> imports) {
     table.cluster(
         "outcome.exporter." + id,
-        "The exporter halts " + words,
+        "The exporter crashes " + words,
         Halt.class,
         step ->
             step.event() instanceof Halt(var r)
@@ -161,7 +171,7 @@ final class OutcomeRows {
     importerHalts(
         table,
         "early",
-        "before WARNING at the exporter: the exporter keeps the tree.",
+        "before the exporter is in WARNING: the exporter keeps the subtree.",
         Set.of(
             Import.Discovering.class,
             Import.Discovered.class,
@@ -171,44 +181,51 @@ final class OutcomeRows {
     importerHalts(
         table,
         "prepped-warning",
-        "in PREPPED, the exporter in WARNING: the exporter keeps it, and notifies the warned bystanders.",
+        "in PREPPED, with the exporter in WARNING: the exporter keeps the subtree, and"
+            + " notifies the warned bystanders.",
         Set.of(Import.Prepped.class),
         Set.of(Export.Warning.class));
     importerHalts(
         table,
         "logging-start-exporting",
-        "in LOGGINGSTART, the exporter in EXPORTING: the exporter takes it back, and claims it.",
+        "in LOGGINGSTART, with the exporter in EXPORTING: the exporter takes the subtree back,"
+            + " and claims it in its resolve message.",
         Set.of(Import.LoggingStart.class),
         Set.of(Export.Exporting.class));
     importerHalts(
         table,
         "acking-exporting",
-        "in ACKING, the exporter in EXPORTING: the exporter takes it back, and claims it.",
+        "in ACKING, with the exporter in EXPORTING: the exporter takes the subtree back, and"
+            + " claims it in its resolve message.",
         Set.of(Import.Acking.class),
         Set.of(Export.Exporting.class));
     importerHalts(
         table,
         "acking-logging-finish",
-        "in ACKING, the exporter in LOGGINGFINISH: the importer's, as no rank claims it.",
+        "in ACKING, with the exporter in LOGGINGFINISH: the importer gets the subtree, because"
+            + " no other rank claims it.",
         Set.of(Import.Acking.class),
         Set.of(Export.LoggingFinish.class));
     importerHalts(
         table,
         "acking-notifying",
-        "in ACKING, the exporter in NOTIFYING: the importer's, as no rank claims it.",
+        "in ACKING, with the exporter in NOTIFYING: the importer gets the subtree, because no"
+            + " other rank claims it.",
         Set.of(Import.Acking.class),
         Set.of(Export.Notifying.class));
     importerHalts(
         table,
         "finishing-notifying",
-        "in FINISHING, the exporter in NOTIFYING: the importer's, as no rank claims it.",
+        "in FINISHING, with the exporter in NOTIFYING: the importer gets the subtree, because"
+            + " no other rank claims it.",
         Set.of(Import.Finishing.class),
         Set.of(Export.Notifying.class));
     table.section("3.8");
     importerHalts(
         table,
         "prepped-exporting",
-        "in PREPPED, the tree in flight to it: the exporter takes it back.",
+        "in PREPPED, while the subtree is in flight to it: the exporter takes the subtree"
+            + " back.",
         Set.of(Import.Prepped.class),
         Set.of(Export.Exporting.class));
     return table.section("1.9");
@@ -218,7 +235,7 @@ final class OutcomeRows {
       Table table, String id, String words, Set<Class<?>> imports, Set<Class<?>> exports) {
     table.cluster(
         "outcome.importer." + id,
-        "The importer halts " + words,
+        "The importer crashes " + words,
         Halt.class,
         step ->
             step.event() instanceof Halt(var r)
@@ -237,12 +254,14 @@ final class OutcomeRows {
     return table
         .cluster(
             "outcome.both.durable",
-            "Both have halted, EExport is durable: the tree is the importer's.",
+            "Exporter and importer have both crashed, and EExport is durable: the importer gets"
+                + " the subtree.",
             Halt.class,
             step -> haltsToo(step, false))
         .cluster(
             "outcome.both.not-durable",
-            "Both have halted, EExport is not durable: the tree is the exporter's.",
+            "Exporter and importer have both crashed, and EExport is not durable: the exporter"
+                + " keeps the subtree.",
             Halt.class,
             step -> haltsToo(step, true));
   }

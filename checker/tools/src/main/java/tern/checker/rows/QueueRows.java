@@ -26,38 +26,40 @@ final class QueueRows {
     return table
         .step(
             "queue.idle",
-            "With no export in progress an export that is queued begins at once.",
+            "A queued export starts immediately if no export is in progress.",
             ExportDirNicely.class,
             s -> s.before().exports().isEmpty() && begun(s).size() == 1)
         .step(
             "queue.room",
-            "So it does beside others that are small enough together.",
+            "A queued export starts immediately if the total size of the exports in progress"
+                + " leaves room for it.",
             ExportDirNicely.class,
             s -> before(s).exporting() > 0 && before(s).entries().isEmpty() && begun(s).size() == 1)
         .step(
             "queue.locking",
-            "So it does beside one that takes its locks.",
+            "A queued export starts immediately although another export is in LOCKING.",
             ExportDirNicely.class,
             s -> before(s).locking() == 1 && begun(s).size() == 1)
         .step(
             "queue.full",
-            "Beside others that are not it waits.",
+            "A queued export waits if the exports in progress leave no room for it.",
             ExportDirNicely.class,
             s -> after(s).entries().size() > before(s).entries().size())
         .step(
             "queue.lost",
-            "One that may not be exported when its turn comes is lost.",
+            "A queued export is dropped if it is not allowed when its turn comes.",
             ExportDirNicely.class,
             s ->
                 before(s).entries().isEmpty() && after(s).entries().isEmpty() && begun(s).isEmpty())
         .step(
             "queue.cleared",
-            "A queue that is emptied forgets what has waited.",
+            "Clearing the export queue drops the waiting exports.",
             ClearExportQueue.class,
             s -> !before(s).entries().isEmpty() && after(s).entries().isEmpty())
         .step(
             "queue.shutdown",
-            "A stopping rank queues what it owns, too, and it may have to wait.",
+            "A stopping rank also exports its subtrees through the queue, where they may have to"
+                + " wait.",
             ShutdownExport.class,
             s -> after(s).entries().size() > before(s).entries().size());
   }
@@ -66,7 +68,7 @@ final class QueueRows {
     return table
         .step(
             "kick.finish",
-            "The end of an export lets the next begin.",
+            "When an export finishes, the next export in the queue starts.",
             AtRank.class,
             s ->
                 (s.anExport(Notifying.class, ExportStep::isOver)
@@ -75,7 +77,8 @@ final class QueueRows {
                     && !begun(s).isEmpty())
         .step(
             "kick.cancelling",
-            "One that is cancelled counts until those who were warned have answered.",
+            "A cancelled export counts against the queue's size limit until the warned bystanders"
+                + " have acked.",
             HandleMdsMap.class,
             s ->
                 s.exports().exists(e -> becomesCancelling(e))
@@ -83,12 +86,12 @@ final class QueueRows {
                     && after(s).exporting() == before(s).exporting())
         .step(
             "kick.loss",
-            "While the cluster is degraded what is next is lost.",
+            "While the cluster is degraded, the next export in the queue is dropped.",
             HandleMdsMap.class,
             s -> s.map().isDegraded() && taken(s) && begun(s).isEmpty())
         .step(
             "kick.none.heard",
-            "When all have acknowledged the cancel, no export begins.",
+            "The last ack of a cancelled export starts no queued export, although there is room.",
             AtRank.class,
             s ->
                 s.anExport(Cancelling.class, ExportStep::isOver)
@@ -96,7 +99,7 @@ final class QueueRows {
                     && !after(s).entries().isEmpty())
         .step(
             "kick.none.resized",
-            "A new limit lets nothing begin, though there is room now.",
+            "Raising the size limit starts no queued export, although there is room.",
             HandleConfChange.class,
             s -> after(s).admits() && !after(s).entries().isEmpty());
   }

@@ -16,11 +16,11 @@ public record Reasons(List<Reason> reasons) {
   /// What kind of reason.
   public enum Kind {
     /// The models leave out what the row speaks of.
-    LEFT_OUT("leftOut", "left out"),
+    LEFT_OUT("leftOut", "not modelled"),
     /// It holds of all steps, so none of them shows it.
     ALWAYS("always", "holds by construction"),
     /// No behaviour takes it.
-    CANNOT("cannot", "cannot be"),
+    CANNOT("cannot", "impossible"),
     /// It takes more than any model allows.
     BEYOND("beyond", "beyond the models"),
     /// Another command shows it.
@@ -74,7 +74,8 @@ public record Reasons(List<Reason> reasons) {
       }
     }
     if (kinds.size() != 1) {
-      throw json.error("expected one of leftOut, always, cannot, beyond and elsewhere");
+      throw json.error(
+          "expected exactly one of the fields leftOut, always, cannot, beyond and elsewhere");
     }
     var rows = fields.get("rows").array().stream().map(row -> row(row, named)).toList();
     var kind = kinds.getFirst();
@@ -87,7 +88,7 @@ public record Reasons(List<Reason> reasons) {
       throw json.error("no such row");
     }
     if (!named.add(id)) {
-      throw json.error("has a reason already");
+      throw json.error("already has a reason");
     }
     return id;
   }

@@ -27,28 +27,31 @@ final class RejoinRows {
     return table
         .step(
             "rejoin.waits",
-            "Rejoins wait for the last resolve, and for files that are opened by number.",
+            "A rank postpones its rejoins until the last resolve message has arrived and its"
+                + " lookups by inode number have finished.",
             AtRank.class,
             step -> !step.recovery().rejoinsPending() && step.recoveryNow().rejoinsPending())
         .dies(
             "rejoin.importing",
-            "No import may be in progress then.",
+            "An assertion fails if a rank sends its rejoins while an import is in progress.",
             Assertion.RejoinSendRejoinsImporting)
         .dies(
             "rejoin.exporting",
-            "No export may be in progress then.",
+            "An assertion fails if a rank sends its rejoins while an export is in progress.",
             Assertion.RejoinSendRejoinsExporting)
         .section("3.9")
         .step(
             "rejoin.weak",
-            "Who recovers tells all what it holds of theirs.",
+            "A recovering rank sends each other rank a weak rejoin, which lists its replicas of"
+                + " that rank's dirfrags.",
             AtRank.class,
             step ->
                 !step.told(MMDSCacheRejoin.class, m -> !m.strong() && !m.dirs().isEmpty())
                     .isEmpty())
         .step(
             "rejoin.strong",
-            "Who serves tells those that rejoin what it holds of theirs, with the nonces.",
+            "A surviving rank sends each rejoining rank a strong rejoin, which lists its replicas"
+                + " of that rank's dirfrags with their nonces.",
             AtRank.class,
             step ->
                 !step.told(MMDSCacheRejoin.class, m -> m.strong() && !m.dirs().isEmpty())
@@ -59,14 +62,16 @@ final class RejoinRows {
     return table
         .step(
             "rejoin.weak.declared",
-            "An active rank receives it: what is declared gets a fresh nonce, which goes back.",
+            "A surviving rank that gets a weak rejoin gives each listed replica a new nonce, and"
+                + " returns the nonces in its ack.",
             HandleCacheRejoin.class,
             step ->
                 step.serves()
                     && !step.told(MMDSCacheRejoinAck.class, m -> !m.dirs().isEmpty()).isEmpty())
         .step(
             "rejoin.weak.undeclared",
-            "An active rank receives it: the sender is removed from all other replica maps.",
+            "A surviving rank that gets a weak rejoin removes the sender from the replica map of"
+                + " each dirfrag that is not listed.",
             HandleCacheRejoin.class,
             step ->
                 step.event() instanceof Delivery d
@@ -74,7 +79,8 @@ final class RejoinRows {
                     && step.before().cache().keySet().exists(x -> forgets(step, x, d.p())))
         .step(
             "rejoin.weak.recovering",
-            "A rank in rejoin receives it: what is declared gets a fresh nonce; the answer waits for all.",
+            "A rejoining rank that gets a weak rejoin gives each listed replica a new nonce, and"
+                + " acks only when all rejoins have arrived.",
             HandleCacheRejoin.class,
             step ->
                 step.state() == State.REJOIN
@@ -82,7 +88,8 @@ final class RejoinRows {
                     && learns(step))
         .step(
             "rejoin.strong.recovering",
-            "A rank in rejoin receives that of an active one: its replica map is as it was.",
+            "A rejoining rank that gets a strong rejoin restores the sender's entries in its"
+                + " replica maps.",
             HandleCacheRejoin.class,
             step ->
                 step.state() == State.REJOIN
@@ -90,7 +97,8 @@ final class RejoinRows {
                     && learns(step))
         .step(
             "rejoin.gathered",
-            "The last rejoin has arrived: all are answered, with the nonces of what they hold.",
+            "When the last rejoin arrives, a rejoining rank sends each rank an ack with the nonces"
+                + " of that rank's replicas.",
             HandleCacheRejoin.class,
             step ->
                 step.state() == State.REJOIN
@@ -98,7 +106,7 @@ final class RejoinRows {
                     && !step.told(MMDSCacheRejoinAck.class, _ -> true).isEmpty())
         .step(
             "rejoin.acked",
-            "An answer brings the nonces.",
+            "A rank that gets a rejoin ack stores the nonces of its replicas.",
             HandleCacheRejoinAck.class,
             step ->
                 step.takes(
@@ -112,7 +120,8 @@ final class RejoinRows {
                                     .exists(f -> !f.auth() && f.nonce() == d._2))))
         .step(
             "rejoin.acked.survivor",
-            "An active rank receives the answer: what it holds of the other's may be trimmed again.",
+            "A surviving rank that gets a rejoin ack may again trim its replicas of the sender's"
+                + " dirfrags.",
             HandleCacheRejoinAck.class,
             step ->
                 step.serves()
@@ -122,17 +131,19 @@ final class RejoinRows {
                         .equals(step.recoveryNow().rejoinAckGather()))
         .step(
             "rejoin.done",
-            "With all rejoins and answers it asks to become active.",
+            "A rejoining rank that has all rejoins and acks asks the monitor for the state active.",
             AtRank.class,
             step -> step.map().stateOf(step.rank()) == State.REJOIN && step.asksFor(State.ACTIVE))
         .step(
             "rejoin.done.stops",
-            "One that has got rid of all before it failed asks to be let go instead.",
+            "A rejoining rank that had finished stopping before it failed asks the monitor for the"
+                + " state stopped instead of active.",
             AtRank.class,
             step -> step.state() == State.REJOIN && step.asksFor(State.STOPPED))
         .step(
             "rejoin.stop",
-            "A stop has no such step: who has stopped stays in the replica maps.",
+            "A stop triggers no rejoin, so the stopped rank stays in the other ranks' replica"
+                + " maps.",
             HandleMdsMap.class,
             step ->
                 step.stopped()
@@ -164,12 +175,14 @@ final class RejoinRows {
         .section("3.7")
         .step(
             "expire.unsent.resolve",
-            "None is sent to a rank that replays or resolves.",
+            "A rank that trims a replica sends no cache expire to an authority in replay or"
+                + " resolve.",
             AtRank.class,
             step -> dropsFrom(step, State.REPLAY) || dropsFrom(step, State.RESOLVE))
         .step(
             "expire.unsent.rejoin",
-            "None is sent to a rank that rejoins and has not received this one's.",
+            "A rank that trims a replica sends no cache expire to a rejoining authority to which"
+                + " it has not yet sent its rejoin.",
             AtRank.class,
             step -> dropsFrom(step, State.REJOIN));
   }

@@ -32,22 +32,26 @@ final class ResolveRows {
     return table
         .step(
             "resolve.heard.early",
-            "A rank that replays drops it.",
+            "A rank in replay drops a resolve message.",
             HandleResolve.class,
             step -> step.state() == State.REPLAY && step.before().equals(step.after()))
         .none(
-            "resolve.heard.slaves", "One about requests that span ranks is answered, and no more.")
-        .none("resolve.heard.delayed", "One that comes before those are settled is deferred.")
+            "resolve.heard.slaves",
+            "A resolve message about requests that span ranks is only acked.")
+        .none(
+            "resolve.heard.delayed",
+            "A resolve message is deferred until the requests that span ranks are settled.")
         .imported(
             "resolve.claimed",
-            "An ambiguous import that its exporter claims goes back.",
+            "A surviving importer reverts an ambiguous import if the exporter's resolve message"
+                + " claims the subtree.",
             Import.Acking.class,
             HandleResolve.class,
             i -> isFrom(i) && isSettled(i) && i.logsEnd(false))
         .imported(
             "resolve.unclaimed",
-            "An ambiguous import that its exporter does not claim ends as a success; whoever was"
-                + " warned is notified.",
+            "A surviving importer finishes an ambiguous import and notifies the bystanders if the"
+                + " exporter's resolve message does not claim the subtree.",
             Import.Acking.class,
             HandleResolve.class,
             i ->
@@ -57,7 +61,8 @@ final class ResolveRows {
                     && i.tellsFinish().equals(i.bystanders()))
         .imported(
             "resolve.claimed.enclosing",
-            "The claim may be for a tree around it.",
+            "A surviving importer reverts an ambiguous import if the exporter claims an enclosing"
+                + " subtree.",
             Import.Acking.class,
             HandleResolve.class,
             i ->
@@ -67,7 +72,8 @@ final class ResolveRows {
                     && !subtrees(i.step()).containsKey(i.dir()))
         .imported(
             "resolve.unclaimed.bound",
-            "It does not count for what is below a bound of it.",
+            "The exporter's claim of an enclosing subtree does not include an ambiguous import at"
+                + " or below one of that subtree's bounds.",
             Import.Acking.class,
             HandleResolve.class,
             i ->
@@ -79,11 +85,13 @@ final class ResolveRows {
                                 && i.step().tree().isWithin(i.dir(), s._1)))
         .dies(
             "resolve.judged.state",
-            "An ambiguous import that is not ACKING is asserted against.",
+            "An assertion fails if a resolve message settles an ambiguous import that is not in"
+                + " ACKING.",
             Assertion.HandleResolveState)
         .step(
             "resolve.believed",
-            "What another rank claims and this rank holds belongs to that one from now on.",
+            "A rank records the sender of a resolve message as the authority of each claimed"
+                + " subtree in its cache.",
             HandleResolve.class,
             step ->
                 step.event() instanceof Delivery d
@@ -96,7 +104,8 @@ final class ResolveRows {
                                 && isTheirs(step, base, d.p(), false)))
         .step(
             "resolve.believed.merges",
-            "It merges with what is around it.",
+            "A subtree that a resolve message claims merges into an enclosing subtree of the same"
+                + " authority.",
             HandleResolve.class,
             step ->
                 subtrees(step)
@@ -107,19 +116,20 @@ final class ResolveRows {
                             && !Held.isRoot(step.after(), base)))
         .step(
             "resolve.believed.unknown",
-            "A claim for what it does not hold is nothing to it.",
+            "A rank ignores a resolve message's claim of a subtree that is not in its cache.",
             HandleResolve.class,
             step -> subtrees(step).keySet().exists(base -> !step.before().holds(base)))
         .step(
             "resolve.noted",
-            "The imports that the other one does not know to be its own are noted.",
+            "A rank records the ambiguous imports that a resolve message lists.",
             HandleResolve.class,
             step ->
                 step.takes(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty())
                     && step.state() != State.REPLAY)
         .step(
             "resolve.gathered",
-            "One less is waited for.",
+            "A resolve message arrives, and the rank keeps waiting for the other ranks' resolve"
+                + " messages.",
             HandleResolve.class,
             step ->
                 step.recovery().resolveGather().size() > 1
@@ -127,7 +137,7 @@ final class ResolveRows {
                         < step.recovery().resolveGather().size())
         .step(
             "resolve.gathered.last",
-            "The last one waited for has come.",
+            "The last resolve message that a rank waits for arrives.",
             HandleResolve.class,
             step ->
                 step.recovery().resolveGather().size() == 1
@@ -164,31 +174,34 @@ final class ResolveRows {
         .section("3.9")
         .step(
             "resolve.theirs.trim",
-            "Who recovers keeps its own and the way to it, and drops the rest.",
+            "At the end of resolve, a recovering rank trims its cache to its own subtrees and"
+                + " their ancestors.",
             HandleResolve.class,
             step ->
                 step.state() == State.RESOLVE
                     && step.after().cache().size() < step.before().cache().size())
         .step(
             "gather.stop.resolve",
-            "A rank that stops is waited for all the same: its resolve never comes.",
+            "A rank keeps waiting for the resolve message of a rank that has stopped, and that"
+                + " will never send one.",
             HandleMdsMap.class,
             step -> keeps(step, step.stopped(), Recovery::resolveGather))
         .step(
             "gather.stop.rejoin",
-            "A rank that stops is waited for all the same: its rejoin never comes.",
+            "A rank keeps waiting for the rejoin of a rank that has stopped, and that will never"
+                + " send one.",
             HandleMdsMap.class,
             step -> keeps(step, step.stopped(), Recovery::rejoinGather))
         .step(
             "survivor.rejoin.sends",
-            "A rank that rejoins while another resolves tells only those that resolve.",
+            "A rank in rejoin sends its resolve message only to the ranks in resolve.",
             AtRank.class,
             step ->
                 step.map().stateOf(step.rank()) == State.REJOIN
                     && !ResolveSentRows.receivers(step).isEmpty())
         .step(
             "survivor.rejoin.keeps",
-            "It keeps what others have in doubt, and never settles it.",
+            "A rank in rejoin records other ranks' ambiguous imports, and never settles them.",
             HandleResolve.class,
             step ->
                 step.state() == State.REJOIN
@@ -196,7 +209,8 @@ final class ResolveRows {
                     && !step.recoveryNow().otherAmbiguousImports().isEmpty())
         .step(
             "others.added",
-            "A second resolve of a rank adds to what it has in doubt.",
+            "A second resolve message from a rank adds to the ambiguous imports recorded for that"
+                + " rank.",
             HandleResolve.class,
             step ->
                 step.event() instanceof Delivery d
@@ -204,12 +218,12 @@ final class ResolveRows {
                     && step.takes(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty()))
         .step(
             "others.kept",
-            "What a rank had in doubt is kept when it fails again.",
+            "The ambiguous imports recorded for a rank are kept when that rank fails again.",
             HandleMdsMap.class,
             step -> keeps(step, step.failed(), all -> all.otherAmbiguousImports().keySet()))
         .step(
             "resolve.sent.again",
-            "Who serves may tell twice.",
+            "A surviving rank may send its resolve message twice.",
             HandleMdsMap.class,
             step ->
                 step.serves()
@@ -218,7 +232,8 @@ final class ResolveRows {
                     && !ResolveSentRows.receivers(step).isEmpty())
         .imported(
             "resolve.unclaimed.unknown",
-            "A claim counts only if its root is held here.",
+            "An importer ignores the exporter's claim of an enclosing subtree if that subtree's"
+                + " root is not in its cache.",
             Import.Acking.class,
             HandleResolve.class,
             i ->
@@ -231,13 +246,14 @@ final class ResolveRows {
                                 && !s._2.exists(b -> i.step().tree().isWithin(i.dir(), b))))
         .imported(
             "resolve.claimed.swallowed",
-            "What goes back is swallowed by the claim for what is around it, frozen as it is.",
+            "A reverted import merges, still frozen, into the enclosing claimed subtree.",
             Import.Acking.class,
             HandleResolve.class,
             i -> i.isNow(Import.Aborting.class) && !Held.isRoot(i.step().after(), i.dir()))
         .imported(
             "abort.swallowed",
-            "The end of an abort does not merge what is no subtree root any more.",
+            "When an aborted import ends, nothing merges if the directory is no longer a subtree"
+                + " root.",
             Import.Aborting.class,
             AtRank.class,
             i -> i.isOver() && !Held.isRoot(i.step().before(), i.dir()));

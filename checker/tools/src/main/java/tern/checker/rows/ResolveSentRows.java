@@ -27,29 +27,31 @@ final class ResolveSentRows {
     return table
         .step(
             "resolve.gather.survivor",
-            "A rank fails: one that serves waits for its resolve.",
+            "When a rank fails, each surviving rank starts waiting for its resolve message.",
             HandleMdsMap.class,
             step ->
                 step.serves()
                     && step.failures().exists(q -> step.recoveryNow().resolveGather().contains(q)))
         .step(
             "resolve.gather.recovering",
-            "A rank fails: one that recovers itself waits for its resolve, once more.",
+            "When a rank fails, each recovering rank waits again for its resolve message.",
             HandleMdsMap.class,
             step ->
                 step.map().stateOf(step.rank()).isRecovering()
                     && step.failures().exists(q -> step.recoveryNow().resolveGather().contains(q)))
         .step(
             "rejoin.gather.recovering",
-            "A rank fails: one that rejoins waits for its rejoin, too.",
+            "When a rank fails, each rank in rejoin also waits for its rejoin.",
             HandleMdsMap.class,
             step ->
                 step.map().stateOf(step.rank()) == State.REJOIN
                     && step.failures().exists(q -> step.recoveryNow().rejoinGather().contains(q)))
-        .none("resolve.gather.delayed", "A delayed resolve of a rank that fails is dropped.")
+        .none(
+            "resolve.gather.delayed", "When a rank fails, its deferred resolve message is dropped.")
         .step(
             "resolve.start",
-            "A rank comes to resolve: it waits for all that were there when it began to replay.",
+            "A rank that enters resolve waits for a resolve message from each rank that was in the"
+                + " cluster when its replay began.",
             HandleMdsMap.class,
             step ->
                 step.state() == State.REPLAY
@@ -57,48 +59,57 @@ final class ResolveSentRows {
                     && !step.recoveryNow().resolveGather().isEmpty())
         .step(
             "resolve.start.root",
-            "The owner of the root is known to that rank only.",
+            "After replay, a rank that does not own the root directory does not know the root's"
+                + " authority.",
             BootStart.class,
             step -> Held.has(step.after(), Dir.ROOT, DirAuth.UNDEF))
         .step(
             "resolve.start.root-rank",
-            "The root's own rank knows.",
+            "After replay, the rank that owns the root directory knows that it is the root's"
+                + " authority.",
             BootStart.class,
             step ->
                 step.map().stateOf(step.rank()) == State.REPLAY
                     && Held.has(step.after(), Dir.ROOT, DirAuth.sole(step.rank())))
         .step(
             "resolve.begins",
-            "All who recover have come to resolve: the participants are determined anew.",
+            "When all recovering ranks have reached resolve, each rank recomputes the set of ranks"
+                + " that take part in the recovery.",
             HandleMdsMap.class,
             step -> !step.before().map().isResolving() && step.map().isResolving())
         .step(
             "resolve.begins.again",
-            "A rank is replaced while the others resolve: the same once more.",
+            "When a rank is replaced during resolve, each rank recomputes the set of ranks that"
+                + " take part in the recovery.",
             HandleMdsMap.class,
             step ->
                 step.before().map().isResolving()
                     && step.map().isResolving()
                     && !step.replaced().isEmpty())
-        .none("resolve.slaves", "Requests that span ranks are settled first.")
-        .none("resolve.snaps", "Who serves waits for the table of snapshots first.");
+        .none(
+            "resolve.slaves",
+            "A rank settles requests that span ranks before it sends its subtrees in a resolve"
+                + " message.")
+        .none(
+            "resolve.snaps",
+            "A surviving rank waits for the snapshot table before it sends its resolve messages.");
   }
 
   private static Table sent(Table table) {
     return table
         .step(
             "resolve.postponed.exporting",
-            "With an export in progress the resolve waits.",
+            "A rank postpones its resolve messages while an export is in progress.",
             HandleMdsMap.class,
             step -> postpones(step) && !step.after().exports().isEmpty())
         .step(
             "resolve.postponed.importing",
-            "With an import in progress the resolve waits.",
+            "A rank postpones its resolve messages while an import is in progress.",
             HandleMdsMap.class,
             step -> postpones(step) && !step.after().imports().isEmpty())
         .export(
             "resolve.pending.export-finish",
-            "The end of an export sends what waited.",
+            "A rank sends its postponed resolve messages when an export finishes.",
             Export.Notified.class,
             AtRank.class,
             e ->
@@ -108,25 +119,25 @@ final class ResolveSentRows {
                     && sendsPending(e.step()))
         .export(
             "resolve.pending.cancel",
-            "The end of a cancelled export sends what waited.",
+            "A rank sends its postponed resolve messages when a cancelled export ends.",
             Export.Cancelling.class,
             AtRank.class,
             e -> e.isOver() && sendsPending(e.step()))
         .imported(
             "resolve.pending.import-finish",
-            "The end of an import sends what waited.",
+            "A rank sends its postponed resolve messages when an import finishes.",
             Import.Named.class,
             AtRank.class,
             i -> i.isOver() && i.logsEnd(true) && sendsPending(i.step()))
         .imported(
             "resolve.pending.abort",
-            "The end of an abort sends what waited.",
+            "A rank sends its postponed resolve messages when an aborted import ends.",
             Import.Aborting.class,
             AtRank.class,
             i -> i.isOver() && sendsPending(i.step()))
         .step(
             "resolve.pending.still",
-            "A migration ends, another is in progress: it continues to wait.",
+            "Resolve messages stay postponed when one migration ends while another is in progress.",
             AtRank.class,
             step ->
                 step.recovery().resolvesPending()
@@ -134,7 +145,8 @@ final class ResolveSentRows {
                     && migrations(step, true) > migrations(step, false))
         .step(
             "resolve.sent.recovering",
-            "Who recovers tells all who take part.",
+            "A rank in resolve sends its resolve message to every rank that takes part in the"
+                + " recovery.",
             AtRank.class,
             step ->
                 step.map().stateOf(step.rank()) == State.RESOLVE
@@ -142,7 +154,7 @@ final class ResolveSentRows {
                     && receivers(step).exists(q -> step.map().stateOf(q) == State.ACTIVE))
         .step(
             "resolve.sent.survivor",
-            "Who serves tells those that resolve, and not the others.",
+            "A surviving rank sends its resolve message only to the ranks in resolve.",
             AtRank.class,
             step ->
                 step.serves()
@@ -150,12 +162,12 @@ final class ResolveSentRows {
                     && !step.recoveryNow().recoverySet().diff(receivers(step)).isEmpty())
         .step(
             "resolve.sent.bounds",
-            "A subtree is sent with its bounds.",
+            "A resolve message lists each subtree with its bounds.",
             AtRank.class,
             sends((_, message) -> message.subtrees().exists(s -> !s._2.isEmpty())))
         .step(
             "resolve.sent.merged",
-            "Own subtrees next to each other are sent as one.",
+            "A resolve message lists adjacent subtrees of the sender as one subtree.",
             AtRank.class,
             sends((step, message) ->
                 step.after()
@@ -165,7 +177,7 @@ final class ResolveSentRows {
                             && !message.subtrees().containsKey(held._1))))
         .step(
             "resolve.sent.imports",
-            "Ambiguous imports are sent separately, not as own.",
+            "A resolve message lists ambiguous imports separately from the sender's own subtrees.",
             AtRank.class,
             sends((_, message) ->
                 !message.ambiguousImports().isEmpty()

@@ -81,7 +81,7 @@ public final class RowCounter {
           new RankStep(
               rules, before, event, input, before.withAssertion(assertion), Vector.<Effect>empty());
       case Transition.Disabled(var guard) ->
-          throw new IllegalStateException(event + " is not possible: " + guard);
+          throw new IllegalStateException(event + " is not enabled: " + guard);
     };
   }
 

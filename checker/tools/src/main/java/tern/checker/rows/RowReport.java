@@ -40,11 +40,13 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     /// What is wrong with it.
     Optional<String> problem() {
       if (taking.isPresent()) {
-        return reason.map(_ -> "%s has a reason but %s takes it".formatted(row, taking.get()));
+        return reason.map(_ ->
+            "row %s is listed in rows.json, but is covered by model %s"
+                .formatted(row, taking.get()));
       }
       return reason.isPresent()
           ? Optional.empty()
-          : Optional.of(row + " is neither taken nor has a reason");
+          : Optional.of("row " + row + " is covered by no model, and has no reason in rows.json");
     }
   }
 
@@ -116,16 +118,16 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     return line.taking()
         .map(Taking::toString)
         .or(() -> line.reason().map(reason -> reason.kind() + ": " + reason.why()))
-        .orElse(ofAll ? "NEITHER TAKEN NOR EXPLAINED" : "not taken here");
+        .orElse(ofAll ? "NEITHER COVERED NOR EXPLAINED" : "not covered by the given models");
   }
 
   private String summary() {
     long taken = lines.stream().filter(line -> line.taking().isPresent()).count();
     long explained = lines.stream().filter(line -> line.reason().isPresent()).count();
     return ofAll
-        ? "%d rows, %d taken, %d with a reason, %d problems%n"
+        ? "%d rows, %d covered, %d explained, %d problems%n"
             .formatted(lines.size(), taken, explained, problems().size())
-        : "%d rows, %d taken here, %d that no model takes%n"
+        : "%d rows, %d covered by the given models, %d listed as covered by no model%n"
             .formatted(lines.size(), taken, explained);
   }
 

@@ -45,7 +45,7 @@ public final class Rows {
     var all = new LinkedHashMap<String, Row>();
     for (var row : tables.stream().flatMap(List::stream).sorted(Sections.ORDER).toList()) {
       if (all.put(row.id(), row) != null) {
-        throw new IllegalStateException("two rows are called " + row.id());
+        throw new IllegalStateException("duplicate row id: " + row.id());
       }
     }
     return Collections.unmodifiableSequencedMap(all);

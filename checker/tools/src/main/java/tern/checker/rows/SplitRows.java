@@ -23,17 +23,18 @@ final class SplitRows {
     return table
         .step(
             "split.whole",
-            "A tree that is not too large goes as a whole.",
+            "A subtree within the size limit is exported whole.",
             AtRank.class,
             s -> s.after().exports().exists(e -> isWhole(s, e._1)))
         .step(
             "split.large",
-            "Of one that is too large, parts go.",
+            "A subtree above the size limit is split, and its parts are exported.",
             AtRank.class,
             s -> begins(s) && s.before().exports().isEmpty())
         .step(
             "split.busy",
-            "Of one of which something goes already, the others go, however small.",
+            "If part of a subtree is already being exported, the subtree is split and the other"
+                + " parts are exported, however small.",
             AtRank.class,
             s ->
                 begins(s)
@@ -69,7 +70,8 @@ final class SplitRows {
     return table
         .step(
             "split.parts",
-            "The parts begin in the same step, and the export of the tree itself is cancelled.",
+            "A split starts the exports of its parts in the same step, and cancels the export of"
+                + " the whole subtree.",
             AtRank.class,
             s ->
                 begins(s)
@@ -77,12 +79,13 @@ final class SplitRows {
                     && after(s).splits().values().forAll(b -> !isExported(s, b.dir())))
         .step(
             "split.waits",
-            "A part may have to wait for its locks.",
+            "A part of a split may have to wait for its locks.",
             AtRank.class,
             s -> begins(s) && after(s).locking() > before(s).locking())
         .step(
             "split.again",
-            "A part that is too large when it has its locks is split further; it is one tree.",
+            "A part that is too large once it has its locks is split again. Its parts belong to"
+                + " the original split.",
             ReleaseLock.class,
             s ->
                 before(s).parents().keySet().exists(d -> !isExported(s, d))
@@ -90,8 +93,8 @@ final class SplitRows {
                     && newParts(s, d -> true))
         .step(
             "split.nothing",
-            "A part of which something goes already, and nothing else can, ends: the tree is looked"
-                + " at anew.",
+            "A part of a split ends if everything exportable in it is already being exported. The"
+                + " whole subtree is then retried.",
             ReleaseLock.class,
             s ->
                 before(s).parents().keySet().exists(d -> !isExported(s, d))
@@ -99,7 +102,7 @@ final class SplitRows {
                     && (asksAnew(s) || comesBack(s)))
         .step(
             "split.counted",
-            "A part that ends is counted off.",
+            "When a part of a split ends, the split's count of pending parts decreases.",
             AtRank.class,
             s ->
                 before(s)
@@ -108,12 +111,12 @@ final class SplitRows {
                         e -> after(s).splits().get(e._1).exists(b -> b.pending() < e._2.pending())))
         .step(
             "split.over",
-            "After the last one the rest of the tree goes.",
+            "After the last part of a split, the rest of the subtree is exported.",
             AtRank.class,
             s -> comesBack(s))
         .step(
             "split.over.failed",
-            "If none has gone, nothing follows.",
+            "If no part of a split has succeeded, the rest of the subtree is not exported.",
             AtRank.class,
             s ->
                 over(
@@ -125,7 +128,8 @@ final class SplitRows {
                             && s.after().dirfrag(b.dir()).auth()))
         .step(
             "split.over.cleared",
-            "Nor if the queue has been emptied since.",
+            "If the export queue was cleared during a split, the rest of the subtree is not"
+                + " exported.",
             AtRank.class,
             s -> over(s, b -> b.gen() != after(s).gen() && s.after().exports().isEmpty()));
   }

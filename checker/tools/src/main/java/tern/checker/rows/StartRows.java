@@ -32,25 +32,28 @@ final class StartRows {
     return table
         .step(
             "start.pinned",
-            "One that the administrator wants at another rank is lost.",
+            "An export is dropped if an export pin assigns the directory to a rank other than the"
+                + " importer.",
             ExportDirNicely.class,
             s -> loses(s, next -> isPinnedElsewhere(s, next)))
         .step(
             "start.pinned.stops",
-            "A rank that stops does not care about that.",
+            "A stopping rank ignores export pins.",
             ShutdownExport.class,
             s ->
                 QueueRows.begun(s)
                     .exists(d -> isPinnedElsewhere(s, new Queued(d, s.after().exportOf(d).peer()))))
-        .none("start.inactive", "So is one of a rank that is neither active nor stops.")
+        .none(
+            "start.inactive",
+            "An export is dropped if the exporter is neither active nor stopping.")
         .step(
             "start.readonly",
-            "So is one of a rank that is read-only.",
+            "An export is dropped if the exporter is read-only.",
             ExportDirNicely.class,
             s -> s.before().readonly() && loses(s, _ -> true))
         .step(
             "start.readonly.importer",
-            "A rank that is read-only declines what has come as far as the prep.",
+            "A read-only importer declines the MExportDirPrep.",
             AtRank.class,
             s ->
                 s.before().readonly()
@@ -58,14 +61,17 @@ final class StartRows {
                     && !s.told(Message.MExportDirPrepAck.class, ack -> !ack.success()).isEmpty())
         .step(
             "start.peer",
-            "So is one for a rank that is not active.",
+            "An export is dropped if the importer is not active.",
             ExportDirNicely.class,
             s -> loses(s, next -> s.map().stateOf(next.dest()) != State.ACTIVE))
-        .none("start.system", "So is one of the root.")
-        .none("start.stray", "So is one of what lies in a stray, but for one to the stray's owner.")
+        .none("start.system", "An export of the root directory is dropped.")
+        .none(
+            "start.stray",
+            "An export from inside a stray directory is dropped, unless it goes to the rank that"
+                + " owns the stray directory.")
         .step(
             "start.freeze",
-            "So is one of what is in the freeze of a tree around it.",
+            "An export is dropped if an enclosing subtree is freezing or frozen.",
             ExportDirNicely.class,
             s ->
                 loses(
@@ -75,7 +81,7 @@ final class StartRows {
                             && !s.before().dirfrag(next.dir()).freeze().equals(next.dir())))
         .step(
             "start.exporting",
-            "So is one of what is on its way already.",
+            "An export is dropped if the directory is already being exported.",
             ExportDirNicely.class,
             s -> loses(s, next -> s.before().dirfrag(next.dir()).state().contains(Flag.EXPORTING)));
   }
@@ -98,27 +104,30 @@ final class StartRows {
     return table
         .step(
             "start.map",
-            "An export to a rank that is no export target waits for the next map, without pins.",
+            "If the importer is not yet an export target in the MDS map, the export releases its"
+                + " auth pins and waits for the next map.",
             AtRank.class,
             s -> waits(s, On.Map))
         .step(
             "start.created",
-            "One whose dentry is not committed waits for that.",
+            "An export waits until the directory's dentry is committed.",
             AtRank.class,
             s -> waits(s, On.Created))
         .step(
             "start.single-auth",
-            "One that needs a lock of a rank that hands its tree over waits until it has, without pins.",
+            "An export that needs a lock on an inode with ambiguous authority releases its auth"
+                + " pins, and waits until the authority is settled.",
             AtRank.class,
             s -> waits(s, On.SingleAuth))
         .step(
             "start.remote",
-            "It asks for a pin at the rank whose lock it needs, and waits for that.",
+            "An export that needs a lock on another rank's inode asks that rank for an auth pin,"
+                + " and waits for the reply.",
             AtRank.class,
             s -> !s.told(Message.MMDSExportAuthPin.class, _ -> true).isEmpty())
         .step(
             "start.remote.refused",
-            "If that is refused, it is cancelled.",
+            "An export is cancelled if another rank refuses its request for an auth pin.",
             HandleExportAuthPinAck.class,
             s ->
                 s.takes(
@@ -127,15 +136,16 @@ final class StartRows {
                     && s.anExport(Export.Locking.class, ExportStep::isOver))
         .step(
             "start.lock",
-            "It waits for a lock that is taken, with its pins.",
+            "An export keeps its auth pins while it waits for a lock that another request holds.",
             AtRank.class,
             s -> waits(s, On.Lock))
         .none(
             "start.recovery",
-            "It waits for the end of a recovery, for a lock that takes part in one.")
+            "An export that needs a lock involved in a recovery waits until the recovery ends.")
         .step(
             "start.unguarded",
-            "What is refused at first is not looked at after a wait: the peer stops by then.",
+            "The preconditions of an export are not checked again after a wait, so it proceeds"
+                + " although the importer is now stopping.",
             AtRank.class,
             s ->
                 s.anExport(
@@ -158,22 +168,24 @@ final class StartRows {
     return table
         .step(
             "empty.imported",
-            "A tree that is empty when it has come goes to the owner of its inode in the same step.",
+            "A subtree that is empty when its import ends is exported to the authority of its"
+                + " inode in the same step.",
             AtRank.class,
             s -> s.anImport(Import.class, i -> i.isOver() && QueueRows.begun(s).contains(i.dir())))
         .step(
             "empty.trimmed",
-            "One that becomes so later goes when the cache is trimmed.",
+            "An imported subtree that becomes empty later is exported when the cache is trimmed.",
             TrimEmptyImport.class,
             _ -> true)
         .step(
             "empty.shutdown",
-            "A stopping rank does not let it wait for its turn.",
+            "A stopping rank exports an empty subtree immediately, bypassing the queue.",
             ShutdownTrimEmptyImport.class,
             s -> !s.before().exports().isEmpty())
         .step(
             "empty.kept",
-            "It stays while the owner of its inode may not have it.",
+            "An empty imported subtree stays at the importer while it cannot be exported to the"
+                + " authority of its inode.",
             AtRank.class,
             s ->
                 s.anImport(

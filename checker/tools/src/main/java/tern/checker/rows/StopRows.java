@@ -26,41 +26,46 @@ final class StopRows {
     return table
         .step(
             "stop.declines",
-            "A rank that stops declines to take anything.",
+            "A stopping rank declines every import.",
             HandleExportDiscover.class,
             s ->
                 s.state() == State.STOPPING
                     && !s.told(Message.MExportDirDiscoverAck.class, ack -> !ack.success())
                         .isEmpty())
-        .none("pass.strays", "What has been removed and is open still goes to rank 0.")
+        .none(
+            "pass.strays",
+            "A stopping rank moves its strays (inodes that are unlinked but still open) to rank 0.")
         .step(
             "pass.trim.dirfrag",
-            "Replicas that nothing needs go, and their owners are notified.",
+            "A stopping rank trims its unused dirfrag replicas, and sends cache expires to their"
+                + " authorities.",
             ShutdownTrimDirfrag.class,
             s -> !s.told(Message.MCacheExpire.class, _ -> true).isEmpty())
         .step(
             "pass.trim.inode",
-            "So do inodes, with what hangs on them.",
+            "A stopping rank trims its unused inode replicas, with their dirfrags.",
             ShutdownTrimInode.class,
             _ -> true)
         .step(
             "pass.queue",
-            "What it owns is queued for export.",
+            "A stopping rank queues its subtrees for export.",
             ShutdownExport.class,
             s -> QueueRows.begun(s).size() == 1)
         .step(
             "pass.queue.anew",
-            "What has been queued is forgotten first, and queued anew.",
+            "Each shutdown pass clears the export queue before it queues the rank's subtrees"
+                + " again.",
             ShutdownExport.class,
             s -> !QueueRows.before(s).entries().isEmpty())
         .step(
             "pass.queue.split",
-            "What remains of a tree that goes in parts does not follow them: the next pass queues it.",
+            "At a stopping rank, the rest of a split subtree does not follow its parts: the next"
+                + " shutdown pass queues it.",
             ShutdownExport.class,
             s -> !QueueRows.before(s).splits().isEmpty())
         .step(
             "pass.queue.busy",
-            "What is on its way already, or frozen, is left out.",
+            "A shutdown pass skips subtrees that are frozen or already being migrated.",
             ShutdownExport.class,
             s -> s.before().cache().keySet().exists(d -> isBusy(s, d)));
   }
@@ -81,24 +86,31 @@ final class StopRows {
     return table
         .step(
             "pass.sessions",
-            "It closes the sessions of its clients.",
+            "A stopping rank closes its client sessions.",
             ShutdownSessions.class,
             _ -> true)
         .step(
             "pass.segment",
-            "A segment of the journal begins, with a subtree map that is empty.",
+            "A stopping rank starts a journal segment with an empty subtree map.",
             StartSegment.class,
             s -> s.state() == State.STOPPING && s.before().cache().forAll(d -> !d._2.auth()))
         .dies(
             "pass.migration",
-            "With nothing left but an entry without a tree it aborts.",
+            "An assertion fails if a stopping rank has emptied its cache but still has a migration"
+                + " in progress.",
             Assertion.ShutdownPassMigration)
-        .none("pass.mdsdir", "Its own directory must have no replicas and no pins, and is dropped.")
+        .none(
+            "pass.mdsdir",
+            "A stopping rank drops its private MDS directory once that has no replicas and no auth"
+                + " pins.")
         .step(
             "pass.over",
-            "With an empty cache and journal it asks to be let go.",
+            "A stopping rank with an empty cache and journal asks the monitor for the state"
+                + " stopped.",
             ShutdownPass.class,
             s -> s.asksFor(State.STOPPED))
-        .none("pass.again", "From then on a pass does nothing.");
+        .none(
+            "pass.again",
+            "After a rank has asked for the state stopped, further shutdown passes do nothing.");
   }
 }

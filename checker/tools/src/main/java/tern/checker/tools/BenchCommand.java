@@ -24,19 +24,23 @@ import tern.tla.Progress;
 @Command(
     name = "bench",
     description = {
-      "Measures TLC and the explorer on the same models, and how cost grows with a bound.",
-      "It takes half an hour; nothing else should be running.",
-      "Exit code: 0 measured, 2 bad input or different counts.",
+      "Benchmarks TLC and the Java explorer on the same models.",
+      "Also measures how the number of states grows with a bound.",
+      "A run takes about half an hour and needs an otherwise idle machine.",
+      "Exit code: 0 success; 2 bad input, or TLC and the explorer disagree.",
     },
     footerHeading = "%nExample:%n",
     footer = "  tern bench --json checker/tools/bench.json")
 public final class BenchCommand implements ToolCommand {
-  @Option(names = "--json", paramLabel = "FILE", description = "Write the figures to a file, too.")
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Also write the results to FILE as JSON (default: no file).")
   private @Nullable Path file;
 
   @Option(
       names = "--fuzz",
-      description = "Measure fuzz and validate instead; it takes a few minutes.")
+      description = "Benchmark the commands fuzz and validate instead, which takes a few minutes.")
   private boolean fuzz;
 
   @Mixin private TlcOption tlc = new TlcOption();

@@ -31,38 +31,45 @@ import tern.tla.UserError;
 @Command(
     name = "coverage",
     description = {
-      "Shows which phases, transitions between them and messages in each phase the models cover.",
-      "With --rows: recovery coverage, row by row of the protocol's tables.",
-      "With --state: which properties notice a wrong value of each component of the state.",
-      "Exit code: 0 all is covered or explained (or models were named), 1 it is not, 2 bad input.",
+      "Reports which parts of the protocol the models cover.",
+      "By default, lists each phase transition and each pair of phase and incoming message, with the smallest model that reaches it or the reason why none does.",
+      "Exit code: 0 everything is covered or explained, or MODEL was given; 1 a reason in spec/coverage is missing or outdated, or a repair removes coverage; 2 bad input.",
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  tern coverage                  what all models cover",
-      "  tern coverage cancel-all       what one model covers",
-      "  tern coverage --json           one JSON object a line",
-      "  tern coverage --rows           what happens to each row, model by model",
-      "  tern coverage --state          what the properties notice",
+      "  tern coverage                  coverage of all but the large models",
+      "  tern coverage cancel-all       coverage of one model",
+      "  tern coverage --json           one JSON object per line",
+      "  tern coverage --rows           the smallest model that covers each row",
+      "  tern coverage --state          the properties that detect wrong values",
     })
 public final class CoverageCommand implements ToolCommand {
   @Parameters(
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
-      description = "Models, by name or as .cfg files; without one, all that the spec can follow.")
+      description =
+          "A model name or .cfg file (default: all but the large models; with --state, a fixed set of small models).")
   private List<String> names = List.of();
 
-  @Option(names = "--json", description = "Print one JSON object for each edge and cell, or row.")
+  @Option(names = "--json", description = "Print the report as JSON, one object per line.")
   private boolean json;
 
-  @Option(names = "--rows", description = "Show rows of the protocol instead.")
+  @Option(
+      names = "--rows",
+      description =
+          "Report on rows instead. A row is one rule of the protocol about cancelling, failure, recovery, queueing or stopping.")
   private boolean rows;
 
-  @Option(names = "--state", description = "Show the components of the state instead.")
+  @Option(
+      names = "--state",
+      description =
+          "Report instead which properties and assertions detect a wrong value in each component of the state.")
   private boolean state;
 
   @Option(
       names = "--write",
-      description = "With --state: keep the result in spec/coverage/noticed.json, for the manual.")
+      description =
+          "With --state: save the result in spec/coverage/noticed.json, from which tern readme generates a table.")
   private boolean write;
 
   @Spec private CommandSpec spec;
@@ -70,10 +77,11 @@ public final class CoverageCommand implements ToolCommand {
   @Override
   public Integer call() {
     if (rows && state) {
-      throw new UserError("--rows and --state exclude each other");
+      throw new UserError("--rows and --state cannot be combined; give only one of them");
     }
     if (write && (!state || !names.isEmpty())) {
-      throw new UserError("--write needs --state, and no model");
+      throw new UserError(
+          "--write requires --state and accepts no MODEL: run tern coverage --state --write");
     }
     var directory = ModelOptions.directory();
     if (state) {

@@ -21,7 +21,7 @@ final class Coverages {
           (protocol, model) ->
               (states, waiting, _, depth) ->
                   progress.show(() ->
-                      "%s %s: %,d states, %,d waiting, depth %d"
+                      "%s %s: %,d states, %,d queued, depth %d"
                           .formatted(model, protocol, states, waiting, depth)));
     }
   }

@@ -37,9 +37,9 @@ class ResultsTextTest {
   void figuresAreToldAsTables() {
     assertEquals(
         """
-        On 2 cores (Chip), 24 GB, a read of which takes 90 ns, Java 25, Linux, load 0.0 at the start
+        On 2 cores (Chip), 24 GB RAM, 90 ns memory latency, Java 25, Linux, initial load 0.0
 
-        what                  model  states  transitions  seconds  states/s  peak MB
+        tool                  model  states  transitions  seconds  states/s  peak MB
         TLC, 2 workers        a A=1   1,000        4,000     10.0       100      300
         explorer, 1 thread    a A=1   1,000        4,000      0.5     2,000      300
         explorer, 2 threads   a A=1   1,000        4,000      0.2     5,000      300
@@ -52,18 +52,18 @@ class ResultsTextTest {
         conform               c         100          400      2.0        50      300
         explorer, 2 threads   d          10           40      0.1       100      300
 
-        The explorer visits 50 times as many distinct states a second as TLC, two threads against two workers.
-        Two threads are 1.50 times as fast as one; two processes of one thread each reach 1.50 times the rate of one alone.
-        Visited set, index and paths take 21.5 bytes a state at 9,000 states.
-        99,000 states take 0.3 GB of memory at the most, 21.5 bytes a state of it for visited set, index and paths.
+        With two threads each, the explorer visits 50 times as many distinct states per second as TLC.
+        Two threads are 1.50 times as fast as one; two single-threaded processes together are 1.50 times as fast as one.
+        The visited set, its index and the paths take 21.5 bytes per state at 9,000 states.
+        Exploring 99,000 states peaks at 0.3 GB of memory; the visited set, its index and the paths take 21.5 bytes per state.
         Comparing spec and kernel state by state runs at 0.50 times the rate of TLC alone.
-        A small model takes 0.5 s with the start of the process.
+        A small model takes 0.5 s, including JVM start-up.
 
-        How cost grows: e
+        Growth with one bound, on the model e
         N  states  seconds  bytes/state  peak MB
         1      10      0.1         21.5      300
         2      20      0.2         21.5      300
-        2.0 times the states for each more; N=3 would have about 40\
+        Each increment multiplies the states by 2.0; N=3 would have about 40 states.\
         """,
         String.join("\n", ResultsText.lines(RESULTS)));
   }

@@ -126,9 +126,9 @@ final class MutantsTest {
             Outcome.UNREACHED);
     assertEquals(
         Set.of(
-            "new is SILENT, but has no reason",
-            "former is CAUGHT, but listed as SILENT",
-            "gone is listed, but not drawn"),
+            "new is SILENT, but is not listed",
+            "former is CAUGHT, but is listed as SILENT",
+            "gone is listed, but is not in the sample"),
         Set.copyOf(survivors.differences(outcomes, "")));
   }
 

@@ -42,12 +42,12 @@ record Survivors(List<Reason> reasons) {
                 .formatted(
                     mutant.name(),
                     outcome.result(),
-                    expected == null ? "has no reason" : "listed as " + expected));
+                    expected == null ? "is not listed" : "is listed as " + expected));
       }
     });
     listed.keySet().stream()
         .filter(name -> name.startsWith(prefix))
-        .forEach(name -> differences.add(name + " is listed, but not drawn"));
+        .forEach(name -> differences.add(name + " is listed, but is not in the sample"));
     return differences;
   }
 }

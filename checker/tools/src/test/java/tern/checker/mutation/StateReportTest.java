@@ -48,8 +48,14 @@ final class StateReportTest {
   void aComponentNeedsEitherAPropertyOrAReason() {
     var noticed = Map.of("Mds.rank", sorted("AInv"), "Mds.map", sorted("BInv"));
     var report = StateReport.of(noticed, new Unnoticed(Map.of("Mds.rank", "It is so.")));
-    assertTrue(report.problems().contains("Mds.rank has a reason but AInv notices it"));
-    assertTrue(report.problems().contains("no property notices Mds.cache, and it has no reason"));
+    assertTrue(
+        report
+            .problems()
+            .contains("Mds.rank is listed in unnoticed.json, but AInv detects a wrong value"));
+    assertTrue(
+        report
+            .problems()
+            .contains("no property detects a wrong Mds.cache, and unnoticed.json gives no reason"));
     assertEquals(Structure.components().size() - 1, report.problems().size());
   }
 

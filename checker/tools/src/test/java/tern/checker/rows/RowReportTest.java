@@ -62,7 +62,10 @@ final class RowReportTest {
   @Test
   void aRowWithNeitherIsAProblem() throws IOException {
     var report = RowReport.of(taking(new TreeMap<>()), read("reverse.caps", "cannot"));
-    assertTrue(report.problems().contains(ROW + " is neither taken nor has a reason"));
+    assertTrue(
+        report
+            .problems()
+            .contains("row " + ROW + " is covered by no model, and has no reason in rows.json"));
     assertTrue(line(report, "cancel.kick").problem().isEmpty());
   }
 
@@ -70,22 +73,23 @@ final class RowReportTest {
   void whatOtherModelsTakeIsNoProblemOfAFew() throws IOException {
     var report = RowReport.ofSome(taking(new TreeMap<>()), read("reverse.caps", "cannot"));
     assertEquals(List.of(), report.problems());
-    assertTrue(report.text().contains("not taken here"));
-    assertTrue(report.text().contains("0 taken here, 2 that no model takes"));
+    assertTrue(report.text().contains("not covered by the given models"));
+    assertTrue(
+        report.text().contains("0 covered by the given models, 2 listed as covered by no model"));
   }
 
   @Test
   void aRowWithBothIsAProblem() throws IOException {
     var report = RowReport.of(taking(new TreeMap<>(Map.of(ROW, 1))), read(ROW, "beyond"));
     assertEquals(
-        ROW + " has a reason but small, 1 step takes it",
+        "row " + ROW + " is listed in rows.json, but is covered by model small, 1 step",
         line(report, ROW).problem().orElseThrow());
   }
 
   @ParameterizedTest
   @CsvSource({
     "loss.import.nowhere, cannot, reasons[1].rows[0]: no such row",
-    "cancel.kick, cannot, reasons[1].rows[0]: has a reason already",
+    "cancel.kick, cannot, reasons[1].rows[0]: already has a reason",
     "loss.import.acking, perhaps, reasons[1].perhaps: unknown field"
   })
   void whatIsWrongInTheFileIsSaidWithItsPlace(String row, String kind, String error) {
