@@ -30,10 +30,10 @@ import tern.tla.Progress;
       "Exit code: 0 success; 2 bad input, or TLC and the explorer disagree.",
     },
     footerHeading = "%nExample:%n",
-    footer = "  tern bench --json checker/tools/bench.json")
+    footer = "  tern bench --json-file checker/tools/bench.json")
 public final class BenchCommand implements ToolCommand {
   @Option(
-      names = "--json",
+      names = {"--json-file", "--json"},
       paramLabel = "FILE",
       description = "Also write the results to FILE as JSON (default: no file).")
   private @Nullable Path file;
