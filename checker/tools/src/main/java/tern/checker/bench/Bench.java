@@ -16,7 +16,7 @@ import tern.tla.config.Config;
 /// The measurements, one after the other: nothing else should be running.
 public final class Bench {
   /// What TLC and the explorer both do: more than a million states.
-  private static final Workload BOTH =
+  private static final Workload SHARED_WITH_TLC =
       new Workload(
           "bound-all",
           Map.of("MaxExports", 3, "MaxPins", 1, "MaxWaiters", 2, "MaxTrims", 2, "MaxLocks", 1));
@@ -37,7 +37,7 @@ public final class Bench {
 
   private static final Workload LADDER =
       new Workload("attempts-all", Map.of("MaxPins", 1, "MaxLocks", 1, "MaxTrims", 1));
-  private static final String RUNG = "MaxExports";
+  private static final String GROWING_BOUND = "MaxExports";
   private static final int LOWEST = 1;
   private static final int HIGHEST = 6;
 
@@ -45,54 +45,55 @@ public final class Bench {
 
   private final Path spec;
   private final TlcPool tlc;
-  private final Consumer<String> told;
+  private final Consumer<String> progress;
 
   /// @param spec where the spec is
-  /// @param told is told what is being measured
-  public Bench(Path spec, TlcPool tlc, Consumer<String> told) {
+  /// @param progress is told what is being measured
+  public Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
     this.spec = spec;
     this.tlc = tlc;
-    this.told = told;
+    this.progress = progress;
   }
 
   /// Everything.
   public Results run() {
     var machine = Machine.here();
     var small = explore(SMALL, THREADS);
-    var kernel = new Results.Rates(explore(BOTH, 1), explore(BOTH, THREADS));
+    var kernel = new Results.Rates(explore(SHARED_WITH_TLC, 1), explore(SHARED_WITH_TLC, THREADS));
     var large = new Results.Rates(explore(LARGE, 1), explore(LARGE, THREADS));
     var together = exploreTwice(LARGE);
     var ladder = ladder();
     var huge = explore(HUGE, THREADS);
     var comparison =
-        new Results.Comparison(COMPARED.toString(), compare(COMPARED), checkAlone(COMPARED));
-    var both = new Results.Both(BOTH.toString(), checkAlone(BOTH), kernel);
+        new Results.Comparison(COMPARED.toString(), compare(COMPARED), runTlc(COMPARED));
+    var both =
+        new Results.TlcAndExplorer(SHARED_WITH_TLC.toString(), runTlc(SHARED_WITH_TLC), kernel);
     requireEqual(both.tlc(), kernel.two());
     return new Results(
         machine,
         both,
         new Results.Large(LARGE.toString(), large, together),
-        new Results.One(HUGE.toString(), huge),
+        new Results.SingleRun(HUGE.toString(), huge),
         comparison,
-        new Results.One(SMALL.toString(), small),
+        new Results.SingleRun(SMALL.toString(), small),
         ladder);
   }
 
   private Sample explore(Workload workload, int threads) {
-    told.accept("exploring %s (threads: %d)".formatted(workload, threads));
+    progress.accept("exploring %s (threads: %d)".formatted(workload, threads));
     return start(workload, threads).explored();
   }
 
-  private static Child start(Workload workload, int threads) {
+  private static TernProcess start(Workload workload, int threads) {
     var arguments = new ArrayList<>(List.of("explore"));
     arguments.addAll(workload.arguments());
     arguments.addAll(List.of("--threads", Integer.toString(threads), "--json"));
-    return Child.start(arguments);
+    return TernProcess.start(arguments);
   }
 
   /// What two processes of one thread each reach side by side.
   private List<Sample> exploreTwice(Workload workload) {
-    told.accept("exploring %s in two concurrent processes".formatted(workload));
+    progress.accept("exploring %s in two concurrent processes".formatted(workload));
     var first = start(workload, 1);
     var second = start(workload, 1);
     return List.of(first.explored(), second.explored());
@@ -102,21 +103,21 @@ public final class Bench {
     var rungs = new ArrayList<Results.Rung>();
     var points = new ArrayList<Growth.Point>();
     for (int bound = LOWEST; bound <= HIGHEST; bound++) {
-      var sample = explore(LADDER.with(RUNG, bound), THREADS);
+      var sample = explore(LADDER.with(GROWING_BOUND, bound), THREADS);
       rungs.add(new Results.Rung(bound, sample));
       points.add(new Growth.Point(bound, sample.states()));
     }
     // The first rungs are too few states to say much.
     var growth = Growth.fit(points.subList(points.size() - 3, points.size()));
-    return new Results.Ladder(LADDER.toString(), RUNG, rungs, growth);
+    return new Results.Ladder(LADDER.toString(), GROWING_BOUND, rungs, growth);
   }
 
   private Sample compare(Workload workload) {
-    told.accept("comparing %s with the spec".formatted(workload));
+    progress.accept("comparing %s with the spec".formatted(workload));
     var arguments = new ArrayList<>(List.of("conform"));
     arguments.addAll(workload.arguments());
     arguments.add("--json");
-    var json = Child.start(arguments).await();
+    var json = TernProcess.start(arguments).await();
     if (!json.path("equal").asBoolean()) {
       throw new UserError(
           "spec and kernel differ on " + workload + "; run tern conform on it to see where");
@@ -130,15 +131,15 @@ public final class Bench {
         0);
   }
 
-  private Sample checkAlone(Workload workload) {
-    told.accept("running TLC on %s (workers: %d)".formatted(workload, THREADS));
+  private Sample runTlc(Workload workload) {
+    progress.accept("running TLC on %s (workers: %d)".formatted(workload, THREADS));
     return Tlc.run(
         tlc,
         spec.resolve("Reachability.tla"),
         config(workload),
         THREADS,
         at ->
-            told.accept(
+            progress.accept(
                 "running TLC on %s: %,d states, %,d queued"
                     .formatted(workload, at.distinct(), at.queue())));
   }

@@ -17,13 +17,13 @@ record Growth(double scale, double factor) {
     double n = points.size();
     double x = points.stream().mapToDouble(Point::bound).sum() / n;
     double y = points.stream().mapToDouble(point -> Math.log((double) point.states())).sum() / n;
-    double above = 0;
-    double below = 0;
+    double covariance = 0;
+    double variance = 0;
     for (var point : points) {
-      above += (point.bound() - x) * (Math.log((double) point.states()) - y);
-      below += (point.bound() - x) * (point.bound() - x);
+      covariance += (point.bound() - x) * (Math.log((double) point.states()) - y);
+      variance += (point.bound() - x) * (point.bound() - x);
     }
-    double slope = above / below;
+    double slope = covariance / variance;
     return new Growth(Math.exp(y - slope * x), Math.exp(slope));
   }
 

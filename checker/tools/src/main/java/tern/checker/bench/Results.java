@@ -8,11 +8,11 @@ import java.util.List;
 /// @param small a model on which the start of the process counts
 public record Results(
     Machine machine,
-    Both both,
+    TlcAndExplorer both,
     Large large,
-    One huge,
+    SingleRun huge,
     Comparison comparison,
-    One small,
+    SingleRun small,
     Ladder ladder) {
 
   /// The explorer with one thread and with two.
@@ -23,7 +23,7 @@ public record Results(
   }
 
   /// TLC with two workers and the explorer, on the same model, with all properties.
-  public record Both(String workload, Sample tlc, Rates kernel) {
+  public record TlcAndExplorer(String workload, Sample tlc, Rates kernel) {
     /// How many times TLC's distinct states a second.
     double ratio() {
       return kernel.two().rate() / tlc.rate();
@@ -48,7 +48,7 @@ public record Results(
   }
 
   /// One run with two threads.
-  public record One(String workload, Sample sample) {}
+  public record SingleRun(String workload, Sample sample) {}
 
   /// How cost grows with one bound.
   ///

@@ -36,7 +36,7 @@ record Place(
     if (part instanceof TreeMap<?, ?> map) {
       inMap(map, whole, found);
     } else if (Structure.hasComponents(part.getClass())) {
-      var shape = Shape.of(part.getClass());
+      var shape = RecordShape.of(part.getClass());
       var values = shape.values(part);
       for (int i = 0; i < values.length; i++) {
         int at = i;

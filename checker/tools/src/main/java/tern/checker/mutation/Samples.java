@@ -18,7 +18,7 @@ import tern.kernel.cluster.Model;
 /// Reachable states of a model, and what occurs in them.
 final class Samples {
   private static final int STATES = 300;
-  private static final int SAME = 2;
+  private static final int STATES_PER_VALUE = 2;
   private static final int VALUES = 200;
 
   private final Model model;
@@ -50,7 +50,7 @@ final class Samples {
       known.add(place.value());
     }
     var counts = seen.computeIfAbsent(place.component(), _ -> new HashMap<>());
-    if (counts.merge(place.value(), 1, Integer::sum) <= SAME) {
+    if (counts.merge(place.value(), 1, Integer::sum) <= STATES_PER_VALUE) {
       states.computeIfAbsent(place.component(), _ -> new ArrayList<>()).add(cluster);
     }
   }

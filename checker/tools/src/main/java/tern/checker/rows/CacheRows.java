@@ -32,7 +32,7 @@ final class CacheRows {
                 + " authority.",
             HandleExportNotify.class,
             step ->
-                step.takes(
+                step.receives(
                     Message.MExportDirNotify.class,
                     m -> !isRoot(step, m.dir(), true) && isRoot(step, m.dir(), false)))
         .step(
@@ -45,8 +45,8 @@ final class CacheRows {
             "A nested subtree root that a message does not name as a bound is absorbed by the"
                 + " enclosing subtree.",
             AtRank.class,
-            step -> trees(step).exists(tree -> swallows(step, tree._1, tree._2)))
-        .dies(
+            step -> trees(step).exists(tree -> absorbsRoot(step, tree._1, tree._2)))
+        .assertion(
             "adjust.stuck",
             "An assertion fails if a nested subtree cannot be absorbed: it is the bound of an export,"
                 + " or the enclosing subtree's authority is ambiguous.",
@@ -57,7 +57,7 @@ final class CacheRows {
                 + " authority.",
             HandleExportNotify.class,
             step ->
-                step.takes(
+                step.receives(
                     Message.MExportDirNotify.class,
                     m -> isRoot(step, m.dir(), true) && !isRoot(step, m.dir(), false)))
         .step(
@@ -99,11 +99,11 @@ final class CacheRows {
     return step.before().holds(d)
         && step.before().holds(b)
         && !isRoot(step, b, true)
-        && Held.has(step.after(), b, Authority.authorityOf(step.tree(), step.before(), b));
+        && Dirfrags.has(step.after(), b, Authority.authorityOf(step.tree(), step.before(), b));
   }
 
   /// Whether a root in a tree is none any more, though the message does not name it as a bound.
-  private static boolean swallows(RankStep step, Dir d, TreeSet<Dir> bounds) {
+  private static boolean absorbsRoot(RankStep step, Dir d, TreeSet<Dir> bounds) {
     return step.before().holds(d)
         && step.after().holds(d)
         && Authority.bounds(step.tree(), step.before(), d)
@@ -114,7 +114,7 @@ final class CacheRows {
   }
 
   private static boolean isRoot(RankStep step, Dir d, boolean before) {
-    return Held.isRoot(before ? step.before() : step.after(), d);
+    return Dirfrags.isRoot(before ? step.before() : step.after(), d);
   }
 
   private static Table expires(Table table) {
@@ -125,7 +125,7 @@ final class CacheRows {
             "An importer in PREPPED defers cache expires for the subtree.",
             Import.Prepped.class,
             HandleCacheExpire.class,
-            i -> isPutAside(i.step(), i.dir()))
+            i -> defersExpire(i.step(), i.dir()))
         .imported(
             "expire.importing",
             "From LOGGINGSTART on, the importer processes cache expires for the subtree"
@@ -136,14 +136,14 @@ final class CacheRows {
                 !(i.before() instanceof Import.Prepping)
                     && !(i.before() instanceof Import.Prepped)
                     && !(i.before() instanceof Import.Aborting)
-                    && isTaken(i.step(), i.dir()))
+                    && processesExpire(i.step(), i.dir()))
         .export(
             "expire.cancelling",
             "An exporter in CANCELLING processes cache expires for the subtree immediately.",
             Export.Cancelling.class,
             HandleCacheExpire.class,
-            e -> isTaken(e.step(), e.dir()))
-        .dies(
+            e -> processesExpire(e.step(), e.dir()))
+        .assertion(
             "expire.notified",
             "An assertion fails if an exporter in NOTIFYING gets a cache expire from a bystander"
                 + " that has already acked the notify.",
@@ -154,24 +154,24 @@ final class CacheRows {
                 + " exporter processes that expire immediately.",
             HandleCacheExpire.class,
             step ->
-                step.takes(
+                step.receives(
                     Message.MCacheExpire.class,
                     m ->
                         !m.container().equals(m.dir())
                             && step.before().exports().containsKey(m.dir())
                             && !step.before().exports().containsKey(m.container())
-                            && isTaken(step, m.dir())));
+                            && processesExpire(step, m.dir())));
   }
 
-  private static boolean isPutAside(RankStep step, Dir d) {
-    return step.takes(Message.MCacheExpire.class, m -> m.container().equals(d))
+  private static boolean defersExpire(RankStep step, Dir d) {
+    return step.receives(Message.MCacheExpire.class, m -> m.container().equals(d))
         && !step.before().delayedExpires().equals(step.after().delayedExpires());
   }
 
-  private static boolean isTaken(RankStep step, Dir d) {
+  private static boolean processesExpire(RankStep step, Dir d) {
     return step.event() instanceof Delivery e
-        && step.takes(Message.MCacheExpire.class, m -> m.dir().equals(d))
-        && Held.isReplicaOf(step.before(), d, e.p())
-        && !Held.isReplicaOf(step.after(), d, e.p());
+        && step.receives(Message.MCacheExpire.class, m -> m.dir().equals(d))
+        && Dirfrags.isReplicaOf(step.before(), d, e.p())
+        && !Dirfrags.isReplicaOf(step.after(), d, e.p());
   }
 }

@@ -30,68 +30,68 @@ final class CancelCallerRows {
             "dispatch_export_dir cancels an export in LOCKING while the importer is still up.",
             Locking.class,
             DispatchExportDir.class,
-            ExportStep::isOver)
+            ExportStep::ends)
         .export(
             "cancel.by.any-loss.locking",
             "The failure or stop of a third rank cancels an export in LOCKING.",
             Locking.class,
             HandleMdsMap.class,
-            e -> e.losesAnother() && e.isOver())
+            e -> e.losesAnother() && e.ends())
         .export(
             "cancel.by.stale-freeze.discovering",
             "A freeze that makes no progress cancels an export in DISCOVERING.",
             Discovering.class,
             FindStaleExportFreeze.class,
-            ExportStep::isOver)
+            ExportStep::ends)
         .export(
             "cancel.by.any-failure.discovering",
             "The failure of a third rank cancels an export in DISCOVERING.",
             Discovering.class,
             HandleMdsMap.class,
-            e -> fails(e) && e.isOver())
+            e -> fails(e) && e.ends())
         .export(
             "cancel.by.any-stop.discovering",
             "The stop of a third rank cancels an export in DISCOVERING.",
             Discovering.class,
             HandleMdsMap.class,
-            e -> stops(e) && e.isOver())
+            e -> stops(e) && e.ends())
         .export(
             "cancel.by.stale-freeze.freezing",
             "A freeze that makes no progress cancels an export in FREEZING.",
             Freezing.class,
             FindStaleExportFreeze.class,
-            ExportStep::isOver)
+            ExportStep::ends)
         .export(
             "cancel.by.locks.freezing",
             "An export in FREEZING is cancelled if a lock is unavailable once the subtree is"
                 + " frozen.",
             Freezing.class,
             ExportFrozen.class,
-            ExportStep::isOver)
+            ExportStep::ends)
         .export(
             "cancel.by.any-failure.freezing",
             "The failure of a third rank cancels an export in FREEZING.",
             Freezing.class,
             HandleMdsMap.class,
-            e -> fails(e) && e.isOver())
+            e -> fails(e) && e.ends())
         .export(
             "cancel.by.any-stop.freezing",
             "The stop of a third rank cancels an export in FREEZING.",
             Freezing.class,
             HandleMdsMap.class,
-            e -> stops(e) && e.isOver())
+            e -> stops(e) && e.ends())
         .export(
             "cancel.by.any-failure.prepping",
             "The failure of a third rank cancels an export in PREPPING.",
             Prepping.class,
             HandleMdsMap.class,
-            e -> fails(e) && e.isOver())
+            e -> fails(e) && e.ends())
         .export(
             "cancel.by.any-stop.prepping",
             "The stop of a third rank cancels an export in PREPPING.",
             Prepping.class,
             HandleMdsMap.class,
-            e -> stops(e) && e.isOver())
+            e -> stops(e) && e.ends())
         .export(
             "cancel.by.peer-failure.warning",
             "The failure of the importer cancels an export in WARNING.",
@@ -129,28 +129,28 @@ final class CancelCallerRows {
                 + " cancel to the new incarnation.",
             Discovering.class,
             HandleMdsMap.class,
-            CancelCallerRows::tellsRestarted)
+            CancelCallerRows::sendsCancelToRestarted)
         .export(
             "cancel.told.restarted.freezing",
             "If the importer has stopped and restarted, an exporter in FREEZING sends the cancel"
                 + " to the new incarnation.",
             Freezing.class,
             HandleMdsMap.class,
-            CancelCallerRows::tellsRestarted)
+            CancelCallerRows::sendsCancelToRestarted)
         .export(
             "cancel.told.restarted.prepping",
             "If the importer has stopped and restarted, an exporter in PREPPING sends the cancel"
                 + " to the new incarnation.",
             Prepping.class,
             HandleMdsMap.class,
-            CancelCallerRows::tellsRestarted)
+            CancelCallerRows::sendsCancelToRestarted)
         .export(
             "cancel.told.restarted.warning",
             "If the importer has stopped and restarted, an exporter in WARNING sends the cancel to"
                 + " the new incarnation.",
             Warning.class,
             HandleMdsMap.class,
-            CancelCallerRows::tellsRestarted)
+            CancelCallerRows::sendsCancelToRestarted)
         .step(
             "cancel.aborted-request",
             "If a cancelled export's request waits for a remote auth pin, the request is marked as"
@@ -167,7 +167,7 @@ final class CancelCallerRows {
             "Cancelling an export starts the next export in the queue.",
             AtRank.class,
             s ->
-                s.exports().exists(e -> e.isOver() && e.before() instanceof Export.Freezable)
+                s.exports().exists(e -> e.ends() && e.before() instanceof Export.Freezable)
                     && !QueueRows.begun(s).isEmpty());
   }
 
@@ -179,8 +179,8 @@ final class CancelCallerRows {
     return e.losesAnother() && !e.step().stopped().isEmpty();
   }
 
-  private static boolean tellsRestarted(ExportStep e) {
-    return e.step().restarted().contains(e.peer()) && CancelRows.cancels(e) && e.tellsPeer();
+  private static boolean sendsCancelToRestarted(ExportStep e) {
+    return e.step().restarted().contains(e.peer()) && CancelRows.cancels(e) && e.sendsCancel();
   }
 
   private static boolean findsNoEntry(RankStep step) {

@@ -35,58 +35,58 @@ final class CancelRows {
             "A cancel in LOCKING releases the auth pin and ends the export.",
             Locking.class,
             AtRank.class,
-            e -> e.isOver() && pins(e) < pinsBefore(e))
+            e -> e.ends() && pins(e) < pinsBefore(e))
         .export(
             "cancel.discovering.told",
             "A cancel in DISCOVERING unfreezes the subtree, releases the auth pin and notifies the"
                 + " importer.",
             Discovering.class,
             AtRank.class,
-            e -> e.isOver() && e.tellsPeer() && thaws(e) && pins(e) < pinsBefore(e))
+            e -> e.ends() && e.sendsCancel() && unfreezes(e) && pins(e) < pinsBefore(e))
         .export(
             "cancel.discovering.declined",
             "A cancel in DISCOVERING does not notify an importer that has declined.",
             Discovering.class,
             HandleExportDiscoverAck.class,
-            e -> e.isOver() && !e.tellsPeer())
+            e -> e.ends() && !e.sendsCancel())
         .export(
             "cancel.freezing.told",
             "A cancel in FREEZING unfreezes the subtree and notifies the importer.",
             Freezing.class,
             AtRank.class,
-            e -> e.isOver() && e.tellsPeer() && thaws(e))
+            e -> e.ends() && e.sendsCancel() && unfreezes(e))
         .export(
             "cancel.freezing.root",
             "A cancel in FREEZING merges a directory that has become a subtree root into the"
                 + " enclosing subtree.",
             Freezing.class,
             AtRank.class,
-            e -> e.isOver() && isRoot(e) && !isRootThen(e))
+            e -> e.ends() && isRoot(e) && !isRootAfter(e))
         .export(
             "cancel.freezing.no-root",
             "A cancel in FREEZING merges nothing unless the directory is a subtree root.",
             Freezing.class,
             AtRank.class,
-            e -> e.isOver() && !isRoot(e))
+            e -> e.ends() && !isRoot(e))
         .export(
             "cancel.prepping.told",
             "A cancel in PREPPING unfreezes the subtree, merges it into the enclosing subtree and"
                 + " notifies the importer.",
             Prepping.class,
             AtRank.class,
-            e -> e.isOver() && e.tellsPeer() && thaws(e) && !isRootThen(e))
+            e -> e.ends() && e.sendsCancel() && unfreezes(e) && !isRootAfter(e))
         .export(
             "cancel.prepping.declined",
             "A cancel in PREPPING does not notify an importer that has declined.",
             Prepping.class,
             HandleExportPrepAck.class,
-            e -> e.isOver() && !e.tellsPeer())
+            e -> e.ends() && !e.sendsCancel())
         .export(
             "cancel.prepping.bounds",
             "A cancel in PREPPING clears the EXPORTBOUND flag of the subtree's bounds.",
             Prepping.class,
             AtRank.class,
-            e -> e.isOver() && unmarksBound(e))
+            e -> e.ends() && unmarksBound(e))
         .export(
             "cancel.warning.waits",
             "A cancel in WARNING enters CANCELLING, notifies the warned bystanders, and auth-pins"
@@ -94,22 +94,22 @@ final class CancelRows {
             Warning.class,
             AtRank.class,
             e ->
-                e.isNow(Cancelling.class)
-                    && e.tellsAbort().equals(e.waitedFor())
+                e.endsUpIn(Cancelling.class)
+                    && e.abortRecipients().equals(e.notifyAcksBefore())
                     && pins(e) > 0
-                    && thaws(e))
+                    && unfreezes(e))
         .export(
             "cancel.warning.nobody",
             "A cancel in WARNING ends the export immediately if no bystander was warned.",
             Warning.class,
             AtRank.class,
-            e -> e.isOver() && e.waitedFor().isEmpty() && thaws(e))
+            e -> e.ends() && e.notifyAcksBefore().isEmpty() && unfreezes(e))
         .export(
             "cancel.warning.expires",
             "A cancel in WARNING processes the deferred cache expires.",
             Warning.class,
             AtRank.class,
-            e -> cancels(e) && e.hasLateExpires() && !hasLateExpiresThen(e))
+            e -> cancels(e) && e.hasDeferredExpires() && !hasDeferredExpiresAfter(e))
         .export(
             "cancel.warning.bounds",
             "A cancel in WARNING clears the EXPORTBOUND flag of the subtree's bounds.",
@@ -123,23 +123,23 @@ final class CancelRows {
             Exporting.class,
             AtRank.class,
             e ->
-                e.isNow(Cancelling.class)
-                    && e.tellsAbort().equals(e.waitedFor())
-                    && !e.tellsPeer()
+                e.endsUpIn(Cancelling.class)
+                    && e.abortRecipients().equals(e.notifyAcksBefore())
+                    && !e.sendsCancel()
                     && pins(e) > 0
-                    && thaws(e))
+                    && unfreezes(e))
         .export(
             "cancel.exporting.nobody",
             "A cancel in EXPORTING ends the export immediately if no bystander was warned.",
             Exporting.class,
             AtRank.class,
-            e -> e.isOver() && e.waitedFor().isEmpty() && !e.tellsPeer() && thaws(e))
+            e -> e.ends() && e.notifyAcksBefore().isEmpty() && !e.sendsCancel() && unfreezes(e))
         .export(
             "cancel.exporting.expires",
             "A cancel in EXPORTING processes the deferred cache expires.",
             Exporting.class,
             AtRank.class,
-            e -> cancels(e) && e.hasLateExpires() && !hasLateExpiresThen(e))
+            e -> cancels(e) && e.hasDeferredExpires() && !hasDeferredExpiresAfter(e))
         .export(
             "cancel.exporting.bounds",
             "A cancel in EXPORTING clears the EXPORTBOUND flag of the subtree's bounds.",
@@ -151,13 +151,13 @@ final class CancelRows {
             "An export in LOGGINGFINISH has already succeeded and cannot be cancelled.",
             LoggingFinish.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.stays())
+            e -> e.losesPeer() && e.isUnchanged())
         .export(
             "cancel.notifying",
             "An export in NOTIFYING has already succeeded and cannot be cancelled.",
             Notifying.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.stays())
+            e -> e.losesPeer() && e.isUnchanged())
         .none(
             "cancel.cancelling",
             "Cancelling an export that is already in CANCELLING has no effect.")
@@ -167,13 +167,13 @@ final class CancelRows {
                 + " failed or is recovering.",
             Prepping.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.isOver() && e.step().map().isDegraded() && !e.tellsPeer())
+            e -> e.losesPeer() && e.ends() && e.step().map().isDegraded() && !e.sendsCancel())
         .export(
             "cancel.untold.stopped",
             "The exporter drops its cancel message if the importer has stopped.",
             Prepping.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.isOver() && !e.step().map().isDegraded() && !e.tellsPeer());
+            e -> e.losesPeer() && e.ends() && !e.step().map().isDegraded() && !e.sendsCancel());
     return table;
   }
 
@@ -185,15 +185,15 @@ final class CancelRows {
             Locking.class,
             AtRank.class,
             e ->
-                e.isOver()
-                    && Held.isMarked(e.step().before(), e.dir(), Flag.EXPORTING)
-                    && !Held.isMarked(e.step().after(), e.dir(), Flag.EXPORTING))
+                e.ends()
+                    && Dirfrags.isMarked(e.step().before(), e.dir(), Flag.EXPORTING)
+                    && !Dirfrags.isMarked(e.step().after(), e.dir(), Flag.EXPORTING))
         .export(
             "cancelled.unpinned",
             "When CANCELLING ends, the exporter releases its auth pin on the subtree root.",
             Cancelling.class,
             HandleExportNotifyAck.class,
-            e -> e.isOver() && pins(e) < pinsBefore(e))
+            e -> e.ends() && pins(e) < pinsBefore(e))
         .export(
             "cancelled.resolves",
             "When a cancelled export ends, the rank sends the resolve messages that waited for it.",
@@ -202,15 +202,15 @@ final class CancelRows {
             e ->
                 !(e.before() instanceof Notifying)
                     && !(e.before() instanceof LoggingFinish)
-                    && e.isOver()
-                    && !e.step().told(Message.MMDSResolve.class, _ -> true).isEmpty())
+                    && e.ends()
+                    && !e.step().recipients(Message.MMDSResolve.class, _ -> true).isEmpty())
         .export(
             "cancelled.child",
             "A cancelled export that is part of a split is removed from the split's pending parts.",
             Freezable.class,
             AtRank.class,
             e ->
-                e.isOver()
+                e.ends()
                     && e.step().before().exportQueue().isPart(e.dir())
                     && !e.step().after().exportQueue().isPart(e.dir()))
         .export(
@@ -220,9 +220,9 @@ final class CancelRows {
             Warning.class,
             AtRank.class,
             e ->
-                e.isNow(Cancelling.class)
+                e.endsUpIn(Cancelling.class)
                     && !e.before().pins().isEmpty()
-                    && !e.stays()
+                    && !e.isUnchanged()
                     && e.after() instanceof Cancelling c
                     && c.pins().isEmpty())
         .export(
@@ -231,51 +231,52 @@ final class CancelRows {
                 + " others.",
             Cancelling.class,
             HandleExportNotifyAck.class,
-            e -> e.waitedForNow().size() < e.waitedFor().size() && !e.isOver())
+            e -> e.notifyAcksAfter().size() < e.notifyAcksBefore().size() && !e.ends())
         .export(
             "cancelling.last-ack",
             "In CANCELLING, the last bystander's ack of the abort ends the export.",
             Cancelling.class,
             HandleExportNotifyAck.class,
-            e -> e.isOver())
+            e -> e.ends())
         .export(
             "cancelling.late-warning-ack",
             "In CANCELLING, a late ack of the warning is ignored.",
             Cancelling.class,
             HandleExportNotifyAck.class,
             e ->
-                e.stays()
+                e.isUnchanged()
                     && e.step()
-                        .takes(
+                        .receives(
                             Message.MExportDirNotifyAck.class,
                             m -> m.dir().equals(e.dir()) && m.newAuth().isAmbiguous()));
   }
 
   static boolean cancels(ExportStep e) {
-    return e.isOver() || e.isNow(Cancelling.class);
+    return e.ends() || e.endsUpIn(Cancelling.class);
   }
 
   private static int pins(ExportStep e) {
-    return Held.pins(e.step().after(), e.dir());
+    return Dirfrags.pins(e.step().after(), e.dir());
   }
 
   private static int pinsBefore(ExportStep e) {
-    return Held.pins(e.step().before(), e.dir());
+    return Dirfrags.pins(e.step().before(), e.dir());
   }
 
-  private static boolean thaws(ExportStep e) {
-    return Held.freezes(e.step().before(), e.dir()) && !Held.freezes(e.step().after(), e.dir());
+  private static boolean unfreezes(ExportStep e) {
+    return Dirfrags.freezes(e.step().before(), e.dir())
+        && !Dirfrags.freezes(e.step().after(), e.dir());
   }
 
   private static boolean isRoot(ExportStep e) {
-    return Held.isRoot(e.step().before(), e.dir());
+    return Dirfrags.isRoot(e.step().before(), e.dir());
   }
 
-  private static boolean isRootThen(ExportStep e) {
-    return Held.isRoot(e.step().after(), e.dir());
+  private static boolean isRootAfter(ExportStep e) {
+    return Dirfrags.isRoot(e.step().after(), e.dir());
   }
 
-  private static boolean hasLateExpiresThen(ExportStep e) {
+  private static boolean hasDeferredExpiresAfter(ExportStep e) {
     return e.step().after().delayedExpires().containsKey(e.dir());
   }
 
@@ -284,7 +285,7 @@ final class CancelRows {
     return m.cache()
         .keySet()
         .exists(b ->
-            Held.isMarked(m, b, Flag.EXPORTBOUND)
-                && !Held.isMarked(e.step().after(), b, Flag.EXPORTBOUND));
+            Dirfrags.isMarked(m, b, Flag.EXPORTBOUND)
+                && !Dirfrags.isMarked(e.step().after(), b, Flag.EXPORTBOUND));
   }
 }

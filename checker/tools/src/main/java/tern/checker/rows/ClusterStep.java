@@ -14,17 +14,17 @@ public record ClusterStep(Cluster before, Event event) {
   }
 
   /// What the monitor's map says of a rank.
-  State standing(Rank r) {
+  State monitorState(Rank r) {
     return before.monitor().map().stateOf(r);
   }
 
   /// Whether the monitor's map says that a rank has failed, while its instance runs on.
   boolean runsOn(Rank r) {
-    return standing(r) == State.FAILED && !rank(r).halted();
+    return monitorState(r) == State.FAILED && !rank(r).halted();
   }
 
   /// Whether it takes a message of a rank.
-  boolean hears(Message message, Rank from, Rank to) {
+  boolean isNextMessage(Message message, Rank from, Rank to) {
     return before.net().get(from).get().get(to).get().headOption().contains(message);
   }
 }

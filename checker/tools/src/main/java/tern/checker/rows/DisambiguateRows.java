@@ -24,7 +24,7 @@ final class DisambiguateRows {
 
   private static Table finished(Table table) {
     return table
-        .dies(
+        .assertion(
             "resolve.finished.survivor",
             "An assertion fails if a surviving rank still has an ambiguous import after the last"
                 + " resolve message.",
@@ -41,7 +41,7 @@ final class DisambiguateRows {
                 + " the failure.",
             HandleResolve.class,
             step -> resolves(step, false))
-        .dies(
+        .assertion(
             "resolve.finished.ambiguous",
             "An assertion fails if a recovering rank still has a subtree with ambiguous authority"
                 + " at the end of resolve.",
@@ -65,7 +65,7 @@ final class DisambiguateRows {
             step ->
                 step.serves()
                     && step.recovery().rejoinsPending()
-                    && !step.recoveryNow().rejoinsPending())
+                    && !step.recoveryAfter().rejoinsPending())
         .step(
             "others.imported.recovering",
             "At the end of resolve, a recovering rank assigns another rank's ambiguous import to"
@@ -91,14 +91,15 @@ final class DisambiguateRows {
             AtRank.class,
             step ->
                 step.serves()
-                    && step.recoveryNow().rejoinSent().size() > step.recovery().rejoinSent().size()
+                    && step.recoveryAfter().rejoinSent().size()
+                        > step.recovery().rejoinSent().size()
                     && step.after().cache().exists(held -> held._2.dirAuth().isAmbiguous()))
-        .dies(
+        .assertion(
             "others.ambiguous.first",
             "An assertion fails if a rank sends its rejoins while a subtree is ambiguous, and the"
                 + " exporter is not among the recipients.",
             Assertion.RejoinSendRejoinsFirst)
-        .dies(
+        .assertion(
             "others.ambiguous.second",
             "An assertion fails if a rank sends its rejoins while a subtree is ambiguous, and the"
                 + " importer is among the recipients.",
@@ -119,13 +120,13 @@ final class DisambiguateRows {
 
   /// Whether it settles what another rank had in doubt, in that one's favour or not.
   private static boolean settlesOther(RankStep step, boolean imported) {
-    return step.recoveryNow().otherAmbiguousImports().isEmpty()
-        && doubts(step)
+    return step.recoveryAfter().otherAmbiguousImports().isEmpty()
+        && otherAmbiguousImports(step)
             .exists(entry -> entry._2.keySet().exists(d -> settles(step, d, entry._1, imported)));
   }
 
   /// What the others do not know to be their own, by what they have said up to this step.
-  private static TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> doubts(RankStep step) {
+  private static TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports(RankStep step) {
     var noted = step.recovery().otherAmbiguousImports();
     return step.event() instanceof Delivery d
             && step.input() instanceof Input.Mail(MMDSResolve m)
@@ -137,6 +138,6 @@ final class DisambiguateRows {
   private static boolean settles(RankStep step, Dir d, Rank who, boolean imported) {
     return step.before().holds(d)
         && step.after().holds(d)
-        && ResolveRows.isTheirs(step, d, who, false) == imported;
+        && ResolveRows.isAuthority(step, d, who, false) == imported;
   }
 }

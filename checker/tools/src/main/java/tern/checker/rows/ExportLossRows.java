@@ -32,34 +32,34 @@ final class ExportLossRows {
             "The importer fails or stops while the export is in WARNING: the export is cancelled.",
             Warning.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && (e.isOver() || e.isNow(Cancelling.class)))
+            e -> e.losesPeer() && (e.ends() || e.endsUpIn(Cancelling.class)))
         .export(
             "loss.export.peer.exporting",
             "The importer fails or stops while the export is in EXPORTING: the export is"
                 + " cancelled.",
             Exporting.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && (e.isOver() || e.isNow(Cancelling.class)))
+            e -> e.losesPeer() && (e.ends() || e.endsUpIn(Cancelling.class)))
         .export(
             "loss.export.peer.logging-finish",
             "The importer fails or stops while the export is in LOGGINGFINISH: the export"
                 + " continues.",
             LoggingFinish.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.stays())
+            e -> e.losesPeer() && e.isUnchanged())
         .export(
             "loss.export.peer.notifying",
             "The importer fails or stops while the export is in NOTIFYING: the export continues.",
             Notifying.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.stays())
+            e -> e.losesPeer() && e.isUnchanged())
         .export(
             "loss.export.peer.cancelling",
             "The importer is lost a second time while the export is in CANCELLING: the"
                 + " cancellation continues.",
             Cancelling.class,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.stays());
+            e -> e.losesPeer() && e.isUnchanged());
   }
 
   private static <E extends Export> void exportEnds(
@@ -72,7 +72,7 @@ final class ExportLossRows {
                 + ": the export is cancelled.",
             type,
             HandleMdsMap.class,
-            e -> e.losesPeer() && e.isOver())
+            e -> e.losesPeer() && e.ends())
         .export(
             "loss.export.third." + id,
             "A third rank fails or stops while an export is in "
@@ -80,7 +80,7 @@ final class ExportLossRows {
                 + ": the export is cancelled.",
             type,
             HandleMdsMap.class,
-            e -> e.losesAnother() && e.isOver());
+            e -> e.losesAnother() && e.ends());
   }
 
   private static Table bystanders(Table table) {
@@ -91,7 +91,7 @@ final class ExportLossRows {
                 + " the others, and will not send it the outcome.",
             Warning.class,
             HandleMdsMap.class,
-            e -> e.losesAwaited() && losesUnwarned(e) && !e.unwarnedNow().isEmpty())
+            e -> e.losesAwaited() && losesBeforeWarningAck(e) && !e.warningAcksAfter().isEmpty())
         .export(
             "loss.bystander.warning.last",
             "In WARNING, the last bystander that has not acked fails or stops: the exporter goes"
@@ -100,8 +100,8 @@ final class ExportLossRows {
             HandleMdsMap.class,
             e ->
                 e.losesAwaited()
-                    && losesUnwarned(e)
-                    && e.unwarnedNow().isEmpty()
+                    && losesBeforeWarningAck(e)
+                    && e.warningAcksAfter().isEmpty()
                     && e.step().submits(Entry.ExportGo.class::isInstance))
         .export(
             "loss.bystander.warning.heard",
@@ -111,9 +111,9 @@ final class ExportLossRows {
             HandleMdsMap.class,
             e ->
                 e.losesAwaited()
-                    && !losesUnwarned(e)
-                    && e.isNow(Warning.class)
-                    && !e.waitedForNow().contains(e.step().lost().head()))
+                    && !losesBeforeWarningAck(e)
+                    && e.endsUpIn(Warning.class)
+                    && !e.notifyAcksAfter().contains(e.step().lost().head()))
         .export(
             "loss.bystander.exporting",
             "In EXPORTING, a bystander fails or stops: the exporter will not send it the outcome.",
@@ -133,26 +133,26 @@ final class ExportLossRows {
                 + " the others.",
             Notifying.class,
             HandleMdsMap.class,
-            e -> e.losesAwaited() && e.isNow(Notifying.class))
+            e -> e.losesAwaited() && e.endsUpIn(Notifying.class))
         .export(
             "loss.bystander.notifying.last",
             "In NOTIFYING, the last bystander that has not acked fails or stops: the export ends.",
             Notifying.class,
             HandleMdsMap.class,
-            e -> e.losesAwaited() && e.isOver())
+            e -> e.losesAwaited() && e.ends())
         .export(
             "loss.bystander.cancelling.more",
             "In CANCELLING, a bystander fails or stops before it acks: the exporter waits only for"
                 + " the others.",
             Cancelling.class,
             HandleMdsMap.class,
-            e -> e.losesAwaited() && e.isNow(Cancelling.class))
+            e -> e.losesAwaited() && e.endsUpIn(Cancelling.class))
         .export(
             "loss.bystander.cancelling.last",
             "In CANCELLING, the last bystander that has not acked fails or stops: the export ends.",
             Cancelling.class,
             HandleMdsMap.class,
-            e -> e.losesAwaited() && e.isOver())
+            e -> e.losesAwaited() && e.ends())
         .export(
             "loss.export.stranger",
             "A rank that is neither importer nor bystander fails or stops after PREPPING: the"
@@ -162,11 +162,11 @@ final class ExportLossRows {
             e ->
                 !(e.before() instanceof Export.Prepping)
                     && e.losesAnother()
-                    && !e.waitedFor().contains(e.step().lost().head())
-                    && e.stays());
+                    && !e.notifyAcksBefore().contains(e.step().lost().head())
+                    && e.isUnchanged());
   }
 
-  private static boolean losesUnwarned(ExportStep e) {
-    return e.unwarned().contains(e.step().lost().head());
+  private static boolean losesBeforeWarningAck(ExportStep e) {
+    return e.warningAcksBefore().contains(e.step().lost().head());
   }
 }

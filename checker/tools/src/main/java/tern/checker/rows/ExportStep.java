@@ -22,44 +22,45 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
   }
 
   /// The peer hears that it turns back.
-  boolean tellsPeer() {
-    return step.told(Message.MExportDirCancel.class, m -> m.dir().equals(dir)).contains(peer());
+  boolean sendsCancel() {
+    return step.recipients(Message.MExportDirCancel.class, m -> m.dir().equals(dir))
+        .contains(peer());
   }
 
   /// Those who hear that nothing comes of it.
-  TreeSet<Rank> tellsAbort() {
-    return step.told(
+  TreeSet<Rank> abortRecipients() {
+    return step.recipients(
         Message.MExportDirNotify.class,
         m -> m.dir().equals(dir) && m.wantsAck() && !m.newAuth().isAmbiguous());
   }
 
   /// Those whose answer is waited for.
-  TreeSet<Rank> waitedFor() {
+  TreeSet<Rank> notifyAcksBefore() {
     return before instanceof Export.Notified e ? e.notifyAckWaiting() : TreeSet.empty();
   }
 
   /// Those whose answer is waited for then.
-  TreeSet<Rank> waitedForNow() {
+  TreeSet<Rank> notifyAcksAfter() {
     return after instanceof Export.Notified e ? e.notifyAckWaiting() : TreeSet.empty();
   }
 
   /// Those who have not answered the warning.
-  TreeSet<Rank> unwarned() {
+  TreeSet<Rank> warningAcksBefore() {
     return before instanceof Export.Warned e ? e.warningAckWaiting() : TreeSet.empty();
   }
 
   /// Those who have not answered the warning then.
-  TreeSet<Rank> unwarnedNow() {
+  TreeSet<Rank> warningAcksAfter() {
     return after instanceof Export.Warned e ? e.warningAckWaiting() : TreeSet.empty();
   }
 
   /// The bystander that is lost, whose answer was waited for.
   boolean forgets(Rank who) {
-    return waitedFor().contains(who) && !waitedForNow().contains(who);
+    return notifyAcksBefore().contains(who) && !notifyAcksAfter().contains(who);
   }
 
   /// Whether it loses one that it waits for.
   boolean losesAwaited() {
-    return losesAnother() && waitedFor().contains(step.lost().head());
+    return losesAnother() && notifyAcksBefore().contains(step.lost().head());
   }
 }

@@ -30,7 +30,7 @@ final class ImportLossRows {
                 + " the import.",
             Import.Discovering.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && i.isOver())
+            i -> i.losesPeer() && i.ends())
         .imported(
             "loss.import.discovered",
             "The exporter fails or stops while the import is in DISCOVERED: the importer unpins"
@@ -39,7 +39,7 @@ final class ImportLossRows {
             HandleMdsMap.class,
             i ->
                 i.losesPeer()
-                    && i.isOver()
+                    && i.ends()
                     && i.step().after().inodes().get(i.dir()).exists(pins -> pins.isEmpty()))
         .imported(
             "loss.import.prepping",
@@ -47,14 +47,15 @@ final class ImportLossRows {
                 + " root, the bounds and their inodes, and drops the import.",
             Import.Prepping.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && i.isOver())
+            i -> i.losesPeer() && i.ends())
         .imported(
             "loss.import.prepped",
             "The exporter fails or stops while the import is in PREPPED: the importer unpins,"
                 + " restores the exporter's authority and notifies the bystanders.",
             Prepped.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && isExporters(i) && (i.isNow(Aborting.class) || i.isOver()))
+            i ->
+                i.losesPeer() && isExporterAuthority(i) && (i.endsUpIn(Aborting.class) || i.ends()))
         .imported(
             "loss.import.logging-start",
             "The exporter fails or stops while the import is in LOGGINGSTART: the importer reverts"
@@ -63,29 +64,29 @@ final class ImportLossRows {
             HandleMdsMap.class,
             i ->
                 i.losesPeer()
-                    && isExporters(i)
+                    && isExporterAuthority(i)
                     && i.logsEnd(false)
-                    && (i.isNow(Aborting.class) || i.isOver()))
+                    && (i.endsUpIn(Aborting.class) || i.ends()))
         .imported(
             "loss.import.acking",
             "The exporter fails or stops while the import is in ACKING: the import is recorded as"
                 + " ambiguous, and the subtree stays frozen.",
             Acking.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && i.stays() && isNoted(i) && isFrozen(i))
+            i -> i.losesPeer() && i.isUnchanged() && isAmbiguous(i) && isFrozen(i))
         .imported(
             "loss.import.finishing",
             "The exporter fails or stops while the import is in FINISHING: the import succeeds,"
                 + " and the importer notifies the bystanders.",
             Finishing.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && i.isOver() && i.logsEnd(true))
+            i -> i.losesPeer() && i.ends() && i.logsEnd(true))
         .imported(
             "loss.import.aborting",
             "The exporter fails or stops while the import is in ABORTING: the abort continues.",
             Aborting.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && i.stays())
+            i -> i.losesPeer() && i.isUnchanged())
         .imported(
             "loss.import.bystander",
             "A bystander of an import fails or stops: the importer will not notify it.",
@@ -94,21 +95,21 @@ final class ImportLossRows {
             i ->
                 !(i.before() instanceof Aborting)
                     && i.losesBystander()
-                    && i.bystandersNow().size() == i.bystanders().size() - 1)
+                    && i.bystandersAfter().size() == i.bystanders().size() - 1)
         .imported(
             "loss.import.aborting.more",
             "In ABORTING, a bystander fails or stops before it acks: the importer waits only for"
                 + " the others.",
             Aborting.class,
             HandleMdsMap.class,
-            i -> i.losesBystander() && i.isNow(Aborting.class))
+            i -> i.losesBystander() && i.endsUpIn(Aborting.class))
         .imported(
             "loss.import.aborting.last",
             "In ABORTING, the last bystander that has not acked fails or stops: the importer"
                 + " unfreezes the subtree and ends the import.",
             Aborting.class,
             HandleMdsMap.class,
-            i -> i.losesBystander() && i.isOver() && thaws(i));
+            i -> i.losesBystander() && i.ends() && unfreezes(i));
   }
 
   private static Table aborts(Table table) {
@@ -119,9 +120,9 @@ final class ImportLossRows {
             LoggingStart.class,
             HandleMdsMap.class,
             i ->
-                !i.isNow(LoggingStart.class)
-                    && Held.isAuth(i.step().before(), i.dir())
-                    && !Held.isAuth(i.step().after(), i.dir()))
+                !i.endsUpIn(LoggingStart.class)
+                    && Dirfrags.isAuth(i.step().before(), i.dir())
+                    && !Dirfrags.isAuth(i.step().after(), i.dir()))
         .imported(
             "reverse.caps",
             "import_reverse never runs its cap cleanup for the phase ACKING, so the client"
@@ -130,14 +131,14 @@ final class ImportLossRows {
             AtRank.class,
             i ->
                 i.logsEnd(false)
-                    && (i.isNow(Aborting.class) || i.isOver())
+                    && (i.endsUpIn(Aborting.class) || i.ends())
                     && i.step().after().importing() == i.step().before().importing())
         .imported(
             "abort.told",
             "import_notify_abort notifies each bystander and waits for its ack.",
             Prepped.class,
             HandleMdsMap.class,
-            i -> i.isNow(Aborting.class) && i.tellsAbort().equals(i.bystandersNow()))
+            i -> i.endsUpIn(Aborting.class) && i.abortRecipients().equals(i.bystandersAfter()))
         .imported(
             "abort.skips",
             "import_notify_abort neither notifies nor waits for a bystander that has failed or is"
@@ -147,7 +148,7 @@ final class ImportLossRows {
             i ->
                 (i.before() instanceof Prepped || i.before() instanceof LoggingStart)
                     && i.step().failed().contains(i.peer())
-                    && isExporters(i)
+                    && isExporterAuthority(i)
                     && i.bystanders()
                         .exists(b -> i.step().failed().contains(b) && b.compareTo(i.peer()) > 0))
         .imported(
@@ -159,41 +160,41 @@ final class ImportLossRows {
             i ->
                 (i.before() instanceof Prepped || i.before() instanceof LoggingStart)
                     && i.losesPeer()
-                    && i.isOver()
-                    && thaws(i))
+                    && i.ends()
+                    && unfreezes(i))
         .imported(
             "abort.expires",
             "When an aborted import ends, the importer discards the deferred cache expires.",
             Aborting.class,
             AtRank.class,
-            i -> i.isOver() && dropsExpires(i))
+            i -> i.ends() && dropsExpires(i))
         .imported(
             "abort.resolves",
             "When an aborted import ends, the rank sends the resolve messages that waited for it.",
             Aborting.class,
             AtRank.class,
-            i -> i.isOver() && !i.step().told(Message.MMDSResolve.class, _ -> true).isEmpty())
+            i -> i.ends() && !i.step().recipients(Message.MMDSResolve.class, _ -> true).isEmpty())
         .imported(
             "abort.ack",
             "In ABORTING, one bystander acks the abort, and the importer keeps waiting for the"
                 + " others.",
             Aborting.class,
             HandleExportNotifyAck.class,
-            i -> i.isNow(Aborting.class) && !i.stays())
+            i -> i.endsUpIn(Aborting.class) && !i.isUnchanged())
         .imported(
             "abort.last-ack",
             "In ABORTING, the last bystander acks the abort: the importer unfreezes the subtree"
                 + " and ends the import.",
             Aborting.class,
             HandleExportNotifyAck.class,
-            i -> i.isOver() && thaws(i))
+            i -> i.ends() && unfreezes(i))
         .imported(
             "abort.merges",
             "When an aborted import ends, the subtree merges into the enclosing subtree.",
             Import.Named.class,
             HandleExportNotifyAck.class,
-            i -> i.isOver() && merges(i))
-        .dies(
+            i -> i.ends() && merges(i))
+        .assertion(
             "abort.stranger",
             "An assertion fails if an importer in ABORTING gets an ack from a rank that it is not"
                 + " waiting for.",
@@ -203,31 +204,34 @@ final class ImportLossRows {
             "import_notify_finish notifies the bystanders, and asks for no ack.",
             Finishing.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && i.isOver() && !i.tellsFinish().isEmpty());
+            i -> i.losesPeer() && i.ends() && !i.finishRecipients().isEmpty());
   }
 
-  private static boolean isExporters(ImportStep i) {
+  private static boolean isExporterAuthority(ImportStep i) {
     var m = i.step().after();
-    return Held.has(m, i.dir(), DirAuth.sole(i.peer())) || Held.has(m, i.dir(), DirAuth.INHERIT);
+    return Dirfrags.has(m, i.dir(), DirAuth.sole(i.peer()))
+        || Dirfrags.has(m, i.dir(), DirAuth.INHERIT);
   }
 
-  static boolean isNoted(ImportStep i) {
+  static boolean isAmbiguous(ImportStep i) {
     return i.step().after().ambiguousImports().containsKey(i.dir());
   }
 
   private static boolean isFrozen(ImportStep i) {
-    return Held.freezes(i.step().after(), i.dir());
+    return Dirfrags.freezes(i.step().after(), i.dir());
   }
 
-  static boolean thaws(ImportStep i) {
-    return Held.freezes(i.step().before(), i.dir()) && !Held.inFreeze(i.step().after(), i.dir());
+  static boolean unfreezes(ImportStep i) {
+    return Dirfrags.freezes(i.step().before(), i.dir())
+        && !Dirfrags.inFreeze(i.step().after(), i.dir());
   }
 
   private static boolean merges(ImportStep i) {
-    return Held.isRoot(i.step().before(), i.dir()) && !Held.isRoot(i.step().after(), i.dir());
+    return Dirfrags.isRoot(i.step().before(), i.dir())
+        && !Dirfrags.isRoot(i.step().after(), i.dir());
   }
 
   static boolean dropsExpires(ImportStep i) {
-    return i.hasLateExpires() && !i.step().after().delayedExpires().containsKey(i.dir());
+    return i.hasDeferredExpires() && !i.step().after().delayedExpires().containsKey(i.dir());
   }
 }

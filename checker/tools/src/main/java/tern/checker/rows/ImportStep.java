@@ -24,7 +24,7 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
   }
 
   /// The same then.
-  TreeSet<Rank> bystandersNow() {
+  TreeSet<Rank> bystandersAfter() {
     return after instanceof Import.Named e ? e.bystanders() : TreeSet.empty();
   }
 
@@ -33,17 +33,17 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
   }
 
   /// Those who hear that the exporter alone answers.
-  TreeSet<Rank> tellsAbort() {
+  TreeSet<Rank> abortRecipients() {
     return notified(true);
   }
 
   /// Those who hear that this rank alone answers.
-  TreeSet<Rank> tellsFinish() {
+  TreeSet<Rank> finishRecipients() {
     return notified(false);
   }
 
   private TreeSet<Rank> notified(boolean wantsAck) {
-    return step.told(
+    return step.recipients(
         Message.MExportDirNotify.class, m -> m.dir().equals(dir) && m.wantsAck() == wantsAck);
   }
 

@@ -38,9 +38,10 @@ final class JournalRows {
             Import.Prepped.class,
             HandleExportDir.class,
             i ->
-                i.isNow(Import.LoggingStart.class)
+                i.endsUpIn(Import.LoggingStart.class)
                     && i.step().submits(Entry.EImportStart.class::isInstance)
-                    && Held.has(i.step().after(), i.dir(), new DirAuth(i.step().rank(), i.peer())))
+                    && Dirfrags.has(
+                        i.step().after(), i.dir(), new DirAuth(i.step().rank(), i.peer())))
         .export(
             "journal.export",
             "The exporter journals EExport when the importer's ack arrives. The authority is then"
@@ -48,22 +49,23 @@ final class JournalRows {
             Export.Exporting.class,
             HandleExportAck.class,
             e ->
-                e.isNow(Export.LoggingFinish.class)
+                e.endsUpIn(Export.LoggingFinish.class)
                     && e.step().submits(Entry.EExport.class::isInstance)
-                    && Held.has(e.step().after(), e.dir(), new DirAuth(e.peer(), e.step().rank())))
+                    && Dirfrags.has(
+                        e.step().after(), e.dir(), new DirAuth(e.peer(), e.step().rank())))
         .imported(
             "journal.import-finish",
             "The importer journals a successful EImportFinish when the import ends.",
             Import.Named.class,
             HandleExportFinish.class,
-            i -> i.isOver() && i.logsEnd(true))
+            i -> i.ends() && i.logsEnd(true))
         .imported(
             "journal.import-finish.failure",
             "The importer journals a failed EImportFinish on entering ABORTING, with the exporter"
                 + " as sole authority.",
             Import.LoggingStart.class,
             HandleMdsMap.class,
-            i -> i.isNow(Import.Aborting.class) && i.logsEnd(false))
+            i -> i.endsUpIn(Import.Aborting.class) && i.logsEnd(false))
         .step(
             "journal.subtree-map",
             "Each journal segment starts with an ESubtreeMap, which lists the rank's subtrees.",
@@ -116,7 +118,7 @@ final class JournalRows {
             Import.Prepped.class,
             AtRank.class,
             i ->
-                (i.isOver() || i.isNow(Import.Aborting.class))
+                (i.ends() || i.endsUpIn(Import.Aborting.class))
                     && i.step().after().journal().equals(i.step().before().journal()))
         .section("1.11");
   }
@@ -190,17 +192,17 @@ final class JournalRows {
                 isMadeDurable(step)
                     && head(step) instanceof Entry.ESubtreeMap
                     && step.after().durableError() == null)
-        .dies(
+        .assertion(
             "replay.later-map.differs",
             "An assertion fails if a later ESubtreeMap of a replay disagrees with the state"
                 + " replayed so far.",
             Assertion.ESubtreeMapReplay)
-        .dies(
+        .assertion(
             "replay.import-start.twice",
             "An assertion fails if an EImportStart is replayed for a subtree that is already an"
                 + " ambiguous import.",
             Assertion.EImportStartReplay)
-        .dies(
+        .assertion(
             "replay.import-finish.unknown",
             "The rank is marked as damaged if an EImportFinish is replayed for a subtree that is"
                 + " not an ambiguous import.",
@@ -215,7 +217,7 @@ final class JournalRows {
                         .cache()
                         .keySet()
                         .exists(d ->
-                            Held.isAuth(step.after(), d)
+                            Dirfrags.isAuth(step.after(), d)
                                 && Authority.authorityOf(step.tree(), step.after(), d)
                                     .equals(DirAuth.sole(step.rank()))))
         .step(
@@ -227,7 +229,8 @@ final class JournalRows {
                 step.after()
                     .ambiguousImports()
                     .keySet()
-                    .exists(d -> Held.has(step.after(), d, new DirAuth(step.rank(), step.rank()))))
+                    .exists(
+                        d -> Dirfrags.has(step.after(), d, new DirAuth(step.rank(), step.rank()))))
         .step(
             "replay.ends.undefined",
             "After replay, the authority of some cached subtree is unknown.",

@@ -29,7 +29,7 @@ final class LossRows {
             step ->
                 step.lost().size() == 1
                     && step.anExport(
-                        Freezing.class, e -> e.isOver() && !Held.inFreeze(step.after(), e.dir())))
+                        Freezing.class, e -> e.ends() && !Dirfrags.inFreeze(step.after(), e.dir())))
         .step(
             "loss.pins.nested",
             "Cancelling an export inside a freezing subtree may release the last auth pin there."
@@ -51,7 +51,7 @@ final class LossRows {
                 step.replaced()
                     .exists(q ->
                         !step.before().map().isUp(q)
-                            && step.recoveryNow().resolveGather().contains(q)))
+                            && step.recoveryAfter().resolveGather().contains(q)))
         .imported(
             "loss.twice.acking",
             "When the exporter's failure is handled a second time, an import in ACKING is again"
@@ -61,8 +61,8 @@ final class LossRows {
             i ->
                 i.losesPeer()
                     && i.step().before().ambiguousImports().containsKey(i.dir())
-                    && i.stays()
-                    && ImportLossRows.isNoted(i))
+                    && i.isUnchanged()
+                    && ImportLossRows.isAmbiguous(i))
         .step(
             "loss.kick",
             "While it handles a rank's stop, the migrator checks the export queue, which can start"
@@ -75,7 +75,7 @@ final class LossRows {
                 + " the bystanders, and stays in ABORTING until they ack.",
             LoggingStart.class,
             HandleMdsMap.class,
-            i -> i.losesPeer() && i.isNow(Aborting.class) && i.logsEnd(false))
+            i -> i.losesPeer() && i.endsUpIn(Aborting.class) && i.logsEnd(false))
         .none(
             "reverse.trim",
             "A subtree whose import is reverted in LOGGINGSTART may be trimmed from the cache"
@@ -86,14 +86,14 @@ final class LossRows {
                 + " and unfreezes the subtree. It notifies no rank.",
             Prepped.class,
             HandleExportCancel.class,
-            i -> i.isOver() && ImportLossRows.thaws(i) && i.step().effects().isEmpty())
+            i -> i.ends() && ImportLossRows.unfreezes(i) && i.step().effects().isEmpty())
         .imported(
             "cancelled.prepped.expires",
             "An importer in PREPPED that gets a cancel discards the deferred cache expires"
                 + " unprocessed.",
             Prepped.class,
             HandleExportCancel.class,
-            i -> i.isOver() && ImportLossRows.dropsExpires(i));
+            i -> i.ends() && ImportLossRows.dropsExpires(i));
   }
 
   private static boolean unpinsOuter(RankStep step) {
@@ -104,7 +104,7 @@ final class LossRows {
                 step.exports()
                     .exists(inner ->
                         (inner.before() instanceof Locking || inner.before() instanceof Discovering)
-                            && inner.isOver()
+                            && inner.ends()
                             && !inner.dir().equals(outer.dir())
                             && step.tree().isWithin(inner.dir(), outer.dir())));
   }

@@ -68,7 +68,7 @@ final class MapRows {
             step ->
                 step.event() instanceof Delivery d
                     && !step.before().map().isUp(d.p())
-                    && step.takes(Message.MCacheExpire.class, _ -> true))
+                    && step.receives(Message.MCacheExpire.class, _ -> true))
         .none("stale.maps", "An MDS map is never dropped as stale.")
         .none(
             "causality",
@@ -83,8 +83,8 @@ final class MapRows {
                 !(e.before() instanceof Export.Locking)
                     && e.losesPeer()
                     && !e.step().stopped().isEmpty()
-                    && e.isOver()
-                    && !e.tellsPeer())
+                    && e.ends()
+                    && !e.sendsCancel())
         .export(
             "suppressed.warning",
             "A warning is not sent to a bystander that is not up, but the exporter still waits for"
@@ -92,8 +92,8 @@ final class MapRows {
             Prepping.class,
             HandleExportPrepAck.class,
             e ->
-                e.isNow(Export.Warning.class)
-                    && e.waitedForNow().exists(q -> !e.step().before().map().isUp(q)));
+                e.endsUpIn(Export.Warning.class)
+                    && e.notifyAcksAfter().exists(q -> !e.step().before().map().isUp(q)));
   }
 
   private static Table maps(Table table) {
@@ -275,12 +275,12 @@ final class MapRows {
                     .exists(q ->
                         (q._2 == State.STARTING || q._2 == State.ACTIVE)
                             && step.before().map().stateOf(q._1) == State.STOPPED))
-        .dies(
+        .assertion(
             "map.replaced.other",
             "An assertion fails if a rank that was up has a new incarnation in a state other than"
                 + " replay, resolve, starting or active.",
             Assertion.HandleMdsMapIncarnation)
-        .dies(
+        .assertion(
             "map.joined.other",
             "An assertion fails if a rank that was not up appears in a state other than replay,"
                 + " resolve, starting or active.",
@@ -296,7 +296,7 @@ final class MapRows {
             step ->
                 step.state() == State.REPLAY
                     && step.map().isResolving()
-                    && !step.told(Message.MMDSResolve.class, _ -> true).isEmpty())
+                    && !step.recipients(Message.MMDSResolve.class, _ -> true).isEmpty())
         .step(
             "map.discovers",
             "A discover that was sent to a lost rank is sent again once that rank can answer.",
@@ -364,7 +364,7 @@ final class MapRows {
             "failure.lost-mail",
             "Messages in flight to a rank are lost when that rank crashes.",
             Halt.class,
-            step -> step.event() instanceof Halt(var r) && hasMail(step, r))
+            step -> step.event() instanceof Halt(var r) && hasMessagesInFlight(step, r))
         .step(
             "restart",
             "A rank that had stopped starts again, with an empty cache and no journal to replay.",
@@ -386,7 +386,10 @@ final class MapRows {
             "No journal entry that a rank submits after it is marked as failed becomes durable.");
   }
 
-  private static boolean hasMail(ClusterStep step, Rank r) {
-    return step.before().net().values().exists(to -> to.get(r).exists(mail -> !mail.isEmpty()));
+  private static boolean hasMessagesInFlight(ClusterStep step, Rank r) {
+    return step.before()
+        .net()
+        .values()
+        .exists(to -> to.get(r).exists(channel -> !channel.isEmpty()));
   }
 }

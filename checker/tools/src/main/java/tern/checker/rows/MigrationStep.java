@@ -30,17 +30,17 @@ sealed interface MigrationStep<P> permits ExportStep, ImportStep {
   }
 
   /// Whether there is none any more.
-  default boolean isOver() {
+  default boolean ends() {
     return after() == null;
   }
 
   /// Whether it is in this phase then.
-  default boolean isNow(Class<? extends P> phase) {
+  default boolean endsUpIn(Class<? extends P> phase) {
     return phase.isInstance(after());
   }
 
   /// Nothing happens to it.
-  default boolean stays() {
+  default boolean isUnchanged() {
     return before().equals(after());
   }
 
@@ -50,7 +50,7 @@ sealed interface MigrationStep<P> permits ExportStep, ImportStep {
   }
 
   /// Whether expires were put aside for it.
-  default boolean hasLateExpires() {
+  default boolean hasDeferredExpires() {
     return step().before().delayedExpires().containsKey(dir());
   }
 }

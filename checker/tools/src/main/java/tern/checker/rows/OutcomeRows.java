@@ -150,10 +150,10 @@ final class OutcomeRows {
                         i._2.peer().equals(r)
                             && phase.isInstance(i._2)
                             && !step.rank(r).exports().containsKey(i._1)
-                            && hasLastWord(step, r, b.rank(), i._1)));
+                            && hasLastFinishInFlight(step, r, b.rank(), i._1)));
   }
 
-  private static boolean hasLastWord(ClusterStep step, Rank from, Rank to, Dir d) {
+  private static boolean hasLastFinishInFlight(ClusterStep step, Rank from, Rank to, Dir d) {
     return step.before()
         .net()
         .get(from)

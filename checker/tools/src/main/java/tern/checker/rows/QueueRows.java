@@ -19,7 +19,7 @@ final class QueueRows {
   private QueueRows() {}
 
   static List<Row> rows() {
-    return lookers(beginnings(new Table().section("5.1"))).rows();
+    return triggers(beginnings(new Table().section("5.1"))).rows();
   }
 
   private static Table beginnings(Table table) {
@@ -64,15 +64,15 @@ final class QueueRows {
             s -> after(s).entries().size() > before(s).entries().size());
   }
 
-  private static Table lookers(Table table) {
+  private static Table triggers(Table table) {
     return table
         .step(
             "kick.finish",
             "When an export finishes, the next export in the queue starts.",
             AtRank.class,
             s ->
-                (s.anExport(Notifying.class, ExportStep::isOver)
-                        || s.anExport(LoggingFinish.class, ExportStep::isOver))
+                (s.anExport(Notifying.class, ExportStep::ends)
+                        || s.anExport(LoggingFinish.class, ExportStep::ends))
                     && taken(s)
                     && !begun(s).isEmpty())
         .step(
@@ -94,7 +94,7 @@ final class QueueRows {
             "The last ack of a cancelled export starts no queued export, although there is room.",
             AtRank.class,
             s ->
-                s.anExport(Cancelling.class, ExportStep::isOver)
+                s.anExport(Cancelling.class, ExportStep::ends)
                     && after(s).admits()
                     && !after(s).entries().isEmpty())
         .step(
@@ -105,7 +105,7 @@ final class QueueRows {
   }
 
   private static boolean becomesCancelling(ExportStep e) {
-    return !(e.before() instanceof Cancelling) && e.isNow(Cancelling.class);
+    return !(e.before() instanceof Cancelling) && e.endsUpIn(Cancelling.class);
   }
 
   static ExportQueue before(RankStep s) {

@@ -35,7 +35,7 @@ public record RankStep(
   }
 
   /// Whether it ends in this assertion.
-  boolean diesOf(Assertion assertion) {
+  boolean failsAssertion(Assertion assertion) {
     return after.assertion() == assertion;
   }
 
@@ -71,7 +71,7 @@ public record RankStep(
   }
 
   /// The message that it takes, if it is of this type and as said.
-  <M extends Message> boolean takes(Class<M> type, Predicate<M> is) {
+  <M extends Message> boolean receives(Class<M> type, Predicate<M> is) {
     return input instanceof Input.Mail(var message)
         && type.isInstance(message)
         && is.test(type.cast(message));
@@ -85,7 +85,7 @@ public record RankStep(
   }
 
   /// Whom it sends something of this type that is as said.
-  <M extends Message> TreeSet<Rank> told(Class<M> type, Predicate<M> is) {
+  <M extends Message> TreeSet<Rank> recipients(Class<M> type, Predicate<M> is) {
     return TreeSet.ofAll(
         effects.flatMap(e ->
             e instanceof Effect.Send(var to, var message)
@@ -106,7 +106,7 @@ public record RankStep(
   }
 
   /// The same then.
-  Recovery recoveryNow() {
+  Recovery recoveryAfter() {
     return after.recovery();
   }
 
@@ -122,12 +122,13 @@ public record RankStep(
 
   /// The ranks that have been replaced, whether it had seen them fail or not.
   TreeSet<Rank> replaced() {
-    return others(q -> isAnother(q) && isSettling(map().stateOf(q)));
+    return others(q -> isNewIncarnation(q) && isReplayOrResolve(map().stateOf(q)));
   }
 
   /// The ranks that have stopped and come back in maps that it has skipped.
   TreeSet<Rank> restarted() {
-    return others(q -> before.map().isUp(q) && isAnother(q) && isBack(map().stateOf(q)));
+    return others(
+        q -> before.map().isUp(q) && isNewIncarnation(q) && isStartingOrActive(map().stateOf(q)));
   }
 
   /// The ranks that newly stop in its map.
@@ -136,15 +137,15 @@ public record RankStep(
         q -> map().stateOf(q) == State.STOPPED && before.map().stateOf(q) != State.STOPPED);
   }
 
-  private boolean isAnother(Rank q) {
+  private boolean isNewIncarnation(Rank q) {
     return !before.map().isUp(q) || before.map().incarnationOf(q) != map().incarnationOf(q);
   }
 
-  private static boolean isBack(State state) {
+  private static boolean isStartingOrActive(State state) {
     return state == State.STARTING || state == State.ACTIVE;
   }
 
-  private static boolean isSettling(State state) {
+  private static boolean isReplayOrResolve(State state) {
     return state == State.REPLAY || state == State.RESOLVE;
   }
 

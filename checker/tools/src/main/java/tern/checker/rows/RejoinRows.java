@@ -20,7 +20,7 @@ final class RejoinRows {
   private RejoinRows() {}
 
   static List<Row> rows() {
-    return expires(heard(sent(new Table().section("1.12")))).rows();
+    return expires(received(sent(new Table().section("1.12")))).rows();
   }
 
   private static Table sent(Table table) {
@@ -30,12 +30,12 @@ final class RejoinRows {
             "A rank postpones its rejoins until the last resolve message has arrived and its"
                 + " lookups by inode number have finished.",
             AtRank.class,
-            step -> !step.recovery().rejoinsPending() && step.recoveryNow().rejoinsPending())
-        .dies(
+            step -> !step.recovery().rejoinsPending() && step.recoveryAfter().rejoinsPending())
+        .assertion(
             "rejoin.importing",
             "An assertion fails if a rank sends its rejoins while an import is in progress.",
             Assertion.RejoinSendRejoinsImporting)
-        .dies(
+        .assertion(
             "rejoin.exporting",
             "An assertion fails if a rank sends its rejoins while an export is in progress.",
             Assertion.RejoinSendRejoinsExporting)
@@ -46,7 +46,7 @@ final class RejoinRows {
                 + " that rank's dirfrags.",
             AtRank.class,
             step ->
-                !step.told(MMDSCacheRejoin.class, m -> !m.strong() && !m.dirs().isEmpty())
+                !step.recipients(MMDSCacheRejoin.class, m -> !m.strong() && !m.dirs().isEmpty())
                     .isEmpty())
         .step(
             "rejoin.strong",
@@ -54,11 +54,11 @@ final class RejoinRows {
                 + " of that rank's dirfrags with their nonces.",
             AtRank.class,
             step ->
-                !step.told(MMDSCacheRejoin.class, m -> m.strong() && !m.dirs().isEmpty())
+                !step.recipients(MMDSCacheRejoin.class, m -> m.strong() && !m.dirs().isEmpty())
                     .isEmpty());
   }
 
-  private static Table heard(Table table) {
+  private static Table received(Table table) {
     return table
         .step(
             "rejoin.weak.declared",
@@ -67,7 +67,8 @@ final class RejoinRows {
             HandleCacheRejoin.class,
             step ->
                 step.serves()
-                    && !step.told(MMDSCacheRejoinAck.class, m -> !m.dirs().isEmpty()).isEmpty())
+                    && !step.recipients(MMDSCacheRejoinAck.class, m -> !m.dirs().isEmpty())
+                        .isEmpty())
         .step(
             "rejoin.weak.undeclared",
             "A surviving rank that gets a weak rejoin removes the sender from the replica map of"
@@ -84,7 +85,7 @@ final class RejoinRows {
             HandleCacheRejoin.class,
             step ->
                 step.state() == State.REJOIN
-                    && step.takes(MMDSCacheRejoin.class, m -> !m.strong())
+                    && step.receives(MMDSCacheRejoin.class, m -> !m.strong())
                     && learns(step))
         .step(
             "rejoin.strong.recovering",
@@ -93,7 +94,7 @@ final class RejoinRows {
             HandleCacheRejoin.class,
             step ->
                 step.state() == State.REJOIN
-                    && step.takes(MMDSCacheRejoin.class, MMDSCacheRejoin::strong)
+                    && step.receives(MMDSCacheRejoin.class, MMDSCacheRejoin::strong)
                     && learns(step))
         .step(
             "rejoin.gathered",
@@ -102,14 +103,14 @@ final class RejoinRows {
             HandleCacheRejoin.class,
             step ->
                 step.state() == State.REJOIN
-                    && step.recoveryNow().rejoinGather().isEmpty()
-                    && !step.told(MMDSCacheRejoinAck.class, _ -> true).isEmpty())
+                    && step.recoveryAfter().rejoinGather().isEmpty()
+                    && !step.recipients(MMDSCacheRejoinAck.class, _ -> true).isEmpty())
         .step(
             "rejoin.acked",
             "A rank that gets a rejoin ack stores the nonces of its replicas.",
             HandleCacheRejoinAck.class,
             step ->
-                step.takes(
+                step.receives(
                     MMDSCacheRejoinAck.class,
                     m ->
                         m.dirs()
@@ -128,7 +129,7 @@ final class RejoinRows {
                     && !step.before()
                         .recovery()
                         .rejoinAckGather()
-                        .equals(step.recoveryNow().rejoinAckGather()))
+                        .equals(step.recoveryAfter().rejoinAckGather()))
         .step(
             "rejoin.done",
             "A rejoining rank that has all rejoins and acks asks the monitor for the state active.",
@@ -152,12 +153,13 @@ final class RejoinRows {
                             .cache()
                             .keySet()
                             .exists(d ->
-                                Held.isReplicaOf(step.before(), d, q)
-                                    && Held.isReplicaOf(step.after(), d, q))));
+                                Dirfrags.isReplicaOf(step.before(), d, q)
+                                    && Dirfrags.isReplicaOf(step.after(), d, q))));
   }
 
   private static boolean forgets(RankStep step, Dir d, Rank who) {
-    return Held.isReplicaOf(step.before(), d, who) && !Held.isReplicaOf(step.after(), d, who);
+    return Dirfrags.isReplicaOf(step.before(), d, who)
+        && !Dirfrags.isReplicaOf(step.after(), d, who);
   }
 
   private static boolean learns(RankStep step) {
@@ -166,8 +168,8 @@ final class RejoinRows {
             .cache()
             .keySet()
             .exists(x ->
-                !Held.isReplicaOf(step.before(), x, d.p())
-                    && Held.isReplicaOf(step.after(), x, d.p()));
+                !Dirfrags.isReplicaOf(step.before(), x, d.p())
+                    && Dirfrags.isReplicaOf(step.after(), x, d.p()));
   }
 
   private static Table expires(Table table) {

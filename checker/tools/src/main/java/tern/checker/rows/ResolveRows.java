@@ -25,10 +25,10 @@ final class ResolveRows {
   private ResolveRows() {}
 
   static List<Row> rows() {
-    return corrections(heard(new Table().section("1.12"))).rows();
+    return corrections(received(new Table().section("1.12"))).rows();
   }
 
-  private static Table heard(Table table) {
+  private static Table received(Table table) {
     return table
         .step(
             "resolve.heard.early",
@@ -58,7 +58,7 @@ final class ResolveRows {
                 isFrom(i)
                     && isSettled(i)
                     && i.logsEnd(true)
-                    && i.tellsFinish().equals(i.bystanders()))
+                    && i.finishRecipients().equals(i.bystanders()))
         .imported(
             "resolve.claimed.enclosing",
             "A surviving importer reverts an ambiguous import if the exporter claims an enclosing"
@@ -83,7 +83,7 @@ final class ResolveRows {
                         .exists(s ->
                             i.step().before().holds(s._1)
                                 && i.step().tree().isWithin(i.dir(), s._1)))
-        .dies(
+        .assertion(
             "resolve.judged.state",
             "An assertion fails if a resolve message settles an ambiguous import that is not in"
                 + " ACKING.",
@@ -100,8 +100,8 @@ final class ResolveRows {
                         .exists(base ->
                             step.before().holds(base)
                                 && step.after().holds(base)
-                                && !isTheirs(step, base, d.p(), true)
-                                && isTheirs(step, base, d.p(), false)))
+                                && !isAuthority(step, base, d.p(), true)
+                                && isAuthority(step, base, d.p(), false)))
         .step(
             "resolve.believed.merges",
             "A subtree that a resolve message claims merges into an enclosing subtree of the same"
@@ -111,9 +111,9 @@ final class ResolveRows {
                 subtrees(step)
                     .keySet()
                     .exists(base ->
-                        Held.isRoot(step.before(), base)
+                        Dirfrags.isRoot(step.before(), base)
                             && step.after().holds(base)
-                            && !Held.isRoot(step.after(), base)))
+                            && !Dirfrags.isRoot(step.after(), base)))
         .step(
             "resolve.believed.unknown",
             "A rank ignores a resolve message's claim of a subtree that is not in its cache.",
@@ -124,7 +124,7 @@ final class ResolveRows {
             "A rank records the ambiguous imports that a resolve message lists.",
             HandleResolve.class,
             step ->
-                step.takes(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty())
+                step.receives(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty())
                     && step.state() != State.REPLAY)
         .step(
             "resolve.gathered",
@@ -133,7 +133,7 @@ final class ResolveRows {
             HandleResolve.class,
             step ->
                 step.recovery().resolveGather().size() > 1
-                    && step.recoveryNow().resolveGather().size()
+                    && step.recoveryAfter().resolveGather().size()
                         < step.recovery().resolveGather().size())
         .step(
             "resolve.gathered.last",
@@ -141,7 +141,7 @@ final class ResolveRows {
             HandleResolve.class,
             step ->
                 step.recovery().resolveGather().size() == 1
-                    && step.recoveryNow().resolveGather().isEmpty());
+                    && step.recoveryAfter().resolveGather().isEmpty());
   }
 
   private static boolean isFrom(ImportStep i) {
@@ -153,7 +153,7 @@ final class ResolveRows {
         && !i.step().after().ambiguousImports().containsKey(i.dir());
   }
 
-  static boolean isTheirs(RankStep step, Dir d, Rank who, boolean before) {
+  static boolean isAuthority(RankStep step, Dir d, Rank who, boolean before) {
     var m = before ? step.before() : step.after();
     return Authority.authorityOf(step.tree(), m, d).equals(DirAuth.sole(who));
   }
@@ -161,8 +161,8 @@ final class ResolveRows {
   /// Whether one of these ranks is among some before and then.
   private static boolean keeps(
       RankStep step, TreeSet<Rank> ranks, Function<Recovery, Set<Rank>> some) {
-    return ranks.exists(
-        q -> some.apply(step.recovery()).contains(q) && some.apply(step.recoveryNow()).contains(q));
+    return ranks.exists(q ->
+        some.apply(step.recovery()).contains(q) && some.apply(step.recoveryAfter()).contains(q));
   }
 
   private static TreeMap<Dir, TreeSet<Dir>> subtrees(RankStep step) {
@@ -205,8 +205,8 @@ final class ResolveRows {
             HandleResolve.class,
             step ->
                 step.state() == State.REJOIN
-                    && step.recoveryNow().resolveGather().isEmpty()
-                    && !step.recoveryNow().otherAmbiguousImports().isEmpty())
+                    && step.recoveryAfter().resolveGather().isEmpty()
+                    && !step.recoveryAfter().otherAmbiguousImports().isEmpty())
         .step(
             "others.added",
             "A second resolve message from a rank adds to the ambiguous imports recorded for that"
@@ -215,7 +215,7 @@ final class ResolveRows {
             step ->
                 step.event() instanceof Delivery d
                     && step.recovery().otherAmbiguousImports().containsKey(d.p())
-                    && step.takes(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty()))
+                    && step.receives(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty()))
         .step(
             "others.kept",
             "The ambiguous imports recorded for a rank are kept when that rank fails again.",
@@ -249,13 +249,13 @@ final class ResolveRows {
             "A reverted import merges, still frozen, into the enclosing claimed subtree.",
             Import.Acking.class,
             HandleResolve.class,
-            i -> i.isNow(Import.Aborting.class) && !Held.isRoot(i.step().after(), i.dir()))
+            i -> i.endsUpIn(Import.Aborting.class) && !Dirfrags.isRoot(i.step().after(), i.dir()))
         .imported(
             "abort.swallowed",
             "When an aborted import ends, nothing merges if the directory is no longer a subtree"
                 + " root.",
             Import.Aborting.class,
             AtRank.class,
-            i -> i.isOver() && !Held.isRoot(i.step().before(), i.dir()));
+            i -> i.ends() && !Dirfrags.isRoot(i.step().before(), i.dir()));
   }
 }

@@ -31,21 +31,23 @@ final class ResolveSentRows {
             HandleMdsMap.class,
             step ->
                 step.serves()
-                    && step.failures().exists(q -> step.recoveryNow().resolveGather().contains(q)))
+                    && step.failures()
+                        .exists(q -> step.recoveryAfter().resolveGather().contains(q)))
         .step(
             "resolve.gather.recovering",
             "When a rank fails, each recovering rank waits again for its resolve message.",
             HandleMdsMap.class,
             step ->
                 step.map().stateOf(step.rank()).isRecovering()
-                    && step.failures().exists(q -> step.recoveryNow().resolveGather().contains(q)))
+                    && step.failures()
+                        .exists(q -> step.recoveryAfter().resolveGather().contains(q)))
         .step(
             "rejoin.gather.recovering",
             "When a rank fails, each rank in rejoin also waits for its rejoin.",
             HandleMdsMap.class,
             step ->
                 step.map().stateOf(step.rank()) == State.REJOIN
-                    && step.failures().exists(q -> step.recoveryNow().rejoinGather().contains(q)))
+                    && step.failures().exists(q -> step.recoveryAfter().rejoinGather().contains(q)))
         .none(
             "resolve.gather.delayed", "When a rank fails, its deferred resolve message is dropped.")
         .step(
@@ -56,13 +58,13 @@ final class ResolveSentRows {
             step ->
                 step.state() == State.REPLAY
                     && step.map().stateOf(step.rank()) == State.RESOLVE
-                    && !step.recoveryNow().resolveGather().isEmpty())
+                    && !step.recoveryAfter().resolveGather().isEmpty())
         .step(
             "resolve.start.root",
             "After replay, a rank that does not own the root directory does not know the root's"
                 + " authority.",
             BootStart.class,
-            step -> Held.has(step.after(), Dir.ROOT, DirAuth.UNDEF))
+            step -> Dirfrags.has(step.after(), Dir.ROOT, DirAuth.UNDEF))
         .step(
             "resolve.start.root-rank",
             "After replay, the rank that owns the root directory knows that it is the root's"
@@ -70,7 +72,7 @@ final class ResolveSentRows {
             BootStart.class,
             step ->
                 step.map().stateOf(step.rank()) == State.REPLAY
-                    && Held.has(step.after(), Dir.ROOT, DirAuth.sole(step.rank())))
+                    && Dirfrags.has(step.after(), Dir.ROOT, DirAuth.sole(step.rank())))
         .step(
             "resolve.begins",
             "When all recovering ranks have reached resolve, each rank recomputes the set of ranks"
@@ -115,33 +117,33 @@ final class ResolveSentRows {
             e ->
                 (e.before() instanceof Export.Notifying
                         || e.before() instanceof Export.LoggingFinish)
-                    && e.isOver()
+                    && e.ends()
                     && sendsPending(e.step()))
         .export(
             "resolve.pending.cancel",
             "A rank sends its postponed resolve messages when a cancelled export ends.",
             Export.Cancelling.class,
             AtRank.class,
-            e -> e.isOver() && sendsPending(e.step()))
+            e -> e.ends() && sendsPending(e.step()))
         .imported(
             "resolve.pending.import-finish",
             "A rank sends its postponed resolve messages when an import finishes.",
             Import.Named.class,
             AtRank.class,
-            i -> i.isOver() && i.logsEnd(true) && sendsPending(i.step()))
+            i -> i.ends() && i.logsEnd(true) && sendsPending(i.step()))
         .imported(
             "resolve.pending.abort",
             "A rank sends its postponed resolve messages when an aborted import ends.",
             Import.Aborting.class,
             AtRank.class,
-            i -> i.isOver() && sendsPending(i.step()))
+            i -> i.ends() && sendsPending(i.step()))
         .step(
             "resolve.pending.still",
             "Resolve messages stay postponed when one migration ends while another is in progress.",
             AtRank.class,
             step ->
                 step.recovery().resolvesPending()
-                    && step.recoveryNow().resolvesPending()
+                    && step.recoveryAfter().resolvesPending()
                     && migrations(step, true) > migrations(step, false))
         .step(
             "resolve.sent.recovering",
@@ -159,7 +161,7 @@ final class ResolveSentRows {
             step ->
                 step.serves()
                     && !receivers(step).isEmpty()
-                    && !step.recoveryNow().recoverySet().diff(receivers(step)).isEmpty())
+                    && !step.recoveryAfter().recoverySet().diff(receivers(step)).isEmpty())
         .step(
             "resolve.sent.bounds",
             "A resolve message lists each subtree with its bounds.",
@@ -189,7 +191,7 @@ final class ResolveSentRows {
   }
 
   private static boolean postpones(RankStep step) {
-    return !step.recovery().resolvesPending() && step.recoveryNow().resolvesPending();
+    return !step.recovery().resolvesPending() && step.recoveryAfter().resolvesPending();
   }
 
   private static int migrations(RankStep step, boolean before) {
@@ -202,7 +204,7 @@ final class ResolveSentRows {
   }
 
   static TreeSet<Rank> receivers(RankStep step) {
-    return step.told(MMDSResolve.class, _ -> true);
+    return step.recipients(MMDSResolve.class, _ -> true);
   }
 
   private static Predicate<RankStep> sends(BiPredicate<RankStep, MMDSResolve> what) {

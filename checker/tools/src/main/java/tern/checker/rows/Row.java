@@ -19,7 +19,7 @@ public record Row(String id, String section, String words, Proof proof) {
     record OfRank(Class<? extends Event> event, Predicate<RankStep> taken) implements Proof {}
 
     /// By a step of one rank that ends in this assertion.
-    record OfDeath(Assertion assertion) implements Proof {}
+    record OfAssertion(Assertion assertion) implements Proof {}
 
     /// By a step that only shows in the whole cluster.
     record OfCluster(Class<? extends Event> event, Predicate<ClusterStep> taken) implements Proof {}

@@ -50,7 +50,7 @@ public final class RowCounter {
   }
 
   private boolean see(Mds before, Event.AtRank event, Input input) {
-    if (!seen.add(new Seen(before, event, said(input)))) {
+    if (!seen.add(new Seen(before, event, payload(input)))) {
       return false;
     }
     countRows(before, event, input);
@@ -59,12 +59,12 @@ public final class RowCounter {
 
   private void countRows(Mds before, Event.AtRank event, Input input) {
     var step = step(before, event, input);
-    boolean dies = step.after().assertion() != null;
+    boolean failsAssertion = step.after().assertion() != null;
     for (var row : Rows.of(event.getClass())) {
       boolean taken =
           switch (row.proof()) {
-            case Proof.OfRank(_, var takes) -> !dies && takes.test(step);
-            case Proof.OfDeath(var assertion) -> step.after().assertion() == assertion;
+            case Proof.OfRank(_, var takes) -> !failsAssertion && takes.test(step);
+            case Proof.OfAssertion(var assertion) -> step.after().assertion() == assertion;
             case Proof.OfCluster _, Proof.None _ -> false;
           };
       if (taken) {
@@ -89,7 +89,7 @@ public final class RowCounter {
     counts.merge(row.id(), 1, Integer::sum);
   }
 
-  private static @Nullable Object said(Input input) {
+  private static @Nullable Object payload(Input input) {
     return switch (input) {
       case Input.Nothing _ -> null;
       case Input.Said(var call) -> call;
@@ -103,19 +103,19 @@ public final class RowCounter {
 
   /// What makes a step what it is. The engine keeps equal values once, so it is enough to know
   /// which value it is.
-  private record Seen(Mds before, Event event, @Nullable Object said) {
+  private record Seen(Mds before, Event event, @Nullable Object payload) {
     @Override
     @SuppressWarnings("ReferenceEquality") // that is the point
     public boolean equals(@Nullable Object other) {
       return other instanceof Seen that
           && before == that.before
-          && said == that.said
+          && payload == that.payload
           && event.equals(that.event);
     }
 
     @Override
     public int hashCode() {
-      return 31 * (31 * System.identityHashCode(before) + System.identityHashCode(said))
+      return 31 * (31 * System.identityHashCode(before) + System.identityHashCode(payload))
           + event.hashCode();
     }
   }

@@ -59,14 +59,14 @@ public final class Rows {
   private static List<Row> find(Class<? extends Event> event) {
     var found = new ArrayList<Row>();
     for (var row : ALL.values()) {
-      boolean takes =
+      boolean applies =
           switch (row.proof()) {
             case Proof.OfRank(var type, _) -> type.isAssignableFrom(event);
             case Proof.OfCluster(var type, _) -> type.isAssignableFrom(event);
-            case Proof.OfDeath _ -> true;
+            case Proof.OfAssertion _ -> true;
             case Proof.None _ -> false;
           };
-      if (takes) {
+      if (applies) {
         found.add(row);
       }
     }

@@ -99,7 +99,7 @@ final class SplitRows {
             s ->
                 before(s).parents().keySet().exists(d -> !isExported(s, d))
                     && begun(s).forAll(d -> !before(s).parents().containsKey(d))
-                    && (asksAnew(s) || comesBack(s)))
+                    && (requestsRestart(s) || requeuesSplitTree(s)))
         .step(
             "split.counted",
             "When a part of a split ends, the split's count of pending parts decreases.",
@@ -113,7 +113,7 @@ final class SplitRows {
             "split.over",
             "After the last part of a split, the rest of the subtree is exported.",
             AtRank.class,
-            s -> comesBack(s))
+            s -> requeuesSplitTree(s))
         .step(
             "split.over.failed",
             "If no part of a split has succeeded, the rest of the subtree is not exported.",
@@ -138,14 +138,14 @@ final class SplitRows {
     return s.after().exports().containsKey(d);
   }
 
-  private static boolean asksAnew(RankStep s) {
+  private static boolean requestsRestart(RankStep s) {
     return before(s)
         .splits()
         .exists(e -> !e._2.restart() && after(s).splits().get(e._1).exists(ExportBase::restart));
   }
 
   /// Whether a split is over, and its tree goes or waits in front.
-  private static boolean comesBack(RankStep s) {
+  private static boolean requeuesSplitTree(RankStep s) {
     return over(
         s,
         b ->

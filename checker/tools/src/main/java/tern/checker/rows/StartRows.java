@@ -35,7 +35,7 @@ final class StartRows {
             "An export is dropped if an export pin assigns the directory to a rank other than the"
                 + " importer.",
             ExportDirNicely.class,
-            s -> loses(s, next -> isPinnedElsewhere(s, next)))
+            s -> dropsExport(s, next -> isPinnedElsewhere(s, next)))
         .step(
             "start.pinned.stops",
             "A stopping rank ignores export pins.",
@@ -50,7 +50,7 @@ final class StartRows {
             "start.readonly",
             "An export is dropped if the exporter is read-only.",
             ExportDirNicely.class,
-            s -> s.before().readonly() && loses(s, _ -> true))
+            s -> s.before().readonly() && dropsExport(s, _ -> true))
         .step(
             "start.readonly.importer",
             "A read-only importer declines the MExportDirPrep.",
@@ -58,12 +58,13 @@ final class StartRows {
             s ->
                 s.before().readonly()
                     && s.state() == State.ACTIVE
-                    && !s.told(Message.MExportDirPrepAck.class, ack -> !ack.success()).isEmpty())
+                    && !s.recipients(Message.MExportDirPrepAck.class, ack -> !ack.success())
+                        .isEmpty())
         .step(
             "start.peer",
             "An export is dropped if the importer is not active.",
             ExportDirNicely.class,
-            s -> loses(s, next -> s.map().stateOf(next.dest()) != State.ACTIVE))
+            s -> dropsExport(s, next -> s.map().stateOf(next.dest()) != State.ACTIVE))
         .none("start.system", "An export of the root directory is dropped.")
         .none(
             "start.stray",
@@ -74,7 +75,7 @@ final class StartRows {
             "An export is dropped if an enclosing subtree is freezing or frozen.",
             ExportDirNicely.class,
             s ->
-                loses(
+                dropsExport(
                     s,
                     next ->
                         s.before().dirfrag(next.dir()).inFreeze()
@@ -83,11 +84,13 @@ final class StartRows {
             "start.exporting",
             "An export is dropped if the directory is already being exported.",
             ExportDirNicely.class,
-            s -> loses(s, next -> s.before().dirfrag(next.dir()).state().contains(Flag.EXPORTING)));
+            s ->
+                dropsExport(
+                    s, next -> s.before().dirfrag(next.dir()).state().contains(Flag.EXPORTING)));
   }
 
   /// Whether an export is lost for which there is room, and that is as said.
-  private static boolean loses(RankStep s, Predicate<Queued> is) {
+  private static boolean dropsExport(RankStep s, Predicate<Queued> is) {
     return s.event() instanceof ExportDirNicely(_, var d, var p)
         && QueueRows.before(s).entries().isEmpty()
         && QueueRows.after(s).entries().isEmpty()
@@ -124,16 +127,16 @@ final class StartRows {
             "An export that needs a lock on another rank's inode asks that rank for an auth pin,"
                 + " and waits for the reply.",
             AtRank.class,
-            s -> !s.told(Message.MMDSExportAuthPin.class, _ -> true).isEmpty())
+            s -> !s.recipients(Message.MMDSExportAuthPin.class, _ -> true).isEmpty())
         .step(
             "start.remote.refused",
             "An export is cancelled if another rank refuses its request for an auth pin.",
             HandleExportAuthPinAck.class,
             s ->
-                s.takes(
+                s.receives(
                         Message.MMDSExportAuthPinAck.class,
                         ack -> ack.wouldblock() || ack.readonly())
-                    && s.anExport(Export.Locking.class, ExportStep::isOver))
+                    && s.anExport(Export.Locking.class, ExportStep::ends))
         .step(
             "start.lock",
             "An export keeps its auth pins while it waits for a lock that another request holds.",
@@ -151,7 +154,7 @@ final class StartRows {
                 s.anExport(
                     Export.Locking.class,
                     e ->
-                        e.isNow(Export.Discovering.class)
+                        e.endsUpIn(Export.Discovering.class)
                             && s.map().stateOf(e.before().peer()) == State.STOPPING));
   }
 
@@ -171,7 +174,7 @@ final class StartRows {
             "A subtree that is empty when its import ends is exported to the authority of its"
                 + " inode in the same step.",
             AtRank.class,
-            s -> s.anImport(Import.class, i -> i.isOver() && QueueRows.begun(s).contains(i.dir())))
+            s -> s.anImport(Import.class, i -> i.ends() && QueueRows.begun(s).contains(i.dir())))
         .step(
             "empty.trimmed",
             "An imported subtree that becomes empty later is exported when the cache is trimmed.",
@@ -191,7 +194,7 @@ final class StartRows {
                 s.anImport(
                     Import.class,
                     i ->
-                        i.isOver()
+                        i.ends()
                             && !Authority.isInodeAuth(s.tree(), s.after(), i.dir())
                             && s.after().cache().get(i.dir()).exists(f -> f.auth() && f.isEmpty())
                             && !QueueRows.begun(s).contains(i.dir())));

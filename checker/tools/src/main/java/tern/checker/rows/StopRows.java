@@ -30,7 +30,7 @@ final class StopRows {
             HandleExportDiscover.class,
             s ->
                 s.state() == State.STOPPING
-                    && !s.told(Message.MExportDirDiscoverAck.class, ack -> !ack.success())
+                    && !s.recipients(Message.MExportDirDiscoverAck.class, ack -> !ack.success())
                         .isEmpty())
         .none(
             "pass.strays",
@@ -40,7 +40,7 @@ final class StopRows {
             "A stopping rank trims its unused dirfrag replicas, and sends cache expires to their"
                 + " authorities.",
             ShutdownTrimDirfrag.class,
-            s -> !s.told(Message.MCacheExpire.class, _ -> true).isEmpty())
+            s -> !s.recipients(Message.MCacheExpire.class, _ -> true).isEmpty())
         .step(
             "pass.trim.inode",
             "A stopping rank trims its unused inode replicas, with their dirfrags.",
@@ -94,7 +94,7 @@ final class StopRows {
             "A stopping rank starts a journal segment with an empty subtree map.",
             StartSegment.class,
             s -> s.state() == State.STOPPING && s.before().cache().forAll(d -> !d._2.auth()))
-        .dies(
+        .assertion(
             "pass.migration",
             "An assertion fails if a stopping rank has emptied its cache but still has a migration"
                 + " in progress.",

@@ -46,8 +46,8 @@ final class Table {
   }
 
   /// An assertion that a rank reaches.
-  Table dies(String id, String words, Assertion assertion) {
-    return add(id, words, new Proof.OfDeath(assertion));
+  Table assertion(String id, String words, Assertion assertion) {
+    return add(id, words, new Proof.OfAssertion(assertion));
   }
 
   /// Something that only the whole cluster shows.

@@ -18,8 +18,8 @@ import tern.checker.coverage.Unreached;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
+import tern.checker.mutation.Detector;
 import tern.checker.mutation.Noticed;
-import tern.checker.mutation.Notices;
 import tern.checker.mutation.StateReport;
 import tern.checker.mutation.Structure;
 import tern.checker.mutation.Unnoticed;
@@ -111,10 +111,10 @@ public final class CoverageCommand implements ToolCommand {
 
   private int showState(Path directory) {
     var spec = Installation.home().resolve("spec");
-    var chosen = names.isEmpty() ? Notices.MODELS : names;
+    var chosen = names.isEmpty() ? Detector.MODELS : names;
     var models = chosen.stream().map(name -> ModelFile.find(directory, name)).toList();
     var unnoticed = Unnoticed.read(spec.resolve("coverage/unnoticed.json"));
-    var noticed = Notices.in(models).of(Structure.components(), Notices.ENOUGH);
+    var noticed = Detector.in(models).of(Structure.components(), Detector.ENOUGH);
     if (write) {
       noticed.values().removeIf(Set::isEmpty);
       Noticed.write(spec.resolve("coverage/noticed.json"), noticed);

@@ -8,7 +8,7 @@ import tern.checker.bench.Growth.Point;
 
 class GrowthTest {
   @Test
-  void pointsOfAnExponentialCurveAreMet() {
+  void anExponentialCurveIsFittedExactly() {
     var growth = Growth.fit(List.of(new Point(1, 30), new Point(2, 90), new Point(4, 810)));
     assertEquals(3, growth.factor(), 1e-9);
     assertEquals(10, growth.scale(), 1e-9);
@@ -16,7 +16,7 @@ class GrowthTest {
   }
 
   @Test
-  void theBestCurveLiesBetweenPointsThatAreOnNone() {
+  void otherPointsGetTheLeastSquaresFit() {
     var growth = Growth.fit(List.of(new Point(1, 10), new Point(2, 50), new Point(3, 100)));
     assertEquals(Math.sqrt(10), growth.factor(), 1e-9);
   }

@@ -16,7 +16,7 @@ class ResultsTextTest {
   private static final Results RESULTS =
       new Results(
           MACHINE,
-          new Results.Both(
+          new Results.TlcAndExplorer(
               "a A=1",
               sample(1_000, 10),
               new Results.Rates(sample(1_000, 0.5), sample(1_000, 0.2))),
@@ -24,9 +24,9 @@ class ResultsTextTest {
               "b",
               new Results.Rates(sample(9_000, 3), sample(9_000, 2)),
               List.of(sample(9_000, 4), sample(9_000, 4))),
-          new Results.One("f", sample(99_000, 50)),
+          new Results.SingleRun("f", sample(99_000, 50)),
           new Results.Comparison("c", sample(100, 2), sample(100, 1)),
-          new Results.One("d", sample(10, 0.1)),
+          new Results.SingleRun("d", sample(10, 0.1)),
           new Results.Ladder(
               "e",
               "N",
@@ -34,7 +34,7 @@ class ResultsTextTest {
               new Growth(5, 2)));
 
   @Test
-  void figuresAreToldAsTables() {
+  void resultsArePrintedAsTables() {
     assertEquals(
         """
         On 2 cores (Chip), 24 GB RAM, 90 ns memory latency, Java 25, Linux, initial load 0.0
@@ -69,7 +69,7 @@ class ResultsTextTest {
   }
 
   @Test
-  void figuresComeBackFromJsonAsTheyWere() {
+  void resultsSurviveAJsonRoundTrip() {
     assertEquals(RESULTS, ResultsText.read(ResultsText.json(RESULTS)));
   }
 }

@@ -49,7 +49,7 @@ final class CoverageTest {
   }
 
   @Test
-  void theStraightLineOfAnExportIsThere() {
+  void theNormalPathOfAnExportIsCovered() {
     assertTrue(
         COVERAGE
             .edges(SEED)

@@ -70,14 +70,14 @@ final class MatrixTest {
   }
 
   @Test
-  void anExplanationOfWhatIsReachedIsAProblem() throws IOException {
+  void aReasonForAReachedCellIsAProblem() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING..PREPPED", "ExportDir", "beyond"));
     assertTrue(names(matrix, DATA));
     assertEquals(new Entry.Explained(1, true), matrix.entry(EARLY_DATA));
   }
 
   @Test
-  void whatALargeModelReachesIsSaidToBeReached() throws IOException {
+  void aCellOfALargeModelIsReportedAsSuch() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING", "ExportDir", "large"));
     assertEquals(new Entry.Explained(1, true), matrix.entry(EARLY_DATA));
     var report = new CoverageReport(reaching(DATA), matrix);
@@ -86,14 +86,14 @@ final class MatrixTest {
   }
 
   @Test
-  void whatARepairForbidsIsReachedUnderSeedAlone() throws IOException {
+  void aForbiddenCellMustBeReachedUnderSeed() throws IOException {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING..PREPPED", "ExportDir", "forbidden"));
     assertTrue(!names(matrix, DATA) && matrix.forbids(DATA));
     assertTrue(names(matrix, EARLY_DATA));
   }
 
   @Test
-  void whatIsForbiddenAndReachedUnderSoundIsAProblem() throws IOException {
+  void aForbiddenCellReachedUnderSoundIsAProblem() throws IOException {
     var models = Map.of("small", reached(3, DATA));
     var both = new Coverage(Map.of(SEED, models, SOUND, models));
     assertTrue(names(Matrix.of(both, read("PREPPED", "ExportDir", "forbidden")), DATA));

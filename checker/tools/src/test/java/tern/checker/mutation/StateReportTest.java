@@ -35,12 +35,12 @@ final class StateReportTest {
   @Test
   void somethingNoticesEveryComponentWithoutAReasonAndNoOther() {
     var models =
-        Notices.MODELS.stream().map(name -> ModelFile.find(SPEC.resolve("models"), name)).toList();
-    var notices = Notices.in(models);
+        Detector.MODELS.stream().map(name -> ModelFile.find(SPEC.resolve("models"), name)).toList();
+    var detector = Detector.in(models);
     var others = new TreeSet<>(Structure.components());
     others.removeAll(UNNOTICED.why().keySet());
-    var noticed = notices.of(others, 1);
-    noticed.putAll(notices.of(new TreeSet<>(UNNOTICED.why().keySet()), 1, FEW));
+    var noticed = detector.of(others, 1);
+    noticed.putAll(detector.of(new TreeSet<>(UNNOTICED.why().keySet()), 1, FEW));
     assertEquals(List.of(), StateReport.of(noticed, UNNOTICED).problems());
   }
 

@@ -36,7 +36,7 @@ final class RowCounterTest {
   }
 
   @Test
-  void aFailureTakesEveryPhaseOfAnImport() {
+  void aFailureCoversEveryImportPhase() {
     var rows = rowsOf(MODEL);
     for (var phase : List.of("discovered", "prepping", "prepped", "logging-start", "acking")) {
       assertTrue(rows.contains("loss.import." + phase), phase);
@@ -44,7 +44,7 @@ final class RowCounterTest {
   }
 
   @Test
-  void nobodyComesBackWithoutAStandby() {
+  void noRankRecoversWithoutAStandby() {
     assertEquals(
         List.of(),
         startingWith(rowsOf(MODEL), "resolve.sent", "rejoin.", "replay.ends", "restart"));

@@ -60,7 +60,7 @@ final class RowReportTest {
   }
 
   @Test
-  void aRowWithNeitherIsAProblem() throws IOException {
+  void anUncoveredRowWithoutAReasonIsAProblem() throws IOException {
     var report = RowReport.of(taking(new TreeMap<>()), read("reverse.caps", "cannot"));
     assertTrue(
         report
@@ -70,7 +70,7 @@ final class RowReportTest {
   }
 
   @Test
-  void whatOtherModelsTakeIsNoProblemOfAFew() throws IOException {
+  void aReportOnSomeModelsHasNoProblems() throws IOException {
     var report = RowReport.ofSome(taking(new TreeMap<>()), read("reverse.caps", "cannot"));
     assertEquals(List.of(), report.problems());
     assertTrue(report.text().contains("not covered by the given models"));
@@ -79,7 +79,7 @@ final class RowReportTest {
   }
 
   @Test
-  void aRowWithBothIsAProblem() throws IOException {
+  void aCoveredRowWithAReasonIsAProblem() throws IOException {
     var report = RowReport.of(taking(new TreeMap<>(Map.of(ROW, 1))), read(ROW, "beyond"));
     assertEquals(
         "row " + ROW + " is listed in rows.json, but is covered by model small, 1 step",
@@ -92,7 +92,7 @@ final class RowReportTest {
     "cancel.kick, cannot, reasons[1].rows[0]: already has a reason",
     "loss.import.acking, perhaps, reasons[1].perhaps: unknown field"
   })
-  void whatIsWrongInTheFileIsSaidWithItsPlace(String row, String kind, String error) {
+  void anErrorInTheFileIsReportedWithItsLocation(String row, String kind, String error) {
     var thrown = assertThrows(UserError.class, () -> read(row, kind));
     assertTrue(String.valueOf(thrown.getMessage()).contains(error), thrown.getMessage());
   }

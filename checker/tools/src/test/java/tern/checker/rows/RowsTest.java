@@ -23,7 +23,7 @@ final class RowsTest {
   }
 
   @Test
-  void whatNoStepCanShowHasAReason() {
+  void everyRowWithoutAPredicateHasAReason() {
     for (var row : Rows.byId().values()) {
       assertTrue(!(row.proof() instanceof Proof.None) || REASONS.of(row).isPresent(), row.id());
     }
@@ -38,7 +38,7 @@ final class RowsTest {
   }
 
   @Test
-  void everySectionThatIsAskedForHasRows() {
+  void theFailureAndRecoverySectionsHaveRows() {
     var sections = new TreeSet<String>();
     Rows.byId().values().forEach(row -> sections.add(row.section()));
     assertTrue(
@@ -47,7 +47,7 @@ final class RowsTest {
   }
 
   @Test
-  void theReasonsOfOthersAreNotMixedUp() {
+  void noRowHasTwoReasons() {
     var named = REASONS.reasons().stream().flatMap(reason -> reason.rows().stream()).toList();
     assertEquals(named.size(), new TreeSet<>(named).size());
   }

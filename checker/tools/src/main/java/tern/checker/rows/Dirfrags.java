@@ -8,8 +8,8 @@ import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Dirfrag.Flag;
 
 /// What a rank has of a dirfrag, which it need not hold.
-final class Held {
-  private Held() {}
+final class Dirfrags {
+  private Dirfrags() {}
 
   static boolean isRoot(Mds m, Dir d) {
     return m.cache().get(d).exists(Dirfrag::isSubtreeRoot);

@@ -20,7 +20,7 @@ import tern.words.causality.Breach;
 /// Which properties and assertions notice a wrong value, at once or later.
 ///
 /// Under all repairs every property holds, so whatever fails has noticed.
-public final class Notices {
+public final class Detector {
   /// Small models in which every component occurs.
   public static final List<String> MODELS =
       List.of(
@@ -59,19 +59,19 @@ public final class Notices {
   public static final int ENOUGH = 3;
 
   private static final int TRIES = 400;
-  private static final int CALM = 5;
-  private static final int WILD = 25;
+  private static final int LOW_ENVIRONMENT_PERCENT = 5;
+  private static final int HIGH_ENVIRONMENT_PERCENT = 25;
   private static final int LENGTH = 150;
 
   private final List<Samples> samples;
 
-  private Notices(List<Samples> samples) {
+  private Detector(List<Samples> samples) {
     this.samples = samples;
   }
 
   /// Takes samples of models; the same each time.
-  public static Notices in(List<ModelFile> models) {
-    return new Notices(
+  public static Detector in(List<ModelFile> models) {
+    return new Detector(
         models.parallelStream().map(file -> Samples.of(file.model(Protocol.SOUND))).toList());
   }
 
@@ -104,14 +104,15 @@ public final class Notices {
 
   private static List<String> noticed(Random random, Model model, Cluster mutant) {
     try {
-      int wild = random.nextBoolean() ? CALM : WILD;
+      int environmentPercent =
+          random.nextBoolean() ? LOW_ENVIRONMENT_PERCENT : HIGH_ENVIRONMENT_PERCENT;
       var cluster = mutant;
       for (int number = 0; number < LENGTH; number++) {
         var wrong = number == 0 ? violated(model, cluster) : wrong(model, cluster);
         if (!wrong.isEmpty()) {
           return wrong;
         }
-        var step = Draw.step(random, wild, model, cluster);
+        var step = RandomWalk.step(random, environmentPercent, model, cluster);
         if (step == null) {
           return List.of();
         }

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A command of Tern in a process of its own, as a user would run it.
-final class Child {
+final class TernProcess {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /// Two must fit side by side.
@@ -22,14 +22,14 @@ final class Child {
   private final long begin;
   private final Process process;
 
-  private Child(List<String> arguments, long begin, Process process) {
+  private TernProcess(List<String> arguments, long begin, Process process) {
     this.arguments = arguments;
     this.begin = begin;
     this.process = process;
   }
 
   /// Starts a command that prints one JSON object.
-  static Child start(List<String> arguments) {
+  static TernProcess start(List<String> arguments) {
     var tern = System.getProperty("tern.launcher", "checker/tern");
     var command = new ArrayList<String>(List.of(tern));
     command.addAll(arguments);
@@ -38,7 +38,7 @@ final class Child {
     builder.environment().put(Cleanup.CHILD, "bench");
     long begin = System.nanoTime();
     try {
-      return new Child(arguments, begin, Cleanup.start(builder));
+      return new TernProcess(arguments, begin, Cleanup.start(builder));
     } catch (IOException e) {
       throw new UserError("cannot start " + tern + ": " + e.getMessage(), e);
     }

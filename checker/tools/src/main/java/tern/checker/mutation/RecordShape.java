@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param names its components, as [Structure] names them
 /// @param types what they can be
-record Shape(
+record RecordShape(
     List<String> names, List<Type> types, List<Method> accessors, Constructor<?> constructor) {
-  private static final ClassValue<Shape> KNOWN =
+  private static final ClassValue<RecordShape> KNOWN =
       new ClassValue<>() {
         @Override
-        protected Shape computeValue(Class<?> type) {
+        protected RecordShape computeValue(Class<?> type) {
           return read(type);
         }
       };
 
-  static Shape of(Class<?> type) {
+  static RecordShape of(Class<?> type) {
     return KNOWN.get(type);
   }
 
-  private static Shape read(Class<?> type) {
+  private static RecordShape read(Class<?> type) {
     var components = List.of(type.getRecordComponents());
     var parameters = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
     try {
@@ -35,7 +35,7 @@ record Shape(
       constructor.setAccessible(true); // not every record is public
       var accessors = components.stream().map(RecordComponent::getAccessor).toList();
       accessors.forEach(accessor -> accessor.setAccessible(true));
-      return new Shape(
+      return new RecordShape(
           components.stream().map(Structure::name).toList(),
           components.stream().map(RecordComponent::getGenericType).toList(),
           accessors,
