@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <!-- The command line that these commands join. -->
+    <!-- The command line, which loads these commands as services. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>checker</artifactId>

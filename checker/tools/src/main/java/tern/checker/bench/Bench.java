@@ -13,24 +13,25 @@ import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 
-/// The measurements, one after the other: nothing else should be running.
+/// The benchmark of TLC and the explorer. It runs its measurements in sequence, and needs an
+/// otherwise idle machine.
 public final class Bench {
-  /// What TLC and the explorer both do: more than a million states.
+  /// The workload on which TLC and the explorer are compared: more than a million states.
   private static final Workload SHARED_WITH_TLC =
       new Workload(
           "bound-all",
           Map.of("MaxExports", 3, "MaxPins", 1, "MaxWaiters", 2, "MaxTrims", 2, "MaxLocks", 1));
 
-  /// What shows the explorer's rate: more than twenty million states, so that what Java's compiler
-  /// does at first, on the processors of the explorer, counts for little.
+  /// The workload that measures the explorer's rate. With more than twenty million states, the
+  /// processor time that the JIT compiler takes at the start is negligible.
   private static final Workload LARGE = new Workload("attempts-large", Map.of("MaxExports", 6));
 
-  /// What shows how much memory it takes: more than a hundred million states.
+  /// The workload that measures memory use: more than a hundred million states.
   private static final Workload HUGE =
       new Workload(
           "attempts-large", Map.of("MaxExports", 6, "MaxPins", 3, "MaxTrims", 3, "MaxLocks", 3));
 
-  /// What is compared state by state.
+  /// The workload on which spec and kernel are compared state by state.
   private static final Workload COMPARED = new Workload("attempts-all", Map.of());
 
   private static final Workload SMALL = new Workload("handover", Map.of());
@@ -47,15 +48,17 @@ public final class Bench {
   private final TlcPool tlc;
   private final Consumer<String> progress;
 
-  /// @param spec where the spec is
-  /// @param progress is told what is being measured
+  /// Creates a benchmark.
+  ///
+  /// @param spec the directory of the TLA+ spec
+  /// @param progress receives a description of the current measurement
   public Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
     this.spec = spec;
     this.tlc = tlc;
     this.progress = progress;
   }
 
-  /// Everything.
+  /// Runs all measurements and returns their results.
   public Results run() {
     var machine = Machine.here();
     var small = explore(SMALL, THREADS);
@@ -91,7 +94,8 @@ public final class Bench {
     return TernProcess.start(arguments);
   }
 
-  /// What two processes of one thread each reach side by side.
+  /// Explores a workload in two concurrent single-threaded processes, and returns both
+  /// measurements.
   private List<Sample> exploreTwice(Workload workload) {
     progress.accept("exploring %s in two concurrent processes".formatted(workload));
     var first = start(workload, 1);
@@ -107,7 +111,7 @@ public final class Bench {
       rungs.add(new Results.Rung(bound, sample));
       points.add(new Growth.Point(bound, sample.states()));
     }
-    // The first rungs are too few states to say much.
+    // Fit only the last three points: the lower bounds give too few states to show the trend.
     var growth = Growth.fit(points.subList(points.size() - 3, points.size()));
     return new Results.Ladder(LADDER.toString(), GROWING_BOUND, rungs, growth);
   }

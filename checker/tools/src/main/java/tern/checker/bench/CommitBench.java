@@ -21,10 +21,12 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Two-phase commit, by guided walks, uniform walks and TLC's simulator: how fast each is, and
-/// whether it reaches the state in which all have committed.
+/// A benchmark of guided fuzzing, uniform fuzzing and TLC's simulator on two-phase commit. It
+/// measures the speed of each, and whether each reaches the state in which all participants have
+/// committed.
 ///
-/// @param sources those of the examples, which depend on this artifact and so are compiled here
+/// @param sources the source directory of the examples module, which is compiled here because this
+///   module does not depend on it
 record CommitBench(Path sources, TlcJar tlc) {
   private static final int MANAGERS = 10;
   private static final int STEPS = 100;
@@ -83,8 +85,8 @@ record CommitBench(Path sources, TlcJar tlc) {
         seconds);
   }
 
-  /// Some step is always enabled, so each of TLC's walks has the full length. Its time is that of
-  /// its process.
+  /// Runs TLC's simulator, and measures the processor time of its process. Some step is always
+  /// enabled, so each of TLC's random walks has the full length.
   private Figure simulate(Path directory) throws IOException, InterruptedException {
     Files.copy(sources.resolve("tla/" + NAME + ".tla"), directory.resolve(NAME + ".tla"));
     Files.writeString(

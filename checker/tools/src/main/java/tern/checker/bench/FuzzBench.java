@@ -26,8 +26,8 @@ import tern.tla.trace.TraceHead;
 import tern.words.format.TraceFile;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The figures of `fuzz` and `validate`. Each is of one thread, by its processor time, so that
-/// other work on the machine matters little.
+/// The benchmark of `tern fuzz` and `tern validate`. Each measurement is the processor time of one
+/// thread, so other load on the machine has little effect.
 public final class FuzzBench {
   private static final Size LARGE = new Size(128, 100_000, 1_000);
   private static final int LOG = 200_000;
@@ -35,9 +35,10 @@ public final class FuzzBench {
   private final Path spec;
   private final Consumer<Figure> report;
 
-  /// So many events in so many seconds; a figure without events is a duration.
+  /// One measurement: a number of events and the seconds they took. If `events` is 0, only the
+  /// duration is reported.
   public record Figure(String what, long events, double seconds) {
-    /// Measures some work, which returns its events.
+    /// Runs `work`, which returns its number of events, and measures its processor time.
     static Figure of(String what, LongSupplier work) {
       var clock = ManagementFactory.getThreadMXBean();
       long begin = clock.getCurrentThreadCpuTime();
@@ -45,7 +46,7 @@ public final class FuzzBench {
       return new Figure(what, events, (clock.getCurrentThreadCpuTime() - begin) / 1e9);
     }
 
-    /// The second of two runs: during the first the code is compiled.
+    /// Runs `work` twice and measures the second run, so that the first warms up the JIT compiler.
     static Figure warm(String what, LongSupplier work) {
       var _ = work.getAsLong();
       return of(what, work);
@@ -63,7 +64,7 @@ public final class FuzzBench {
     this.report = report;
   }
 
-  /// Measures all, and prints each figure as it comes; returns them as JSON.
+  /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
   public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
     var machine = Machine.here();
     print.accept("On " + machine);

@@ -2,17 +2,17 @@ package tern.checker.bench;
 
 import java.util.List;
 
-/// How the number of states grows with a bound: states(bound) = scale * factor^bound, fitted to the
-/// logarithms by least squares.
+/// An exponential curve, `states(bound) = scale * factor^bound`, that estimates the number of
+/// states from a bound. It is a least-squares fit to the logarithms of measured counts.
 ///
-/// @param scale states at bound 0
-/// @param factor how many times more states there are for one more
+/// @param scale the number of states at bound 0
+/// @param factor the factor by which the number of states grows when the bound increases by one
 record Growth(double scale, double factor) {
 
-  /// A point of the curve.
+  /// The measured number of states at one value of the bound.
   record Point(int bound, long states) {}
 
-  /// Fits two points or more.
+  /// Fits a curve to two or more points.
   static Growth fit(List<Point> points) {
     double n = points.size();
     double x = points.stream().mapToDouble(Point::bound).sum() / n;
@@ -27,7 +27,7 @@ record Growth(double scale, double factor) {
     return new Growth(Math.exp(y - slope * x), Math.exp(slope));
   }
 
-  /// How many states to expect.
+  /// Returns the estimated number of states at this bound.
   double states(int bound) {
     return scale * Math.pow(factor, bound);
   }

@@ -1,13 +1,14 @@
 package tern.checker.bench;
 
-/// How long a processor waits for the memory: the time of one read of which the next one depends,
-/// from more than its caches hold. It differs by several times between machines of the same name,
-/// and what an explorer does is mostly such reads.
+/// Measures memory latency with a chain of dependent reads from an array larger than the
+/// processor's caches. The explorer spends most of its time on such reads, and their latency can
+/// differ severalfold between machines with the same processor name.
 final class Latency {
   private static final int BITS = 26;
   private static final int MASK = (1 << BITS) - 1;
 
-  /// Those of a generator whose period is all numbers of so many bits (Hull and Dobell).
+  /// The multiplier of a linear congruential generator. Together with `SUMMAND` it gives the full
+  /// period, 2^BITS (Hull-Dobell theorem).
   private static final int FACTOR = 1_664_525;
 
   private static final int SUMMAND = 1_013_904_223;
@@ -15,13 +16,13 @@ final class Latency {
 
   private Latency() {}
 
-  /// In nanoseconds, from 256 MB.
+  /// Returns the mean time of one read from a 256 MB array, in nanoseconds.
   static double measure() {
     var next = new int[1 << BITS];
     for (int i = 0; i < next.length; i++) {
       next[i] = (i * FACTOR + SUMMAND) & MASK;
     }
-    int from = walk(next, 0); // compiled by now
+    int from = walk(next, 0); // warms up the JIT compiler
     long begin = System.nanoTime();
     int to = walk(next, from);
     long took = System.nanoTime() - begin;

@@ -5,15 +5,15 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What was measured on.
+/// The machine on which a benchmark ran.
 ///
-/// @param cores how many processors the JVM may use
-/// @param processor its name, as far as the system tells
-/// @param memory in bytes
-/// @param java the release of the JDK
-/// @param system name and release of the operating system
-/// @param latency how long one read of the memory takes, in nanoseconds, see [Latency]
-/// @param load how much else was going on when it began: the load average of the last minute
+/// @param cores the number of processors that the JVM may use
+/// @param processor the processor's model name, or "unknown"
+/// @param memory the total memory, in bytes
+/// @param java the JDK version
+/// @param system the name and architecture of the operating system
+/// @param latency the time of one memory read, in nanoseconds; see [Latency]
+/// @param load the one-minute load average at the start of the benchmark
 record Machine(
     int cores,
     String processor,

@@ -2,10 +2,10 @@ package tern.checker.bench;
 
 import java.util.List;
 
-/// What was measured.
+/// The results of `tern bench`.
 ///
-/// @param huge a hundred million states
-/// @param small a model on which the start of the process counts
+/// @param huge the run with more than a hundred million states, which measures memory use
+/// @param small the run on a model so small that JVM start-up dominates
 public record Results(
     Machine machine,
     TlcAndExplorer both,
@@ -15,56 +15,59 @@ public record Results(
     SingleRun small,
     Ladder ladder) {
 
-  /// The explorer with one thread and with two.
+  /// The explorer's measurements on one workload, with one thread and with two.
   public record Rates(Sample one, Sample two) {
     double speedup() {
       return two.rate() / one.rate();
     }
   }
 
-  /// TLC with two workers and the explorer, on the same model, with all properties.
+  /// The measurements of TLC, with two workers, and of the explorer on the same model. Both check
+  /// all safety properties.
   public record TlcAndExplorer(String workload, Sample tlc, Rates kernel) {
-    /// How many times TLC's distinct states a second.
+    /// Returns the explorer's rate with two threads as a multiple of TLC's, in distinct states per
+    /// second.
     double ratio() {
       return kernel.two().rate() / tlc.rate();
     }
   }
 
-  /// The explorer where TLC would take too long.
+  /// The explorer's measurements on a model that is too large for TLC.
   ///
-  /// @param together two processes of one thread each, at the same time
+  /// @param together the measurements of two concurrent single-threaded processes
   public record Large(String workload, Rates kernel, List<Sample> together) {
     double rateTogether() {
       return together.stream().mapToDouble(Sample::rate).sum();
     }
   }
 
-  /// The comparison of spec and kernel, and TLC alone on the same model.
+  /// The measurements of `tern conform`, which compares spec and kernel, and of TLC alone on the
+  /// same model.
   public record Comparison(String workload, Sample conform, Sample tlc) {
-    /// How fast the comparison is, in terms of TLC alone.
+    /// Returns the rate of `tern conform` as a multiple of the rate of TLC alone.
     double ratio() {
       return conform.rate() / tlc.rate();
     }
   }
 
-  /// One run with two threads.
+  /// The measurement of one exploration with two threads.
   public record SingleRun(String workload, Sample sample) {}
 
-  /// How cost grows with one bound.
+  /// A series of explorations of one model, with increasing values of one bound.
   ///
-  /// @param rung the bound
-  /// @param growth fitted to the last three
+  /// @param rung the name of the bound
+  /// @param growth the curve fitted to the last three explorations
   public record Ladder(String workload, String rung, List<Rung> rungs, Growth growth) {
     int next() {
       return rungs.getLast().bound() + 1;
     }
 
-    /// How many states the next bound is likely to have.
+    /// Returns the estimated number of states at the next value of the bound.
     double forecast() {
       return growth.states(next());
     }
   }
 
-  /// One value of the bound.
+  /// The measurement for one value of the bound that a [Ladder] varies.
   public record Rung(int bound, Sample sample) {}
 }

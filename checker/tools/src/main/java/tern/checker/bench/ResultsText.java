@@ -5,13 +5,13 @@ import java.util.List;
 import tern.checker.check.TextTable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Measurements for a reader, and for a machine.
+/// Formats benchmark results as text, and converts them to and from JSON.
 public final class ResultsText {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private ResultsText() {}
 
-  /// As tables.
+  /// Returns the results as lines of text, with tables.
   public static List<String> lines(Results results) {
     var lines = new ArrayList<String>();
     lines.add("On " + results.machine());
@@ -96,12 +96,12 @@ public final class ResultsText {
     return lines;
   }
 
-  /// As one line of JSON.
+  /// Returns the results as one line of JSON.
   public static String json(Results results) {
     return JSON.writeValueAsString(results);
   }
 
-  /// What [#json] wrote.
+  /// Parses results that [#json] wrote.
   public static Results read(String json) {
     return JSON.readValue(json, Results.class);
   }

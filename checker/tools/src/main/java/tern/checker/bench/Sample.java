@@ -1,13 +1,14 @@
 package tern.checker.bench;
 
-/// One measurement.
+/// The measurement of one state-space search.
 ///
-/// @param states distinct states
-/// @param transitions steps between them
-/// @param seconds how long they took, the start of the process not counted
-/// @param wall the same with the start of the process, in seconds; 0 if it was not measured
-/// @param bytesPerState of the visited set, its index and the paths; 0 if it was not measured
-/// @param peakBytes the peak resident set of the process; 0 if it was not measured
+/// @param states the number of distinct states
+/// @param transitions the number of transitions
+/// @param seconds the duration of the search, without process start-up
+/// @param wall the duration in seconds including process start-up, or 0 if not measured
+/// @param bytesPerState the memory per state of the visited set, its index and the paths, or 0 if
+///   not measured
+/// @param peakBytes the peak resident set size of the process, or 0 if not measured
 record Sample(
     long states,
     long transitions,
@@ -15,7 +16,7 @@ record Sample(
     double wall,
     double bytesPerState,
     long peakBytes) {
-  /// Distinct states a second.
+  /// Returns the number of distinct states per second.
   double rate() {
     return states / seconds;
   }

@@ -11,11 +11,12 @@ import tern.tla.UserError;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A command of Tern in a process of its own, as a user would run it.
+/// A Tern command that runs in a separate process, started through the launcher as a user would
+/// start it.
 final class TernProcess {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /// Two must fit side by side.
+  /// The heap limit, low enough for two of these processes to run at the same time.
   private static final String HEAP = "-XX:MaxRAMPercentage=45";
 
   private final List<String> arguments;
@@ -44,7 +45,7 @@ final class TernProcess {
     }
   }
 
-  /// What the explorer finds out about a workload, once it is at the end.
+  /// Waits for a `tern explore` process to end, and returns its measurement.
   Sample explored() {
     var json = await();
     var kernel = json.path("kernel");
@@ -58,7 +59,7 @@ final class TernProcess {
         memory.path("peakResidentSet").asLong(0));
   }
 
-  /// What it printed.
+  /// Waits for the process to end, and returns the JSON that it printed.
   JsonNode await() {
     try (InputStream out = process.getInputStream()) {
       var text = out.readAllBytes();

@@ -11,7 +11,7 @@ import tern.kernel.invariant.Property.Kind;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 
-/// TLC alone, with every property that it can check state by state and step by step.
+/// Measures a run of TLC that checks all invariants and action properties, without the kernel.
 final class Tlc {
   private Tlc() {}
 

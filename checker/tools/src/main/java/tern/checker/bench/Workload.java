@@ -5,23 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A model with other bounds, under the sound protocol, so that TLC does not stop at a violation.
+/// A model to benchmark, with some of its bounds overridden. It runs with all repairs (`sound`), so
+/// that TLC does not stop at a violation.
 ///
-/// @param model its name
-/// @param set other values of its constants
+/// @param model the model's name
+/// @param set the overridden constants and their values
 record Workload(String model, Map<String, Integer> set) {
   Workload {
     set = new TreeMap<>(set);
   }
 
-  /// The same with another value of one constant.
+  /// Returns a copy of this workload in which `constant` has this value.
   Workload with(String constant, int value) {
     var changed = new TreeMap<>(set);
     changed.put(constant, value);
     return new Workload(model, changed);
   }
 
-  /// The options that choose it.
+  /// Returns the command-line arguments that select this workload.
   List<String> arguments() {
     var arguments = new ArrayList<>(List.of(model, "--protocol", "sound"));
     set.forEach((name, value) -> arguments.addAll(List.of("--set", name + "=" + value)));

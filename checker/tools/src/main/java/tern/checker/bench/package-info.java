@@ -1,5 +1,6 @@
-/// Measures, side by side in one run: TLC and the explorer on the same model, threads, memory, and
-/// how cost grows with a bound.
+/// The benchmarks of `tern bench`: the speed of TLC and the explorer on the same models, the gain
+/// from a second thread, memory use, the growth of the state space with a bound, and the speed of
+/// fuzzing.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -27,7 +27,8 @@ import tern.checker.phases.Edge;
 import tern.checker.rows.Row;
 import tern.kernel.cluster.Model;
 
-/// What each of some models reaches, under both protocols.
+/// The cells, phase transitions and rows that each model of a set reaches, under both `seed` and
+/// `sound`.
 public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
   public Coverage {
     var copy = new EnumMap<Protocol, Map<String, Reached>>(Protocol.class);
@@ -36,15 +37,15 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
     reached = Collections.unmodifiableMap(copy);
   }
 
-  /// Told before a model is explored, and while it is.
+  /// A source of progress listeners, one for each exploration.
   @FunctionalInterface
   public interface Watch {
-    /// How an exploration is to tell how far it is.
+    /// Returns the progress listener for the exploration of this model under this protocol.
     ExploreProgress watch(Protocol protocol, String model);
   }
 
-  /// Explores models under both protocols, as many at a time as there are threads: one is too small
-  /// to keep several busy.
+  /// Explores the models under both protocols and returns their coverage. Each thread explores one
+  /// model at a time, because a single model is too small to keep several threads busy.
   public static Coverage of(List<ModelFile> models, int threads, Watch watch) {
     var workers =
         Executors.newFixedThreadPool(
@@ -82,22 +83,22 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
     return new Coverage(reached);
   }
 
-  /// The model with the fewest states that reaches a cell.
+  /// Returns the name of the model with the fewest states that reaches this cell.
   public Optional<String> smallest(Protocol protocol, Cell cell) {
     return smallest(protocol, model -> model.cells().contains(cell));
   }
 
-  /// The model with the fewest states that takes an edge.
+  /// Returns the name of the model with the fewest states that takes this phase transition.
   public Optional<String> smallest(Protocol protocol, Edge edge) {
     return smallest(protocol, model -> model.edges().contains(edge));
   }
 
-  /// The model with the fewest states that takes a row.
+  /// Returns the name of the model with the fewest states that covers this row.
   public Optional<String> smallest(Protocol protocol, Row row) {
     return smallest(protocol, model -> model.rows().containsKey(row.id()));
   }
 
-  /// How many steps of a model take a row.
+  /// Returns the number of steps of a model that cover this row.
   public int steps(Protocol protocol, String model, Row row) {
     var reached = models(protocol).get(model);
     return reached == null ? 0 : reached.rows().getOrDefault(row.id(), 0);
@@ -112,12 +113,12 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
         .map(Map.Entry::getKey);
   }
 
-  /// Every cell that some model reaches.
+  /// Returns the cells that at least one model reaches.
   public SortedSet<Cell> cells(Protocol protocol) {
     return union(protocol, Reached::cells);
   }
 
-  /// Every edge that some model takes.
+  /// Returns the phase transitions that at least one model takes.
   public SortedSet<Edge> edges(Protocol protocol) {
     return union(protocol, Reached::edges);
   }

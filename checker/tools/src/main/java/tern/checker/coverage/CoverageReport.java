@@ -13,19 +13,22 @@ import tern.checker.phases.Edge;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What is reached, for a person and for a machine.
+/// The output of `tern coverage`, as text or JSON: the phase transitions and the cells (pairs of
+/// phase and message) that the models reach.
 public record CoverageReport(Coverage coverage, Matrix matrix) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /// What is wrong: with the matrix, and what the repairs keep from happening.
+  /// Returns the problems of the matrix, followed by the coverage that the repairs remove
+  /// ([#lost]).
   public List<String> problems() {
     var problems = new ArrayList<>(matrix.problems());
     problems.addAll(lost());
     return problems;
   }
 
-  /// What some model reaches under `seed` and none under `sound`: a repair that forbids behaviour
-  /// is not a repair, unless it is there to forbid that. Every phase is at the end of an edge.
+  /// Returns a message for each cell or phase transition that some model reaches under `seed` but
+  /// none under `sound`. A repair must not remove behaviour, so only cells listed as `forbidden`
+  /// are exempt. Phases need no check of their own, because each is the target of a transition.
   public List<String> lost() {
     var lost = new ArrayList<String>();
     for (var cell : coverage.cells(SEED)) {
@@ -41,7 +44,8 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     return lost;
   }
 
-  /// Edges and cells as lines, each with the smallest model that reaches it.
+  /// Returns the report as text: one line per phase transition and per cell, with the smallest
+  /// model that reaches it, and then the reasons for unreached cells.
   public String text() {
     var text = new StringBuilder();
     for (var edge : edges()) {
@@ -73,7 +77,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     return text.toString();
   }
 
-  /// The same as JSON, one object a line.
+  /// Returns the report as JSON, one object per line.
   public String json() {
     var text = new StringBuilder();
     for (var edge : edges()) {

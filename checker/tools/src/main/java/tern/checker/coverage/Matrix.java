@@ -11,10 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.checker.phases.Cell;
 
-/// Phase × message, for all machines: which model reaches a cell, or why none does.
+/// The coverage matrix. It has a cell for each pair of a phase and a message that could arrive in
+/// that phase, and gives the smallest model that reaches the cell or the reason why none does.
 ///
-/// @param reasons the reasons, of which a cell names one by its place, counted from 1
-/// @param problems where the two disagree; none in a sound matrix
+/// @param reasons the reasons for unreached cells; an entry refers to one by its position, counted
+///   from 1
+/// @param problems the disagreements between the reasons and the measured coverage; normally empty
 public record Matrix(
     SortedMap<Cell, Entry> cells, List<Unreached.Reason> reasons, List<String> problems) {
   public Matrix {
@@ -23,24 +25,26 @@ public record Matrix(
     problems = List.copyOf(problems);
   }
 
-  /// What there is to say of a cell.
+  /// The coverage status of a cell.
   public sealed interface Entry {
-    /// The smallest model that reaches it under each protocol; under one at least.
+    /// A cell that is reached under at least one protocol, with the smallest model that reaches it
+    /// under each.
     record Reached(Optional<String> seed, Optional<String> sound) implements Entry {
-      /// That of the seed, if there is one.
+      /// Returns the smallest model under `seed`, or under `sound` if `seed` has none.
       public String model() {
         return seed.or(() -> sound).orElseThrow();
       }
     }
 
-    /// No model does, for the reason with this number.
+    /// A cell that no model reaches, with the number of its reason, and whether a larger model
+    /// could reach it.
     record Explained(int number, boolean possible) implements Entry {}
 
-    /// No model does, and nobody has said why.
+    /// A cell that no model reaches and that has no reason.
     record Empty() implements Entry {}
   }
 
-  /// Joins what is reached with the reasons for what isn't.
+  /// Builds the matrix from the measured coverage and the reasons for unreached cells.
   public static Matrix of(Coverage coverage, Unreached unreached) {
     var cells = new TreeMap<Cell, Entry>();
     var problems = new ArrayList<String>();
@@ -79,7 +83,7 @@ public record Matrix(
     return new Matrix(cells, unreached.reasons(), problems);
   }
 
-  /// Whether a repair is there to keep a cell from being reached.
+  /// Whether this cell is listed as a situation that a repair is meant to prevent.
   public boolean forbids(Cell cell) {
     return new Unreached(reasons).forbids(cell);
   }
@@ -94,7 +98,7 @@ public record Matrix(
     return numbers;
   }
 
-  /// What there is to say of a cell.
+  /// Returns the coverage status of this cell.
   public Entry entry(Cell cell) {
     return cells.getOrDefault(cell, new Entry.Empty());
   }

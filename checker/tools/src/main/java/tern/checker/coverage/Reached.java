@@ -25,10 +25,10 @@ import tern.kernel.Rules;
 import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 
-/// What one graph reaches.
+/// The cells, phase transitions and rows that the state graph of one model reaches.
 ///
-/// @param states how many states it took
-/// @param rows how many steps take each row, by its name
+/// @param states the number of states in the graph
+/// @param rows the number of steps that cover each row, by row id
 public record Reached(
     int states, SortedSet<Cell> cells, SortedSet<Edge> edges, SortedMap<String, Integer> rows) {
   public Reached {
@@ -37,9 +37,9 @@ public record Reached(
     rows = Collections.unmodifiableSortedMap(new TreeMap<>(rows));
   }
 
-  /// Looks at every step of a graph.
+  /// Collects the coverage of every step in a state graph.
   ///
-  /// @param rules the constants of its model
+  /// @param rules the constants of the graph's model
   public static Reached in(StateGraph<Cluster, Event> graph, Rules rules) {
     var cells = new TreeSet<Cell>();
     var edges = new TreeSet<Edge>();
@@ -49,7 +49,7 @@ public record Reached(
       graph.forEachStep(
           number,
           (event, successor) -> {
-            // What a rank has done before, from the same value, shows nothing new.
+            // Skip a step that the rank has already taken from the same local state.
             if (!rows.see(before, event)) {
               return;
             }
@@ -68,7 +68,7 @@ public record Reached(
 
   private static void addCells(Set<Cell> cells, Rules rules, Cluster before, Event.AtRank event) {
     if (event instanceof Event.DropStale) {
-      return; // nobody hears it
+      return; // a dropped message reaches no handler
     }
     var receiver = before.mds().get(event.r()).get();
     if (before.input(event) instanceof Input.Mail(var message)) {
@@ -93,7 +93,8 @@ public record Reached(
     }
   }
 
-  /// What a client hears; not what is lost on the way, nor what comes to one that is gone.
+  /// Adds the cell for a message that a client receives. Messages that are lost, or sent to a dead
+  /// client, do not count.
   private static void addCells(SortedSet<Cell> cells, Cluster before, Event.Listening event) {
     boolean lost = event instanceof Event.DropCall || event instanceof Event.ResetSession;
     var call = Calls.line(before.calls(), event.c(), event.r()).heard();
@@ -107,7 +108,7 @@ public record Reached(
     var was = before.mds().get(event.r()).get();
     var is = after.mds().get(event.r()).get();
     if (is.halted()) {
-      return; // from every phase alike
+      return; // a crash can end any phase, so it is not an edge
     }
     for (var role : Role.values()) {
       addEdges(edges, role, was, is, event);

@@ -10,42 +10,43 @@ import tern.checker.model.LocatedJson;
 import tern.checker.phases.Cell;
 import tern.checker.phases.Machine;
 
-/// Why no model reaches some cells, as somebody has written it down.
+/// The hand-written reasons why no model reaches certain cells of the coverage matrix, from
+/// `spec/coverage/unreached.json`.
 public record Unreached(List<Reason> reasons) {
   public Unreached {
     reasons = List.copyOf(reasons);
   }
 
-  /// One reason for some cells.
+  /// A reason why no model reaches these cells.
   ///
-  /// @param kind what kind of reason it is
-  /// @param why as a sentence
+  /// @param kind the category of the reason
+  /// @param why the explanation, in full sentences
   public record Reason(SortedSet<Cell> cells, Kind kind, String why) {
-    /// Whether the cells can be reached, with more than any of the models in the report allows.
+    /// Whether a model larger than those in the report could reach the cells.
     public boolean possible() {
       return kind == Kind.BEYOND || kind == Kind.LARGE;
     }
   }
 
-  /// Kinds of reasons.
+  /// The categories of reasons why a cell is not reached.
   public enum Kind {
-    /// It cannot be.
+    /// The protocol makes the cell impossible.
     CANNOT,
-    /// It takes more than any of the models allows.
+    /// Reaching the cell needs larger bounds than any model has.
     BEYOND,
-    /// A large model reaches it, and those are left out of the report.
+    /// Only a large model reaches the cell, and the report omits large models.
     LARGE,
-    /// A repair is there to keep it from happening, so it is reached under `seed` alone.
+    /// A repair is meant to prevent the cell, so it is reached only under `seed`.
     FORBIDDEN
   }
 
-  /// Whether a repair is there to keep a cell from being reached.
+  /// Whether this cell is listed as a situation that a repair is meant to prevent.
   public boolean forbids(Cell cell) {
     return reasons.stream().anyMatch(r -> r.kind() == Kind.FORBIDDEN && r.cells().contains(cell));
   }
 
-  /// Reads the file; a [tern.tla.UserError] says `file:line:column:` what is wrong, an unknown
-  /// phase or message included.
+  /// Reads the reasons from a JSON file. Throws a [tern.tla.UserError] with `file:line:column:` if
+  /// the file is malformed or names an unknown phase or message.
   public static Unreached read(Path file) {
     return new Unreached(
         LocatedJson.read(file).object("cells").get("cells").array().stream()
@@ -84,7 +85,7 @@ public record Unreached(List<Reason> reasons) {
     throw json.error("no such role; the roles are " + Machine.all());
   }
 
-  /// Single phases, and `FIRST..LAST` for all from one to another.
+  /// Parses a list of phases, in which `FIRST..LAST` stands for an inclusive range.
   private static List<String> phases(Machine machine, LocatedJson json) {
     return json.array().stream()
         .flatMap(part -> {

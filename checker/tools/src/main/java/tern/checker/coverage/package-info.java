@@ -1,6 +1,7 @@
-/// What the models reach of the protocol: the phases of all machines, the edges between them, and
-/// which message meets which phase. What no model reaches has its reason in
-/// `spec/coverage/unreached.json`, written by hand and checked against what is reached.
+/// Protocol coverage: the phases and phase transitions that the models reach, and the messages that
+/// arrive in each phase. A pair of phase and message is a *cell*. Each cell that no model reaches
+/// needs a hand-written reason in `spec/coverage/unreached.json`, which is checked against the
+/// measured coverage.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

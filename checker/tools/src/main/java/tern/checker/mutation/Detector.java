@@ -17,11 +17,13 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.words.causality.Breach;
 
-/// Which properties and assertions notice a wrong value, at once or later.
+/// Finds the properties and assertions that detect a wrong value in a state component, either in
+/// the mutated state or later in a random walk from it.
 ///
-/// Under all repairs every property holds, so whatever fails has noticed.
+/// The models run with all repairs, under which every property holds, so any violation is caused by
+/// the wrong value.
 public final class Detector {
-  /// Small models in which every component occurs.
+  /// Small models that together contain every state component.
   public static final List<String> MODELS =
       List.of(
           "back-recovers",
@@ -55,7 +57,8 @@ public final class Detector {
           "split-drained",
           "split-resized");
 
-  /// How many findings make a table.
+  /// The number of mutants with a new detection after which `tern coverage --state` stops trying a
+  /// component.
   public static final int ENOUGH = 3;
 
   private static final int TRIES = 400;
@@ -69,20 +72,24 @@ public final class Detector {
     this.samples = samples;
   }
 
-  /// Takes samples of models; the same each time.
+  /// Returns a detector that mutates states sampled from these models. The sampling is
+  /// deterministic.
   public static Detector in(List<ModelFile> models) {
     return new Detector(
         models.parallelStream().map(file -> Samples.of(file.model(Protocol.SOUND))).toList());
   }
 
-  /// For each component what notices it, as far as some tries show.
+  /// Returns, for each component, the properties and assertions that detect its mutants. Only a
+  /// limited number of mutants is tried, so the sets may be incomplete.
   ///
-  /// @param enough after how many mutants to stop that something new has noticed
+  /// @param enough the number of mutants with a new detection after which to stop trying a
+  ///   component
   public Map<String, SortedSet<String>> of(SortedSet<String> components, int enough) {
     return of(components, enough, TRIES);
   }
 
-  /// The same with another number of tries for each component.
+  /// Returns, for each component, the properties and assertions that detect its mutants, trying at
+  /// most `tries` mutants per component.
   Map<String, SortedSet<String>> of(SortedSet<String> components, int enough, int tries) {
     return components.parallelStream()
         .collect(toMap(it -> it, it -> of(it, enough, tries), (one, _) -> one, TreeMap::new));
@@ -120,7 +127,7 @@ public final class Detector {
       }
       return List.of();
     } catch (RuntimeException _) {
-      return List.of(); // such a value makes no sense there
+      return List.of(); // an exception does not count as a detection
     }
   }
 

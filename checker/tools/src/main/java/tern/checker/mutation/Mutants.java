@@ -10,15 +10,16 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Reachable states in which one component has another value.
+/// A generator of state mutants: reachable states in which one component is replaced by a wrong
+/// value.
 final class Mutants {
   private final String component;
   private final List<Origin> origins;
 
-  /// A state in which the component has a value.
+  /// A reachable state that contains the component, with the samples of its model.
   private record Origin(Samples samples, Cluster cluster) {}
 
-  /// A state that is wrong in one place.
+  /// A state of a model in which one value has been replaced.
   record Mutant(Model model, Cluster cluster) {}
 
   Mutants(String component, List<Samples> samples) {
@@ -29,7 +30,8 @@ final class Mutants {
             .toList();
   }
 
-  /// Another one; null if there is no other value, or the record refuses it.
+  /// Returns a random mutant, or null if no other value is known or the record's constructor
+  /// rejects the chosen value.
   @Nullable Mutant draw(Random random) {
     if (origins.isEmpty()) {
       return null;
@@ -56,8 +58,8 @@ final class Mutants {
     }
   }
 
-  /// What such components are elsewhere in the model; for a number or a flag what is next to it,
-  /// and for a map or a set the empty one.
+  /// Returns the candidate replacements for a value: the other sampled values of its type, and also
+  /// the negation of a boolean, the successor of a number, or an empty map or set.
   private static List<Optional<Object>> others(Place place, List<Optional<Object>> known) {
     var others = new ArrayList<>(known);
     place

@@ -11,14 +11,16 @@ import tern.checker.model.LocatedJson;
 import tern.tla.OutputFile;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What has noticed each component, as `tern coverage --state --write` keeps it for the manual:
-/// finding it takes longer than anything else there.
+/// Reads and writes `spec/coverage/noticed.json`, which lists the properties and assertions that
+/// detect a wrong value in each state component. `tern coverage --state --write` saves this result,
+/// because computing it takes longer than any other generated part of the manual.
 public final class Noticed {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private Noticed() {}
 
-  /// Reads the file; a [tern.tla.UserError] says `file:line:column:` what is wrong.
+  /// Reads the file, and returns the detecting properties and assertions by component. Throws a
+  /// [tern.tla.UserError] with `file:line:column:` if the file is malformed.
   public static Map<String, SortedSet<String>> read(Path file) {
     var noticed = new TreeMap<String, SortedSet<String>>();
     for (var json : LocatedJson.read(file).object("components").get("components").array()) {
@@ -30,7 +32,7 @@ public final class Noticed {
     return noticed;
   }
 
-  /// Writes the file, a component a line.
+  /// Writes the file, with one component per line.
   public static void write(Path file, Map<String, SortedSet<String>> noticed) {
     var lines =
         noticed.entrySet().stream()

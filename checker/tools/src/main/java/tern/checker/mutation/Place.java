@@ -12,19 +12,19 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Monitor;
 import tern.kernel.session.Client;
 
-/// Where a component has a value in a cluster.
+/// One occurrence of a state component in a cluster state.
 ///
-/// @param component as [Structure] names it
-/// @param type what it can be
-/// @param value what it has there; nothing for null
-/// @param change the cluster with another value there
+/// @param component the component's name, as defined by [Structure]
+/// @param type the component's declared type
+/// @param value the current value, or empty if it is null
+/// @param change a function that returns the cluster state with another value in this place
 record Place(
     String component,
     Type type,
     Optional<Object> value,
     Function<Optional<Object>, Cluster> change) {
 
-  /// Every place in the ranks, the clients and the monitor.
+  /// Passes every occurrence of a component in the ranks, the clients and the monitor to `found`.
   @SuppressWarnings("unchecked")
   static void in(Cluster cluster, Consumer<Place> found) {
     in(cluster.mds(), x -> with(cluster, (TreeMap<Rank, Mds>) x), found);

@@ -5,13 +5,14 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Draws the next step of a random walk.
+/// Chooses the steps of a random walk through a model.
 final class RandomWalk {
   private RandomWalk() {}
 
-  /// A step of the protocol or, now and then, one of the environment; null if there is none.
+  /// Returns a random enabled step, or null if no step is enabled.
   ///
-  /// @param environmentPercent how often of a hundred times
+  /// @param environmentPercent the probability, in percent, of choosing an environment step, such
+  ///   as a failure, when a protocol step is also enabled
   static Cluster.@Nullable Step step(
       Random random, int environmentPercent, Model model, Cluster cluster) {
     var steps = cluster.steps(model);

@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How a record type is read and made.
+/// Reflective access to the components and the canonical constructor of a record type.
 ///
-/// @param names its components, as [Structure] names them
-/// @param types what they can be
+/// @param names the components' names, as defined by [Structure]
+/// @param types the components' declared types
 record RecordShape(
     List<String> names, List<Type> types, List<Method> accessors, Constructor<?> constructor) {
   private static final ClassValue<RecordShape> KNOWN =
@@ -57,7 +57,8 @@ record RecordShape(
     }
   }
 
-  /// A record of these values but one; an [IllegalArgumentException] says that it refuses that.
+  /// Creates a record from `values`, with the value at index `at` replaced by `other`. Throws
+  /// [IllegalArgumentException] if the record's constructor rejects the values.
   Object create(@Nullable Object[] values, int at, @Nullable Object other) {
     var changed = Arrays.copyOf(values, values.length);
     changed[at] = other;

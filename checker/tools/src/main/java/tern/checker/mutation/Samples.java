@@ -15,7 +15,7 @@ import tern.checker.explore.ClusterSystem;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Reachable states of a model, and what occurs in them.
+/// A sample of a model's reachable states, and of the values that occur in them.
 final class Samples {
   private static final int STATES = 300;
   private static final int STATES_PER_VALUE = 2;
@@ -30,7 +30,8 @@ final class Samples {
     this.model = model;
   }
 
-  /// As many states as there are, or so many that are evenly spread.
+  /// Explores a model and samples its states: all of them if the graph is small, otherwise at
+  /// regular intervals.
   static Samples of(Model model) {
     var graph =
         new Explorer(1)
@@ -69,12 +70,13 @@ final class Samples {
     return model;
   }
 
-  /// States in which a component has a value: few for each value, so that rare ones count.
+  /// Returns sampled states that contain this component. Only a few states are kept for each value,
+  /// so that rare values are well represented.
   List<Cluster> having(String component) {
     return states.getOrDefault(component, List.of());
   }
 
-  /// What components of a type are.
+  /// Returns the sampled values of all components of this type.
   List<Optional<Object>> values(Type type) {
     return List.copyOf(values.getOrDefault(type, new LinkedHashSet<>()));
   }

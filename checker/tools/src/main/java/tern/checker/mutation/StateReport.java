@@ -7,7 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Each component of the state with what notices a wrong value, or the reason why nothing does.
+/// The output of `tern coverage --state`: for each state component, the properties and assertions
+/// that detect a wrong value, or the reason why none does.
 public record StateReport(List<Line> lines) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -15,11 +16,12 @@ public record StateReport(List<Line> lines) {
     lines = List.copyOf(lines);
   }
 
-  /// What there is to say of a component.
+  /// The result for one state component.
   ///
-  /// @param noticedBy properties and assertions
+  /// @param noticedBy the properties and assertions that detect a wrong value
   public record Line(String component, SortedSet<String> noticedBy, Optional<String> reason) {
-    /// What is wrong with it.
+    /// Returns an error message if a wrong value is detected although the component has a reason,
+    /// or is undetected without a reason.
     Optional<String> problem() {
       if (!noticedBy.isEmpty()) {
         return reason.map(_ ->
@@ -33,7 +35,7 @@ public record StateReport(List<Line> lines) {
     }
   }
 
-  /// Joins what is noticed with the reasons for what isn't.
+  /// Builds the report from the detections and the reasons for undetected components.
   public static StateReport of(Map<String, SortedSet<String>> noticed, Unnoticed reasons) {
     return new StateReport(
         Structure.components().stream()
@@ -41,12 +43,12 @@ public record StateReport(List<Line> lines) {
             .toList());
   }
 
-  /// What is wrong: components without either, and components with both.
+  /// Returns a message for each component that has both a detection and a reason, or neither.
   public List<String> problems() {
     return lines.stream().flatMap(line -> line.problem().stream()).toList();
   }
 
-  /// A component a line.
+  /// Returns the report as text, one component per line.
   public String text() {
     var text = new StringBuilder();
     for (var line : lines) {
@@ -72,7 +74,7 @@ public record StateReport(List<Line> lines) {
             problems().size());
   }
 
-  /// The same as JSON, one object a line.
+  /// Returns the report as JSON, one object per line.
   public String json() {
     var text = new StringBuilder();
     for (var line : lines) {

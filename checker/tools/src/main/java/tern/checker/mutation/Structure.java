@@ -15,16 +15,16 @@ import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Monitor;
 import tern.kernel.session.Client;
 
-/// What the state of ranks, clients and the monitor is made of: the components of its records, such
-/// as `Import.Acking.tid`. Records are looked into, and the values of maps; a set or a sequence is
-/// one value.
+/// The components of the state of the ranks, the clients and the monitor. A component is a field of
+/// a record, such as `Import.Acking.tid`. Nested records and the values of maps are searched for
+/// further components; a set or sequence counts as one value.
 public final class Structure {
   private static final List<Class<?>> ROOTS = List.of(Mds.class, Monitor.class, ClientState.class);
   private static final List<Class<?>> NAMES = List.of(Dir.class, Rank.class, Client.class);
 
   private Structure() {}
 
-  /// All components, as their types declare them.
+  /// Returns the names of all components, derived from the declared types.
   public static SortedSet<String> components() {
     var found = new TreeSet<String>();
     ROOTS.forEach(root -> add(root, found));
@@ -47,12 +47,13 @@ public final class Structure {
     }
   }
 
-  /// Whether a type is a record whose components are looked at one by one.
+  /// Whether this type is a record whose fields count as components. Identifiers such as `Dir` and
+  /// `Rank` count as single values.
   static boolean hasComponents(Class<?> type) {
     return type.isRecord() && !NAMES.contains(type);
   }
 
-  /// The type without its package, and the component.
+  /// Returns a component's name: its record type without the package, a dot, and the field name.
   static String name(RecordComponent component) {
     var type = component.getDeclaringRecord();
     var name = type.getName().substring(type.getPackageName().length() + 1);

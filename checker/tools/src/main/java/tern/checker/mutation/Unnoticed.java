@@ -7,16 +7,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tern.checker.model.LocatedJson;
 
-/// Why no property notices some components, as somebody has written it down.
+/// The hand-written reasons why no property detects a wrong value in certain state components, from
+/// `spec/coverage/unnoticed.json`.
 ///
-/// @param why for each of these components a sentence
+/// @param why the reasons, by component name
 public record Unnoticed(Map<String, String> why) {
   public Unnoticed {
     why = Collections.unmodifiableMap(new TreeMap<>(why));
   }
 
-  /// Reads the file; a [tern.tla.UserError] says `file:line:column:` what is wrong, an unknown
-  /// component or one with two reasons included.
+  /// Reads the reasons from a JSON file. Throws a [tern.tla.UserError] with `file:line:column:` if
+  /// the file is malformed, names an unknown component, or gives a component two reasons.
   public static Unnoticed read(Path file) {
     var known = Structure.components();
     var why = new TreeMap<String, String>();
@@ -34,7 +35,7 @@ public record Unnoticed(Map<String, String> why) {
     return new Unnoticed(why);
   }
 
-  /// The reason for a component.
+  /// Returns the reason why a wrong value of this component goes undetected, if one is listed.
   public Optional<String> of(String component) {
     return Optional.ofNullable(why.get(component));
   }

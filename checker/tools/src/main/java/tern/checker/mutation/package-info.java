@@ -1,6 +1,6 @@
-/// Mutation analysis of the state: one component of a reachable state gets another value, and the
-/// properties are to notice. A component that none of them notices has its reason in
-/// `spec/coverage/unnoticed.json`, written by hand and checked against what is noticed.
+/// Mutation analysis of the state: replaces one component of a reachable state by a wrong value,
+/// and checks that a property or an assertion detects it. Each undetected component needs a
+/// hand-written reason in `spec/coverage/unnoticed.json`, which is checked against the results.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

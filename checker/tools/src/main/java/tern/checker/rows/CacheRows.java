@@ -16,7 +16,8 @@ import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Subtrees that are adjusted and merge, and expires that come while a tree is on the move.
+/// Coverage rows for adjusting and merging subtrees, and for cache expires that arrive during a
+/// migration.
 final class CacheRows {
   private CacheRows() {}
 
@@ -82,7 +83,7 @@ final class CacheRows {
                                         step.tree().parentOf(held._1)))));
   }
 
-  /// The trees that a message speaks of, with their bounds.
+  /// Returns the subtrees that the received message names, each with its bounds.
   private static TreeMap<Dir, TreeSet<Dir>> trees(RankStep step) {
     if (step.input() instanceof Input.Mail(Message.MExportDirNotify m)) {
       return TreeMap.of(m.dir(), m.bounds());
@@ -102,7 +103,7 @@ final class CacheRows {
         && Dirfrags.has(step.after(), b, Authority.authorityOf(step.tree(), step.before(), b));
   }
 
-  /// Whether a root in a tree is none any more, though the message does not name it as a bound.
+  /// Whether the step absorbs a subtree root below `d` that lies outside the given bounds.
   private static boolean absorbsRoot(RankStep step, Dir d, TreeSet<Dir> bounds) {
     return step.before().holds(d)
         && step.after().holds(d)

@@ -15,7 +15,8 @@ import tern.kernel.exporting.Export.Locking;
 import tern.kernel.exporting.Export.Prepping;
 import tern.kernel.exporting.Export.Warning;
 
-/// Who makes an export turn back, and whether its peer hears of it.
+/// Coverage rows for the causes of an export's cancellation, and for whether the importer is
+/// notified.
 final class CancelCallerRows {
   private CancelCallerRows() {}
 

@@ -20,7 +20,7 @@ import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.exporting.Export.Prepping;
 import tern.kernel.exporting.Export.Warning;
 
-/// An export that turns back: what it does in each phase, and what comes after that.
+/// Coverage rows for cancelling an export: the effect in each phase, and the cleanup afterwards.
 final class CancelRows {
   private CancelRows() {}
 

@@ -7,23 +7,24 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 
-/// One step of a whole cluster, for rows that one rank's value does not show.
+/// A step together with the state of the whole cluster before it, for rows that depend on more than
+/// one rank's state.
 public record ClusterStep(Cluster before, Event event) {
   Mds rank(Rank r) {
     return before.mds().get(r).get();
   }
 
-  /// What the monitor's map says of a rank.
+  /// Returns the state of a rank in the monitor's MDS map.
   State monitorState(Rank r) {
     return before.monitor().map().stateOf(r);
   }
 
-  /// Whether the monitor's map says that a rank has failed, while its instance runs on.
+  /// Whether a rank is still running although the monitor has marked it as failed.
   boolean runsOn(Rank r) {
     return monitorState(r) == State.FAILED && !rank(r).halted();
   }
 
-  /// Whether it takes a message of a rank.
+  /// Whether this message is first in the channel from rank `from` to rank `to`.
   boolean isNextMessage(Message message, Rank from, Rank to) {
     return before.net().get(from).get().get(to).get().headOption().contains(message);
   }

@@ -7,7 +7,7 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Dirfrag.Flag;
 
-/// What a rank has of a dirfrag, which it need not hold.
+/// Queries on a dirfrag in a rank's cache. Each returns false or 0 if the dirfrag is not cached.
 final class Dirfrags {
   private Dirfrags() {}
 
@@ -19,17 +19,17 @@ final class Dirfrags {
     return m.cache().get(d).exists(Dirfrag::auth);
   }
 
-  /// Whether it carries this pair itself.
+  /// Whether the dirfrag's own authority field, not an inherited one, equals this pair.
   static boolean has(Mds m, Dir d, DirAuth pair) {
     return m.cache().get(d).exists(f -> f.dirAuth().equals(pair));
   }
 
-  /// Whether it is part of a freeze, complete or not.
+  /// Whether the dirfrag is inside a freezing or frozen subtree.
   static boolean inFreeze(Mds m, Dir d) {
     return m.cache().get(d).exists(Dirfrag::inFreeze);
   }
 
-  /// Whether it is the root of a freeze, complete or not.
+  /// Whether the dirfrag is the root of a freezing or frozen subtree.
   static boolean freezes(Mds m, Dir d) {
     return m.cache().get(d).exists(f -> f.freeze().equals(d));
   }
@@ -42,7 +42,7 @@ final class Dirfrags {
     return m.cache().get(d).map(Dirfrag::authPins).getOrElse(0);
   }
 
-  /// Whether a rank is known to hold a replica of it.
+  /// Whether the dirfrag's replica map lists rank `who`.
   static boolean isReplicaOf(Mds m, Dir d, Rank who) {
     return m.cache().get(d).exists(f -> f.replicas().containsKey(who));
   }

@@ -14,7 +14,7 @@ import tern.kernel.Message.MMDSResolve;
 import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 
-/// What is left in doubt when all have said what they own, and how it is settled.
+/// Coverage rows for settling ambiguous imports after all resolve messages have arrived.
 final class DisambiguateRows {
   private DisambiguateRows() {}
 
@@ -118,14 +118,16 @@ final class DisambiguateRows {
             .exists(e -> e instanceof Entry.EImportFinish f && f.success() == mine);
   }
 
-  /// Whether it settles what another rank had in doubt, in that one's favour or not.
+  /// Whether the step settles another rank's ambiguous import: in favour of the importer if
+  /// `imported` is true, otherwise against it.
   private static boolean settlesOther(RankStep step, boolean imported) {
     return step.recoveryAfter().otherAmbiguousImports().isEmpty()
         && otherAmbiguousImports(step)
             .exists(entry -> entry._2.keySet().exists(d -> settles(step, d, entry._1, imported)));
   }
 
-  /// What the others do not know to be their own, by what they have said up to this step.
+  /// Returns the ambiguous imports that other ranks have reported, including those in this step's
+  /// resolve message.
   private static TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports(RankStep step) {
     var noted = step.recovery().otherAmbiguousImports();
     return step.event() instanceof Delivery d

@@ -13,7 +13,7 @@ import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.exporting.Export.Warning;
 import tern.kernel.journal.Entry;
 
-/// What a rank's exports become when another rank has failed or stopped.
+/// Coverage rows for the effect of another rank's failure or stop on a rank's exports.
 final class ExportLossRows {
   private ExportLossRows() {}
 

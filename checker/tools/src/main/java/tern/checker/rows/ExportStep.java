@@ -7,9 +7,9 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.exporting.Export;
 
-/// What one step does to one export.
+/// The effect of one step on one export.
 ///
-/// @param after what it is then, or null if there is none any more
+/// @param after the export after the step, or null if it has ended
 record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
     implements MigrationStep<Export> {
   @Override
@@ -21,45 +21,45 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
     return step.losesOneBeside(peer());
   }
 
-  /// The peer hears that it turns back.
+  /// Whether the step sends the importer a cancel for this export.
   boolean sendsCancel() {
     return step.recipients(Message.MExportDirCancel.class, m -> m.dir().equals(dir))
         .contains(peer());
   }
 
-  /// Those who hear that nothing comes of it.
+  /// Returns the bystanders that the step notifies of this export's abort.
   TreeSet<Rank> abortRecipients() {
     return step.recipients(
         Message.MExportDirNotify.class,
         m -> m.dir().equals(dir) && m.wantsAck() && !m.newAuth().isAmbiguous());
   }
 
-  /// Those whose answer is waited for.
+  /// Returns the bystanders whose ack of the outcome is outstanding before the step.
   TreeSet<Rank> notifyAcksBefore() {
     return before instanceof Export.Notified e ? e.notifyAckWaiting() : TreeSet.empty();
   }
 
-  /// Those whose answer is waited for then.
+  /// Returns the bystanders whose ack of the outcome is outstanding after the step.
   TreeSet<Rank> notifyAcksAfter() {
     return after instanceof Export.Notified e ? e.notifyAckWaiting() : TreeSet.empty();
   }
 
-  /// Those who have not answered the warning.
+  /// Returns the bystanders whose ack of the warning is outstanding before the step.
   TreeSet<Rank> warningAcksBefore() {
     return before instanceof Export.Warned e ? e.warningAckWaiting() : TreeSet.empty();
   }
 
-  /// Those who have not answered the warning then.
+  /// Returns the bystanders whose ack of the warning is outstanding after the step.
   TreeSet<Rank> warningAcksAfter() {
     return after instanceof Export.Warned e ? e.warningAckWaiting() : TreeSet.empty();
   }
 
-  /// The bystander that is lost, whose answer was waited for.
+  /// Whether the step stops waiting for this bystander's ack of the outcome.
   boolean forgets(Rank who) {
     return notifyAcksBefore().contains(who) && !notifyAcksAfter().contains(who);
   }
 
-  /// Whether it loses one that it waits for.
+  /// Whether the only rank lost in this step is a bystander whose ack is outstanding.
   boolean losesAwaited() {
     return losesAnother() && notifyAcksBefore().contains(step.lost().head());
   }

@@ -14,7 +14,7 @@ import tern.kernel.importing.Import.Finishing;
 import tern.kernel.importing.Import.LoggingStart;
 import tern.kernel.importing.Import.Prepped;
 
-/// What a rank's imports become when another rank has failed or stopped.
+/// Coverage rows for the effect of another rank's failure or stop on a rank's imports.
 final class ImportLossRows {
   private ImportLossRows() {}
 

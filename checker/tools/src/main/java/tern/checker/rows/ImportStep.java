@@ -8,9 +8,9 @@ import tern.kernel.Rank;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// What one step does to one import.
+/// The effect of one step on one import.
 ///
-/// @param after what it is then, or null if there is none any more
+/// @param after the import after the step, or null if it has ended
 record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
     implements MigrationStep<Import> {
   @Override
@@ -18,12 +18,12 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
     return before.peer();
   }
 
-  /// Those who are told by the exporter or by this rank.
+  /// Returns the import's bystanders before the step.
   TreeSet<Rank> bystanders() {
     return before instanceof Import.Named e ? e.bystanders() : TreeSet.empty();
   }
 
-  /// The same then.
+  /// Returns the import's bystanders after the step.
   TreeSet<Rank> bystandersAfter() {
     return after instanceof Import.Named e ? e.bystanders() : TreeSet.empty();
   }
@@ -32,12 +32,14 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
     return step.losesOneBeside(peer()) && bystanders().contains(step.lost().head());
   }
 
-  /// Those who hear that the exporter alone answers.
+  /// Returns the bystanders that the step notifies of an abort, which leaves the exporter as sole
+  /// authority.
   TreeSet<Rank> abortRecipients() {
     return notified(true);
   }
 
-  /// Those who hear that this rank alone answers.
+  /// Returns the bystanders that the step notifies of success, which leaves the importer as sole
+  /// authority.
   TreeSet<Rank> finishRecipients() {
     return notified(false);
   }
@@ -47,7 +49,7 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
         Message.MExportDirNotify.class, m -> m.dir().equals(dir) && m.wantsAck() == wantsAck);
   }
 
-  /// Whether its end is logged.
+  /// Whether the step journals an `EImportFinish` with this outcome for the import.
   boolean logsEnd(boolean success) {
     return step.after().journal().size() > step.before().journal().size()
         && step.after()

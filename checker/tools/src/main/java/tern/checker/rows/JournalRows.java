@@ -20,8 +20,8 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
 
-/// What is journaled when, and what replay makes of it. The kernel replays each entry as it becomes
-/// durable, and a new instance begins with the result.
+/// Coverage rows for writing and replaying journal entries. The kernel replays each entry as soon
+/// as it is durable, and a new incarnation starts from the result.
 final class JournalRows {
   private JournalRows() {}
 

@@ -11,7 +11,8 @@ import tern.kernel.importing.Import.Acking;
 import tern.kernel.importing.Import.LoggingStart;
 import tern.kernel.importing.Import.Prepped;
 
-/// How often a loss is seen, in which order, and what is pinned meanwhile.
+/// Coverage rows for details of handling a rank's failure or stop: how often it is handled, in
+/// which order, and which subtrees are pinned meanwhile.
 final class LossRows {
   private LossRows() {}
 

@@ -25,7 +25,7 @@ import tern.kernel.Waiter;
 import tern.kernel.exporting.Export;
 import tern.kernel.exporting.Export.Prepping;
 
-/// What the code may rely on of maps, messages and the journal.
+/// Coverage rows for the guarantees of MDS maps, message delivery and the journal.
 final class MapRows {
   private MapRows() {}
 
@@ -200,7 +200,8 @@ final class MapRows {
             step -> step.before().journal().size() > 1);
   }
 
-  /// Section 3.1 says what 1.10 means.
+  /// Adds the rows for exceptions to the staleness check and to the ordering of messages after MDS
+  /// maps.
   private static Table corrections(Table table) {
     return table
         .section("3.1")
@@ -249,7 +250,8 @@ final class MapRows {
         && step.rank(d.r()).map().epoch() < step.rank(d.p()).map().epoch();
   }
 
-  /// Section 3.8 has the cases in full.
+  /// Adds the rows for the remaining cases of handling a new MDS map, and for the order of that
+  /// handling.
   private static Table cases(Table table) {
     return table
         .section("3.8")
@@ -318,7 +320,7 @@ final class MapRows {
                     && !step.after().waiting().exists(w -> w.on() == Waiter.On.Map));
   }
 
-  /// How a rank fails.
+  /// Adds the rows for the ways in which a rank can fail.
   private static Table environment(Table table) {
     return table
         .section("3.1")

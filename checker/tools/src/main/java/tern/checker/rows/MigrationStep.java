@@ -5,51 +5,52 @@ import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 
-/// What one step does to one export or import.
+/// The effect of one step on one export or import.
 ///
-/// @param <P> the phases that it has
+/// @param <P> the type of the migration's state: `Export` or `Import`
 sealed interface MigrationStep<P> permits ExportStep, ImportStep {
-  /// The step.
+  /// Returns the step of the rank that runs this migration.
   RankStep step();
 
-  /// The root of the tree.
+  /// Returns the root of the migrating subtree.
   Dir dir();
 
-  /// The rank at the other end.
+  /// Returns the other rank of the migration: the importer of an export, or the exporter of an
+  /// import.
   Rank peer();
 
-  /// What it was.
+  /// Returns the migration's state before the step.
   P before();
 
-  /// What it is then, or null if there is none any more.
+  /// Returns the migration's state after the step, or null if the migration has ended.
   @Nullable P after();
 
-  /// Whether a step of this kind does it.
+  /// Whether the step's event has this type.
   default boolean by(Class<? extends Event> event) {
     return event.isInstance(step().event());
   }
 
-  /// Whether there is none any more.
+  /// Whether the step ends the migration.
   default boolean ends() {
     return after() == null;
   }
 
-  /// Whether it is in this phase then.
+  /// Whether the migration is in this phase after the step.
   default boolean endsUpIn(Class<? extends P> phase) {
     return phase.isInstance(after());
   }
 
-  /// Nothing happens to it.
+  /// Whether the step leaves the migration unchanged.
   default boolean isUnchanged() {
     return before().equals(after());
   }
 
-  /// Whether the other end is lost, and nobody else.
+  /// Whether the migration's peer is the only rank lost in this step.
   default boolean losesPeer() {
     return step().losesOnly(peer());
   }
 
-  /// Whether expires were put aside for it.
+  /// Whether cache expires for the subtree were deferred before the step.
   default boolean hasDeferredExpires() {
     return step().before().delayedExpires().containsKey(dir());
   }

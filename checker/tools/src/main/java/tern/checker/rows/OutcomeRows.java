@@ -13,8 +13,9 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// An end of a migration halts: where both ends stand then. What must come of it is in the words;
-/// that it does, whatever happens next, `tern killpoints` shows.
+/// Coverage rows for a crash of the exporter or the importer, one for each combination of their
+/// phases. A row's description states the required outcome, but the row checks only that the crash
+/// occurs. `tern killpoints` checks the outcome.
 final class OutcomeRows {
   private OutcomeRows() {}
 
@@ -122,7 +123,7 @@ final class OutcomeRows {
                         exports.contains(e._2.getClass()) && isAt(step, r, e._1, e._2, imports)));
   }
 
-  /// Whether the importer is in one of these phases of the same migration.
+  /// Whether the importer of this export is in one of the phases `imports`.
   private static boolean isAt(
       ClusterStep step, Rank exporter, Dir d, Export export, Set<Class<?>> imports) {
     return step.rank(export.peer())
@@ -266,8 +267,9 @@ final class OutcomeRows {
             step -> haltsToo(step, true));
   }
 
-  /// Whether an importer halts whose exporter has halted before, with its export of it durable or
-  /// not.
+  /// Whether the step crashes an importer whose exporter has already crashed.
+  ///
+  /// @param keeps whether the exporter's durable journal must still list the subtree as its own
   private static boolean haltsToo(ClusterStep step, boolean keeps) {
     return step.event() instanceof Halt(var r)
         && step.rank(r)

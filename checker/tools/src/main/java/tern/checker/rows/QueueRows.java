@@ -14,7 +14,8 @@ import tern.kernel.exporting.Export.LoggingFinish;
 import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.queue.ExportQueue;
 
-/// The queue of exports: what begins, what waits, what is lost, and who looks at it.
+/// Coverage rows for the export queue: when a queued export starts, waits or is dropped, and which
+/// events make a rank check the queue.
 final class QueueRows {
   private QueueRows() {}
 
@@ -116,12 +117,12 @@ final class QueueRows {
     return s.after().exportQueue();
   }
 
-  /// The exports that begin.
+  /// Returns the roots of the exports that the step starts.
   static Set<Dir> begun(RankStep s) {
     return s.after().exports().keySet().removeAll(s.before().exports().keySet());
   }
 
-  /// Whether something leaves the queue.
+  /// Whether the step shortens the export queue.
   private static boolean taken(RankStep s) {
     return after(s).entries().size() < before(s).entries().size();
   }

@@ -19,10 +19,11 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.recovery.Recovery;
 
-/// One step of one rank, and the questions that rows ask about it.
+/// One step of one rank, with the queries that coverage rows use.
 ///
-/// @param input what it was given: a message, a map, or what the monitor says of it
-/// @param after what it is then; of a step that ends in an assertion what it was, with that
+/// @param input the step's input, such as a message, an MDS map, or the rank's state at the monitor
+/// @param after the rank's state after the step; if an assertion fails, the previous state with
+///   that assertion recorded
 public record RankStep(
     Rules rules, Mds before, Event.AtRank event, Input input, Mds after, Vector<Effect> effects) {
 
@@ -34,12 +35,12 @@ public record RankStep(
     return before.rank();
   }
 
-  /// Whether it ends in this assertion.
+  /// Whether this assertion fails in the step.
   boolean failsAssertion(Assertion assertion) {
     return after.assertion() == assertion;
   }
 
-  /// The exports that there were.
+  /// Returns the step's effect on each export that existed before it.
   Vector<ExportStep> exports() {
     return before
         .exports()
@@ -52,7 +53,7 @@ public record RankStep(
                 after.exports().get(e._1).filter(now -> now.tid() == e._2.tid()).getOrNull()));
   }
 
-  /// The imports that there were.
+  /// Returns the step's effect on each import that existed before it.
   Vector<ImportStep> imports() {
     return before
         .imports()
@@ -60,31 +61,31 @@ public record RankStep(
         .map(e -> new ImportStep(this, e._1, e._2, after.imports().get(e._1).getOrNull()));
   }
 
-  /// Whether some export in this phase is as said.
+  /// Whether some export was in this phase before the step and matches the predicate.
   <E extends Export> boolean anExport(Class<E> phase, Predicate<ExportStep> is) {
     return exports().exists(e -> phase.isInstance(e.before()) && is.test(e));
   }
 
-  /// Whether some import in this phase is as said.
+  /// Whether some import was in this phase before the step and matches the predicate.
   <I extends Import> boolean anImport(Class<I> phase, Predicate<ImportStep> is) {
     return imports().exists(e -> phase.isInstance(e.before()) && is.test(e));
   }
 
-  /// The message that it takes, if it is of this type and as said.
+  /// Whether the step receives a message of this type that matches the predicate.
   <M extends Message> boolean receives(Class<M> type, Predicate<M> is) {
     return input instanceof Input.Mail(var message)
         && type.isInstance(message)
         && is.test(type.cast(message));
   }
 
-  /// What it sends of this type.
+  /// Returns the messages of this type that the step sends.
   <M extends Message> Vector<M> sent(Class<M> type) {
     return effects
         .filter(e -> e instanceof Effect.Send(_, var message) && type.isInstance(message))
         .map(e -> type.cast(((Effect.Send) e).message()));
   }
 
-  /// Whom it sends something of this type that is as said.
+  /// Returns the ranks to which the step sends a message of this type that matches the predicate.
   <M extends Message> TreeSet<Rank> recipients(Class<M> type, Predicate<M> is) {
     return TreeSet.ofAll(
         effects.flatMap(e ->
@@ -95,43 +96,44 @@ public record RankStep(
                 : Vector.<Rank>empty()));
   }
 
-  /// Whether it submits an entry as said.
+  /// Whether the step submits journal entries, the last of which matches the predicate.
   boolean submits(Predicate<Entry> is) {
     return after.journal().size() > before.journal().size() && is.test(after.journal().last());
   }
 
-  /// Where it stands in a recovery.
+  /// Returns the rank's recovery state before the step.
   Recovery recovery() {
     return before.recovery();
   }
 
-  /// The same then.
+  /// Returns the rank's recovery state after the step.
   Recovery recoveryAfter() {
     return after.recovery();
   }
 
-  /// The map that it sees for the first time, or the one that it has.
+  /// Returns the rank's MDS map after the step.
   MdsMap map() {
     return after.map();
   }
 
-  /// The ranks that newly fail in its map.
+  /// Returns the other ranks that the step's new MDS map shows as failed, and that were up before.
   TreeSet<Rank> failed() {
     return others(q -> map().stateOf(q) == State.FAILED && before.map().isUp(q));
   }
 
-  /// The ranks that have been replaced, whether it had seen them fail or not.
+  /// Returns the other ranks that have a new incarnation in replay or resolve, whether or not this
+  /// rank saw them fail.
   TreeSet<Rank> replaced() {
     return others(q -> isNewIncarnation(q) && isReplayOrResolve(map().stateOf(q)));
   }
 
-  /// The ranks that have stopped and come back in maps that it has skipped.
+  /// Returns the other ranks that stopped and restarted in MDS maps that this rank skipped.
   TreeSet<Rank> restarted() {
     return others(
         q -> before.map().isUp(q) && isNewIncarnation(q) && isStartingOrActive(map().stateOf(q)));
   }
 
-  /// The ranks that newly stop in its map.
+  /// Returns the other ranks that the step's new MDS map shows as stopped for the first time.
   TreeSet<Rank> stopped() {
     return others(
         q -> map().stateOf(q) == State.STOPPED && before.map().stateOf(q) != State.STOPPED);
@@ -153,37 +155,40 @@ public record RankStep(
     return TreeSet.ofAll(map().state().keySet()).remove(rank()).filter(are);
   }
 
-  /// The ranks that it hears have failed, some of them for the second time.
+  /// Returns the ranks whose failure the step handles: the failed and the replaced ranks. A failure
+  /// can be handled twice, once in each of these roles.
   TreeSet<Rank> failures() {
     return failed().addAll(replaced());
   }
 
-  /// The ranks whose loss the migrator hears of.
+  /// Returns the ranks that the migrator handles as lost in this step: the failed, replaced,
+  /// restarted and stopped ranks.
   TreeSet<Rank> lost() {
     return failures().addAll(restarted()).addAll(stopped());
   }
 
-  /// Whether that is one rank, so that what happens is its doing alone.
+  /// Whether `who` is the only rank lost in this step, so that the step's effects are due to that
+  /// loss.
   boolean losesOnly(Rank who) {
     return lost().equals(TreeSet.of(who));
   }
 
-  /// Whether it loses one rank, which is not this one.
+  /// Whether exactly one rank is lost in this step, and that rank is not `peer`.
   boolean losesOneBeside(Rank peer) {
     return lost().size() == 1 && !lost().head().equals(peer);
   }
 
-  /// Its state in its map.
+  /// Returns the rank's state in its own MDS map before the step.
   State state() {
     return before.state();
   }
 
-  /// Whether it serves.
+  /// Whether the rank is active or stopping after the step.
   boolean serves() {
     return map().isActiveOrStopping(rank());
   }
 
-  /// Whether it asks the monitor for a state.
+  /// Whether the step asks the monitor to move the rank to this state.
   boolean asksFor(State state) {
     return effects.contains(new Effect.Ask(state));
   }

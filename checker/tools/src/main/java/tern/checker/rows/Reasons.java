@@ -7,23 +7,23 @@ import java.util.Optional;
 import java.util.TreeSet;
 import tern.checker.model.LocatedJson;
 
-/// Why no model takes some rows, as somebody has written it down.
+/// The hand-written reasons why no model covers certain rows, from `spec/coverage/rows.json`.
 public record Reasons(List<Reason> reasons) {
   public Reasons {
     reasons = List.copyOf(reasons);
   }
 
-  /// What kind of reason.
+  /// The categories of reasons why a row is not covered.
   public enum Kind {
-    /// The models leave out what the row speaks of.
+    /// The row describes a part of Ceph that is not modelled.
     LEFT_OUT("leftOut", "not modelled"),
-    /// It holds of all steps, so none of them shows it.
+    /// The row holds by construction of the model, so no particular step covers it.
     ALWAYS("always", "holds by construction"),
-    /// No behaviour takes it.
+    /// The protocol makes the row impossible.
     CANNOT("cannot", "impossible"),
-    /// It takes more than any model allows.
+    /// Covering the row would need larger bounds than any model has.
     BEYOND("beyond", "beyond the models"),
-    /// Another command shows it.
+    /// The row is covered outside this report, by a large model or a finding.
     ELSEWHERE("elsewhere", "shown elsewhere");
 
     private final String field;
@@ -34,7 +34,7 @@ public record Reasons(List<Reason> reasons) {
       this.title = title;
     }
 
-    /// Its name in the file.
+    /// Returns the name of the JSON field that holds a reason of this category.
     public String field() {
       return field;
     }
@@ -45,17 +45,17 @@ public record Reasons(List<Reason> reasons) {
     }
   }
 
-  /// One reason for some rows.
+  /// A reason why no model covers these rows.
   ///
-  /// @param why as a sentence
+  /// @param why the explanation, in full sentences
   public record Reason(List<String> rows, Kind kind, String why) {
     public Reason {
       rows = List.copyOf(rows);
     }
   }
 
-  /// Reads the file; a [tern.tla.UserError] says `file:line:column:` what is wrong, an unknown row
-  /// or one with two reasons included.
+  /// Reads the reasons from a JSON file. Throws a [tern.tla.UserError] with `file:line:column:` if
+  /// the file is malformed, names an unknown row, or gives a row two reasons.
   public static Reasons read(Path file) {
     var named = new TreeSet<String>();
     var reasons = new ArrayList<Reason>();
@@ -93,7 +93,7 @@ public record Reasons(List<Reason> reasons) {
     return id;
   }
 
-  /// The reason for a row.
+  /// Returns the reason why no model covers this row, if one is listed.
   public Optional<Reason> of(Row row) {
     return reasons.stream().filter(reason -> reason.rows().contains(row.id())).findFirst();
   }

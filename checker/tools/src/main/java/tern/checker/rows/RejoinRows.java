@@ -15,7 +15,8 @@ import tern.kernel.Message.MMDSCacheRejoinAck;
 import tern.kernel.Rank;
 import tern.kernel.cache.Authority;
 
-/// Who holds what, settled between those who recover and those who do not.
+/// Coverage rows for rejoin, in which recovering and surviving ranks agree on which rank holds
+/// which replicas.
 final class RejoinRows {
   private RejoinRows() {}
 
@@ -189,7 +190,8 @@ final class RejoinRows {
             step -> dropsFrom(step, State.REJOIN));
   }
 
-  /// Whether it drops a replica of a rank in this state without a word.
+  /// Whether the step trims a replica, whose authority is in this state, without sending a cache
+  /// expire.
   private static boolean dropsFrom(RankStep step, State state) {
     return step.serves()
         && step.after().cache().size() < step.before().cache().size()

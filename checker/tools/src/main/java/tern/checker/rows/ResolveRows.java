@@ -20,7 +20,8 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.importing.Import;
 import tern.kernel.recovery.Recovery;
 
-/// What a rank makes of what another one says that it owns.
+/// Coverage rows for handling a resolve message, in which another rank lists the subtrees that it
+/// owns.
 final class ResolveRows {
   private ResolveRows() {}
 
@@ -158,7 +159,8 @@ final class ResolveRows {
     return Authority.authorityOf(step.tree(), m, d).equals(DirAuth.sole(who));
   }
 
-  /// Whether one of these ranks is among some before and then.
+  /// Whether one of `ranks` is, both before and after the step, in the set that `some` selects from
+  /// the recovery state.
   private static boolean keeps(
       RankStep step, TreeSet<Rank> ranks, Function<Recovery, Set<Rank>> some) {
     return ranks.exists(q ->

@@ -15,7 +15,8 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Who tells whom what it owns, and when, once a rank recovers.
+/// Coverage rows for sending resolve messages during a recovery: their timing, recipients and
+/// contents.
 final class ResolveSentRows {
   private ResolveSentRows() {}
 

@@ -4,27 +4,28 @@ import java.util.function.Predicate;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 
-/// Something that the protocol does: a row of one of its tables, or a branch beside them.
+/// A coverage row: one rule of the protocol, such as the effect of a cancel in one phase, which
+/// some step of a model should exercise ("cover").
 ///
-/// @param id its name, the same for ever
-/// @param section where the protocol's reference has it
-/// @param words what happens, in a line
-/// @param proof how a model shows that it takes it
+/// @param id the row's permanent identifier
+/// @param section a number that groups related rows
+/// @param words a one-line description of the rule
+/// @param proof the condition under which a step covers the row
 public record Row(String id, String section, String words, Proof proof) {
-  /// How a row is shown to be taken.
+  /// The condition under which a step covers a row.
   public sealed interface Proof {
-    /// By a step of one rank that does not end in an assertion.
+    /// Matches a step of one rank that fails no assertion and satisfies the predicate `taken`.
     ///
-    /// @param event what happens in it
+    /// @param event the type of the step's event
     record OfRank(Class<? extends Event> event, Predicate<RankStep> taken) implements Proof {}
 
-    /// By a step of one rank that ends in this assertion.
+    /// Matches a step in which this assertion fails.
     record OfAssertion(Assertion assertion) implements Proof {}
 
-    /// By a step that only shows in the whole cluster.
+    /// Matches a step that satisfies a predicate on the state of the whole cluster.
     record OfCluster(Class<? extends Event> event, Predicate<ClusterStep> taken) implements Proof {}
 
-    /// By no step of a model; a reason says why.
+    /// Matches no step. Such a row needs a reason in `spec/coverage/rows.json`.
     record None() implements Proof {}
   }
 

@@ -17,27 +17,27 @@ import tern.kernel.Rules;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 
-/// Counts the steps that take each row. A step of a rank counts once, in however many states of the
-/// cluster the rank makes it.
+/// Counts the steps that cover each row. A rank's local step counts once, however many cluster
+/// states it occurs in.
 public final class RowCounter {
   private final Rules rules;
   private final Set<Seen> seen = new HashSet<>();
   private final SortedMap<String, Integer> counts = new TreeMap<>();
 
-  /// @param rules the constants of the model
+  /// Creates a counter for the model with these constants.
   public RowCounter(Rules rules) {
     this.rules = rules;
   }
 
-  /// How many steps take each row; rows that none takes are not in it.
+  /// Returns the number of steps that cover each row, by row id. Uncovered rows are absent.
   public SortedMap<String, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
   }
 
-  /// Looks at a step.
+  /// Counts the rows that a step covers.
   ///
-  /// @return whether it is the first of its kind: not one that its rank has made from the same
-  ///   value, with the same input, in another state of the cluster
+  /// @return false if the rank has already taken this step, from the same local state and with the
+  ///   same input, in another cluster state
   public boolean see(Cluster before, Event event) {
     var whole = new ClusterStep(before, event);
     for (var row : Rows.of(event.getClass())) {
@@ -101,11 +101,11 @@ public final class RowCounter {
     };
   }
 
-  /// What makes a step what it is. The engine keeps equal values once, so it is enough to know
-  /// which value it is.
+  /// The identity of a rank's local step. The explorer interns equal states and messages, so
+  /// comparing their references is enough.
   private record Seen(Mds before, Event event, @Nullable Object payload) {
     @Override
-    @SuppressWarnings("ReferenceEquality") // that is the point
+    @SuppressWarnings("ReferenceEquality") // interned values are compared by identity
     public boolean equals(@Nullable Object other) {
       return other instanceof Seen that
           && before == that.before

@@ -9,9 +9,11 @@ import tern.checker.coverage.Coverage;
 import tern.checker.model.Manifest.Protocol;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Each row with the smallest model that takes it, or the reason why none does.
+/// The output of `tern coverage --rows`: for each row, the smallest model that covers it, or the
+/// reason why none does.
 ///
-/// @param ofAll whether all models were looked at, so that a row which none takes needs a reason
+/// @param ofAll whether the report is on all models, in which case every uncovered row needs a
+///   reason
 public record RowReport(List<Line> lines, boolean ofAll) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -19,12 +21,13 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     lines = List.copyOf(lines);
   }
 
-  /// A model that takes a row.
+  /// A model that covers a row.
   ///
-  /// @param steps how many of its steps do, as far as the threads came to look at them; not the
-  ///   same in every run
+  /// @param steps the number of the model's steps that cover the row; the count can vary between
+  ///   runs
   public record Taking(Protocol protocol, String model, int steps) {
-    /// The model, and the protocol if it is not the seed's.
+    /// Returns the model's name, followed by "(sound only)" if no model covers the row under
+    /// `seed`.
     public String where() {
       return model + (protocol == SEED ? "" : " (sound only)");
     }
@@ -35,9 +38,10 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     }
   }
 
-  /// What there is to say of a row.
+  /// The result for one row: the smallest model that covers it, and its listed reason, if any.
   public record Line(Row row, Optional<Taking> taking, Optional<Reasons.Reason> reason) {
-    /// What is wrong with it.
+    /// Returns an error message if the row is covered although it has a reason, or is uncovered
+    /// without a reason.
     Optional<String> problem() {
       if (taking.isPresent()) {
         return reason.map(_ ->
@@ -50,12 +54,12 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     }
   }
 
-  /// Joins what is taken with the reasons for what isn't.
+  /// Builds the report from the coverage of all models and the reasons for uncovered rows.
   public static RowReport of(Coverage coverage, Reasons reasons) {
     return of(coverage, reasons, true);
   }
 
-  /// The same for a choice of models.
+  /// Builds the report from the coverage of only some models. Such a report lists no problems.
   public static RowReport ofSome(Coverage coverage, Reasons reasons) {
     return of(coverage, reasons, false);
   }
@@ -78,28 +82,28 @@ public record RowReport(List<Line> lines, boolean ofAll) {
         .map(model -> new Taking(protocol, model, coverage.steps(protocol, model, row)));
   }
 
-  /// What is wrong: rows without either, and rows with both. What some of the models take tells
-  /// nothing of that.
+  /// Returns a message for each row that has both a covering model and a reason, or neither. The
+  /// list is empty for a report on only some models, because other models may cover a row.
   public List<String> problems() {
     return !ofAll ? List.of() : lines.stream().flatMap(line -> line.problem().stream()).toList();
   }
 
-  /// The sections that there are, in order.
+  /// Returns the section numbers, in order.
   public List<String> sections() {
     return lines.stream().map(line -> line.row().section()).distinct().toList();
   }
 
-  /// The lines of a section.
+  /// Returns the results for the rows of one section.
   public List<Line> of(String section) {
     return lines.stream().filter(line -> line.row().section().equals(section)).toList();
   }
 
-  /// The reasons, in the order of the rows.
+  /// Returns the reasons for uncovered rows, in the order of the rows.
   public List<Reasons.Reason> reasons() {
     return lines.stream().flatMap(line -> line.reason().stream()).distinct().toList();
   }
 
-  /// A row a line, under its section.
+  /// Returns the report as text, grouped by section.
   public String text() {
     var text = new StringBuilder();
     for (var section : sections()) {
@@ -131,7 +135,7 @@ public record RowReport(List<Line> lines, boolean ofAll) {
             .formatted(lines.size(), taken, explained);
   }
 
-  /// The same as JSON, one object a line.
+  /// Returns the report as JSON, one object per line.
   public String json() {
     var text = new StringBuilder();
     for (var line : lines) {

@@ -10,14 +10,14 @@ import java.util.SequencedMap;
 import tern.checker.rows.Row.Proof;
 import tern.kernel.Event;
 
-/// Every row, section by section.
+/// The registry of all coverage rows.
 public final class Rows {
   private static final SequencedMap<String, Row> ALL = all();
   private static final Map<Class<? extends Event>, List<Row>> BY_EVENT = new HashMap<>();
 
   private Rows() {}
 
-  /// The rows by their names, in the order of the sections.
+  /// Returns all rows by id, ordered by section.
   public static SequencedMap<String, Row> byId() {
     return ALL;
   }
@@ -51,7 +51,7 @@ public final class Rows {
     return Collections.unmodifiableSequencedMap(all);
   }
 
-  /// The rows that a kind of event can take.
+  /// Returns the rows that a step with this type of event could cover.
   static synchronized List<Row> of(Class<? extends Event> event) {
     return BY_EVENT.computeIfAbsent(event, Rows::find);
   }

@@ -2,9 +2,11 @@ package tern.checker.rows;
 
 import java.util.Comparator;
 
-/// The sections of the protocol's reference, as `chapter.number`, or a chapter that has none.
+/// The ordering of the section numbers that group rows. A section number has the form
+/// `chapter.number` or `chapter`.
 final class Sections {
-  /// Rows by section; those of one section as they are written down.
+  /// Orders rows by section number. A stable sort keeps the rows of one section in their order of
+  /// definition.
   static final Comparator<Row> ORDER = Comparator.comparingInt(row -> place(row.section()));
 
   private Sections() {}

@@ -11,7 +11,8 @@ import tern.kernel.Event.AtRank;
 import tern.kernel.Event.ReleaseLock;
 import tern.kernel.queue.ExportBase;
 
-/// A tree that goes in parts: what they are, how they end, and what follows.
+/// Coverage rows for splitting a large export: the choice of parts, the end of each part, and the
+/// export of the rest of the subtree.
 final class SplitRows {
   private SplitRows() {}
 
@@ -47,12 +48,12 @@ final class SplitRows {
     return fresh && s.tree().childrenOf(d).exists(s.after()::holds);
   }
 
-  /// Whether a tree is split.
+  /// Whether the step starts a split.
   private static boolean begins(RankStep s) {
     return after(s).splits().keySet().exists(tid -> !before(s).splits().containsKey(tid));
   }
 
-  /// Whether an export is of something in a tree that is split now.
+  /// Whether `d` lies below the root of a subtree that the step splits.
   private static boolean isInside(RankStep s, Dir d) {
     return after(s)
         .splits()
@@ -144,7 +145,8 @@ final class SplitRows {
         .exists(e -> !e._2.restart() && after(s).splits().get(e._1).exists(ExportBase::restart));
   }
 
-  /// Whether a split is over, and its tree goes or waits in front.
+  /// Whether the step ends a split, and the rest of the subtree is exported, split again, or put
+  /// first in the queue.
   private static boolean requeuesSplitTree(RankStep s) {
     return over(
         s,

@@ -20,7 +20,8 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.queue.Queued;
 
-/// What may not be exported, what an export waits for before it begins, and what begins by itself.
+/// Coverage rows for starting an export: the reasons for refusing it, the conditions that it waits
+/// for, and the automatic export of empty subtrees.
 final class StartRows {
   private StartRows() {}
 
@@ -89,7 +90,8 @@ final class StartRows {
                     s, next -> s.before().dirfrag(next.dir()).state().contains(Flag.EXPORTING)));
   }
 
-  /// Whether an export is lost for which there is room, and that is as said.
+  /// Whether the step drops a requested export that matches the predicate, although the queue is
+  /// empty.
   private static boolean dropsExport(RankStep s, Predicate<Queued> is) {
     return s.event() instanceof ExportDirNicely(_, var d, var p)
         && QueueRows.before(s).entries().isEmpty()
@@ -158,7 +160,7 @@ final class StartRows {
                             && s.map().stateOf(e.before().peer()) == State.STOPPING));
   }
 
-  /// Whether a look at an export ends with a wait for this.
+  /// Whether the step makes the dispatch of an export wait for this condition.
   private static boolean waits(RankStep s, On on) {
     return s.after().waiting().exists(w -> isDispatch(w, on) && !s.before().waiting().contains(w));
   }

@@ -14,7 +14,7 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.cache.DirAuth;
 
-/// A rank that stops: a pass, part by part.
+/// Coverage rows for the periodic shutdown pass of a stopping rank.
 final class StopRows {
   private StopRows() {}
 
@@ -70,7 +70,8 @@ final class StopRows {
             s -> s.before().cache().keySet().exists(d -> isBusy(s, d)));
   }
 
-  /// Whether a subtree is its own and may not be queued since it is on the move.
+  /// Whether `d` is a subtree of this rank that cannot be queued, because it is freezing, frozen or
+  /// being migrated.
   private static boolean isBusy(RankStep s, Dir d) {
     var f = s.before().dirfrag(d);
     boolean mine = f.auth() && f.isSubtreeRoot();

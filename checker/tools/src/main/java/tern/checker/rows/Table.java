@@ -9,23 +9,23 @@ import tern.kernel.Event;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Writes rows down, section by section.
+/// A builder for a list of coverage rows, grouped into sections.
 final class Table {
   private final List<Row> rows = new ArrayList<>();
   private String section = "";
 
-  /// The rows that follow belong to this section.
+  /// Sets the section of the rows that are added next.
   Table section(String number) {
     section = number;
     return this;
   }
 
-  /// Something that one rank does.
+  /// Adds a row that is covered by a matching step of one rank.
   Table step(String id, String words, Class<? extends Event> event, Predicate<RankStep> taken) {
     return add(id, words, new Proof.OfRank(event, taken));
   }
 
-  /// What becomes of an export in this phase.
+  /// Adds a row that is covered by a step with a matching effect on an export in this phase.
   <E extends Export> Table export(
       String id,
       String words,
@@ -35,7 +35,7 @@ final class Table {
     return step(id, words, event, step -> step.anExport(phase, taken));
   }
 
-  /// What becomes of an import in this phase.
+  /// Adds a row that is covered by a step with a matching effect on an import in this phase.
   <I extends Import> Table imported(
       String id,
       String words,
@@ -45,18 +45,19 @@ final class Table {
     return step(id, words, event, step -> step.anImport(phase, taken));
   }
 
-  /// An assertion that a rank reaches.
+  /// Adds a row that is covered by a step in which this assertion fails.
   Table assertion(String id, String words, Assertion assertion) {
     return add(id, words, new Proof.OfAssertion(assertion));
   }
 
-  /// Something that only the whole cluster shows.
+  /// Adds a row whose predicate needs the state of the whole cluster.
   Table cluster(
       String id, String words, Class<? extends Event> event, Predicate<ClusterStep> taken) {
     return add(id, words, new Proof.OfCluster(event, taken));
   }
 
-  /// Something that no step of a model shows.
+  /// Adds a row that no step can cover, and that therefore needs a reason in
+  /// `spec/coverage/rows.json`.
   Table none(String id, String words) {
     return add(id, words, new Proof.None());
   }

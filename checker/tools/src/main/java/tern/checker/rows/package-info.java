@@ -1,6 +1,7 @@
-/// What the protocol does row by row: every row of the tables about failure and recovery, and every
-/// branch of what stands beside them, with the steps that take it. A row that no model takes has
-/// its reason in `spec/coverage/rows.json`, written by hand and checked against what is taken.
+/// Rule-by-rule coverage of cancellation, failure, recovery, queueing and stopping. Each rule, read
+/// from Ceph's source, is a *row* with a predicate that recognises the steps that cover it. Each
+/// row that no model covers needs a hand-written reason in `spec/coverage/rows.json`, which is
+/// checked against the measured coverage.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -20,7 +20,7 @@ import tern.tla.FilesInUse;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 
-/// `tern bench`: how fast everything is.
+/// The command `tern bench`, which runs the benchmarks.
 @Command(
     name = "bench",
     description = {

@@ -27,7 +27,7 @@ import tern.checker.rows.Reasons;
 import tern.checker.rows.RowReport;
 import tern.tla.UserError;
 
-/// `tern coverage`.
+/// The command `tern coverage`, which reports which parts of the protocol the models cover.
 @Command(
     name = "coverage",
     description = {

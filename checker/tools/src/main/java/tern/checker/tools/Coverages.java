@@ -7,11 +7,11 @@ import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
 import tern.tla.Progress;
 
-/// Explores models for the commands that show what they reach, with a progress line.
+/// Computes the coverage of models for the commands, and shows a progress line meanwhile.
 final class Coverages {
   private Coverages() {}
 
-  /// What the models reach under both protocols.
+  /// Explores these models under both protocols and returns their coverage.
   static Coverage explore(List<ModelFile> models) {
     int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new Progress()) {
@@ -26,7 +26,7 @@ final class Coverages {
     }
   }
 
-  /// What all models reach.
+  /// Returns the coverage of all but the large models.
   static Coverage exploreAll() {
     return explore(ModelFile.upTo(ModelOptions.directory(), Size.ALL));
   }

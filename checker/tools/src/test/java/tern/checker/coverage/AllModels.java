@@ -5,15 +5,16 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
 
-/// All models that the spec can follow, explored once for all tests of a JVM.
+/// The coverage of all models that are small enough for TLC, computed once per JVM and shared by
+/// the tests.
 public final class AllModels {
-  /// Where the repository is.
+  /// The root directory of the repository.
   public static final Path HOME = Path.of(System.getProperty("tern.home", ".."));
 
   private AllModels() {}
 
-  /// The coverage of these models. Computing it explores two million states, so a test that calls
-  /// this method has the tag `exhaustive`.
+  /// Returns the coverage of all but the large models. Computing it explores two million states, so
+  /// a test that calls this method must have the tag `exhaustive`.
   public static Coverage coverage() {
     return Explored.COVERAGE;
   }

@@ -16,7 +16,8 @@ import java.util.concurrent.TimeoutException;
 import tern.checker.coverage.AllModels;
 import tern.checker.model.Manifest;
 
-/// Tries mutants on models, in a JVM that has the instrumented classes first on its class path.
+/// Runs kernel mutants on models, in a child JVM that has the instrumented classes first on its
+/// class path.
 final class Campaign {
   static final Path MODELS = AllModels.HOME.resolve("spec/models");
 
@@ -28,7 +29,8 @@ final class Campaign {
     return Objects.requireNonNull(entry.protocols().get(Manifest.Protocol.SOUND));
   }
 
-  /// The models with at most so many states and no known violation, smallest first.
+  /// Returns the names of the models that, with all repairs, have at most `states` states and no
+  /// known violation, smallest first.
   static List<String> models(int states) {
     return MANIFEST.models().stream()
         .filter(it -> pinned(it).distinct() <= states && pinned(it).violations().isEmpty())
@@ -37,7 +39,8 @@ final class Campaign {
         .toList();
   }
 
-  /// The outcome of each mutant. Progress goes to `progress.log` in the directory.
+  /// Runs the mutants on the models and returns the outcome of each. Progress is written to
+  /// `progress.log` in `directory`.
   static Map<Mutant, Outcome> run(
       List<Mutant> mutants, List<String> models, Path directory, Duration limit)
       throws IOException, InterruptedException, TimeoutException {
@@ -78,7 +81,8 @@ final class Campaign {
     return outcomes;
   }
 
-  /// Arguments: the file for the outcomes, the number of mutants, the models.
+  /// Runs the child JVM. The arguments are the file to write the outcomes to, the number of
+  /// mutants, and the names of the models.
   static void main(String[] arguments) throws IOException {
     ProcessHandle.current()
         .parent()

@@ -7,11 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
-/// One expression of a source file, replaced by another.
+/// A mutant of the kernel: one expression of a source file, replaced by another.
 ///
-/// @param name class, method, operator and source text; edits of other methods leave it unchanged
+/// @param name the class, method, kind of change and source text; edits to other methods do not
+///   change the name
 /// @param start the offset of the expression's first character
-/// @param end the offset after its last
+/// @param end the offset just after the expression's last character
 record Mutant(String name, Operator operator, Path file, int start, int end, String replacement) {
   enum Operator {
     GUARD,
@@ -21,8 +22,8 @@ record Mutant(String name, Operator operator, Path file, int start, int end, Str
     ORDER
   }
 
-  /// The mutants whose names have the lowest hashes, by name. A new candidate displaces at most
-  /// one.
+  /// Returns a pseudo-random sample, sorted by name: the `count` mutants whose names have the
+  /// lowest hashes. Adding a candidate therefore displaces at most one mutant from the sample.
   static List<Mutant> draw(List<Mutant> candidates, int count, long seed) {
     return candidates.stream()
         .sorted(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
 import tern.checker.mutants.Outcome.Result;
 
-/// The full analysis, which only the Maven profile `mutants` runs.
+/// The full mutation analysis of the kernel. Only the Maven profile `mutants` runs it.
 final class MutationAnalysis {
   private static final int MUTANTS = 500;
   private static final long SEED = 1;

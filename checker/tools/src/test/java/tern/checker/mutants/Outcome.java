@@ -1,25 +1,27 @@
 package tern.checker.mutants;
 
-/// What became of a mutant.
+/// The outcome of running a mutant on the models.
 ///
 /// @param model the smallest model with this result
-/// @param detail the property, assertion, exception or goal; empty for other results
+/// @param detail the violated property or assertion, the exception, or the missed goal; empty for
+///   other results
 record Outcome(Result result, String model, String detail) {
   static final Outcome UNREACHED = new Outcome(Result.UNREACHED, "", "");
 
-  /// Of the results on several models, the last in this order counts.
+  /// The result of a mutant on one model. Across several models, the result that is declared last
+  /// counts.
   enum Result {
-    /// The site is never evaluated.
+    /// The mutated expression is never evaluated.
     UNREACHED,
-    /// The state graph is the same.
+    /// The mutant does not change the state graph.
     UNCHANGED,
-    /// The graph differs, and nothing fails.
+    /// The state graph changes, but no property is violated.
     SILENT,
-    /// The graph outgrows its limit, and nothing fails up to there.
+    /// The state graph exceeds the size limit, and no property is violated within that limit.
     GROWS,
-    /// An action or a goal that the manifest demands is not reached any more.
+    /// The model misses an action or goal that the manifest requires it to reach.
     GOAL,
-    /// Java throws an exception.
+    /// The mutated kernel throws an exception.
     THROWS,
     /// A property is violated.
     CAUGHT

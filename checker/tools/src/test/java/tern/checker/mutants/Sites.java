@@ -33,7 +33,8 @@ import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Step;
 
-/// Finds the mutants of one attributed source file. Assertions and kill points are left alone.
+/// Finds the possible mutants in one source file that javac has type-checked. Assertions and kill
+/// points are not mutated.
 final class Sites extends TreePathScanner<@Nullable Void, @Nullable Void> {
   private static final Set<String> ASSERTIONS = Set.of("check", "die", "killAt");
   private static final Set<String> GUARDS = Set.of("when", "idle", "runs", "serving");
@@ -140,7 +141,8 @@ final class Sites extends TreePathScanner<@Nullable Void, @Nullable Void> {
     return super.visitMethodInvocation(call, null);
   }
 
-  /// Dropping `f` from `t.with(m -> f(m))` is the same mutant as dropping `with`.
+  /// Whether dropping the current call would duplicate another mutant: dropping `f` from `t.with(m
+  /// -> f(m))` is equivalent to dropping `with`.
   private boolean repeatsEnclosingCall(Tree subject) {
     var parent = getCurrentPath().getParentPath();
     return parent.getLeaf() instanceof LambdaExpressionTree lambda
@@ -185,7 +187,8 @@ final class Sites extends TreePathScanner<@Nullable Void, @Nullable Void> {
     }
   }
 
-  /// The value that a call transforms: its receiver or first argument, if of the result's type.
+  /// Returns the value that a call transforms: its receiver or first argument, if that has the
+  /// call's result type; otherwise null.
   private @Nullable Tree subject(MethodInvocationTree call) {
     var type = type(call);
     if (!type.startsWith("tern.kernel.") && !FILTERS.contains(callee(call))) {

@@ -19,7 +19,8 @@ import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 import tern.checker.coverage.AllModels;
 
-/// Reads the kernel's sources, and compiles a copy that has many mutants behind a [Switch].
+/// Reads the kernel's sources, and compiles a copy that contains many mutants, each enabled through
+/// [Switch].
 final class Sources {
   static final Path KERNEL = AllModels.HOME.resolve("kernel/src/main/java/tern/kernel");
   static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -30,8 +31,8 @@ final class Sources {
 
   private Sources() {}
 
-  /// The files with the rules of ranks and clients. Those that need Lombok hold the state's
-  /// records.
+  /// Returns the source files that implement the behaviour of ranks and clients. Files that use
+  /// Lombok only define state records, and are skipped.
   static List<Path> protocol() throws IOException {
     var protocol = new ArrayList<Path>();
     try (var files = Files.walk(KERNEL)) {
@@ -45,7 +46,7 @@ final class Sources {
     return protocol;
   }
 
-  /// All mutants of these files.
+  /// Returns all possible mutants of these files.
   static List<Mutant> mutants(List<Path> files) throws IOException {
     var javac = ToolProvider.getSystemJavaCompiler();
     var diagnostics = new DiagnosticCollector<JavaFileObject>();
@@ -89,7 +90,8 @@ final class Sources {
     }
   }
 
-  /// Turns each site into `(Switch.on(n) ? replacement : original)`. Sites may be nested.
+  /// Returns the file's source with each mutated expression rewritten as `(Switch.on(n) ?
+  /// replacement : original)`. Mutated expressions may be nested.
   private static String instrument(Path file, List<Mutant> mutants) throws IOException {
     var insertions = new TreeMap<Integer, String>();
     mutants.stream()

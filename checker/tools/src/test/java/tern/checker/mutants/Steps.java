@@ -15,8 +15,9 @@ import tern.kernel.Input;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// The steps of a model's nodes, with a mutant or without. A mutant is in force only while a step
-/// is computed, so the initial state and the properties use the original code. Not thread-safe.
+/// Computes the steps of a model's nodes, with or without a mutant. A mutant is active only while a
+/// step is computed, so the initial state and the properties use the original code. Not
+/// thread-safe.
 final class Steps {
   private static final Set<String> STEPPING = Set.of("moves", "receive");
 
@@ -29,12 +30,14 @@ final class Steps {
     system = ClusterSystem.withinBounds(model);
   }
 
-  /// The original system. It records each step and the sites that the step reaches.
+  /// Returns the unmutated system, which records each step and the mutation sites that the step
+  /// evaluates.
   NodeSystem<Cluster, Member, Input, Event> recording() {
     return intercept(call -> original.computeIfAbsent(call, _ -> under(Switch.NONE, call)).value());
   }
 
-  /// The system of a mutant. It reuses recorded steps that do not reach the site.
+  /// Returns the system with this mutant active. It reuses the recorded steps that do not evaluate
+  /// the mutated expression.
   NodeSystem<Cluster, Member, Input, Event> mutated(int mutant) {
     return intercept(call -> {
       var known = original.get(call);
@@ -46,8 +49,8 @@ final class Steps {
     return original.values().stream().anyMatch(step -> step.reached().get(mutant));
   }
 
-  /// Whether a mutant changes a recorded step, or throws in it. If not, it has the original's
-  /// graph.
+  /// Whether a mutant changes a recorded step, or throws an exception in one. If it does neither,
+  /// its state graph equals the original's.
   boolean differ(int mutant) {
     try {
       return original.entrySet().stream()

@@ -10,26 +10,28 @@ import tern.checker.coverage.AllModels;
 import tern.checker.mutants.Outcome.Result;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The mutants that are known to alter a graph without violating a property.
+/// The surviving mutants: the mutants known to change a state graph without violating a property.
 record Survivors(List<Reason> reasons) {
   static final Path FILE =
       AllModels.HOME.resolve("checker/tools/src/test/resources/surviving-mutants.json");
 
-  /// Why some mutants survive.
+  /// A group of surviving mutants, and the reason why they survive.
   record Reason(Map<String, Result> mutants, String why) {}
 
   static Survivors read() {
     return new JsonMapper().readValue(FILE, Survivors.class);
   }
 
-  /// The result of each by its name. Throws if one is listed twice.
+  /// Returns the expected result of each surviving mutant, by name. Throws if a mutant is listed
+  /// twice.
   Map<String, Result> results() {
     return reasons.stream()
         .flatMap(reason -> reason.mutants().entrySet().stream())
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /// Where a run disagrees with this list, among the mutants whose names have a prefix.
+  /// Returns the differences between a run's outcomes and this list. A listed mutant that the run
+  /// lacks is reported only if its name starts with `prefix`.
   List<String> differences(Map<Mutant, Outcome> outcomes, String prefix) {
     var listed = new TreeMap<>(results());
     var differences = new ArrayList<String>();

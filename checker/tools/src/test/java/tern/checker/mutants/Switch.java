@@ -3,11 +3,13 @@ package tern.checker.mutants;
 import java.util.BitSet;
 import java.util.function.Supplier;
 
-/// Selects the mutant in force. The instrumented kernel asks it at every site. Not thread-safe.
+/// Selects the active mutant. The instrumented kernel calls [#on] at every mutation site. Not
+/// thread-safe.
 public final class Switch {
   static final int NONE = -1;
 
-  /// A step that passes the mutant more often than this is taken for an endless loop.
+  /// The limit on evaluations of the active mutant in one step. A step that exceeds it is treated
+  /// as an endless loop.
   private static final int MOST_PASSES = 1_000;
 
   private static int passes;
@@ -16,7 +18,7 @@ public final class Switch {
 
   private Switch() {}
 
-  /// Whether this mutant is in force.
+  /// Records that this mutant's site was evaluated, and returns whether the mutant is active.
   public static boolean on(int mutant) {
     reached.set(mutant);
     if (mutant == active && ++passes > MOST_PASSES) {
@@ -25,10 +27,10 @@ public final class Switch {
     return mutant == active;
   }
 
-  /// A result, and the mutants whose sites were evaluated for it.
+  /// The result of a computation, and the mutants whose sites it evaluated.
   record Traced<T>(T value, BitSet reached) {}
 
-  /// Computes something with a mutant in force, or with [#NONE].
+  /// Runs a computation with this mutant active, or with no mutant if `mutant` is [#NONE].
   static <T> Traced<T> under(int mutant, Supplier<T> computation) {
     active = mutant;
     passes = 0;

@@ -34,9 +34,10 @@ import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Judges mutants on one model of the repaired protocol.
+/// Checks kernel mutants on one model, with all repairs enabled.
 final class Trial {
-  /// A mutant's graph may be infinite: it is explored up to this multiple of the original's size.
+  /// The limit on a mutant's state graph, which may be infinite, as a multiple of the original
+  /// graph's size.
   private static final int GROWTH = 10;
 
   private final Manifest.Entry entry;
@@ -61,7 +62,8 @@ final class Trial {
     knownHangs = hangs(original);
   }
 
-  /// What is known of a mutant after this model, given what was known before.
+  /// Checks a mutant on this model, and returns the outcome combined with `before`, its outcome on
+  /// the earlier models.
   Outcome judge(int mutant, Outcome before) {
     if (before.isCaught() || !steps.reach(mutant)) {
       return before;
@@ -76,7 +78,8 @@ final class Trial {
       return judge(
           explore(system, GROWTH * original.size(), (states, _, _, _) -> found.set(states)));
     } catch (ExplorationException e) {
-      // The exception takes the graph with it, and any violation that came earlier.
+      // The exception discards the graph and any earlier violation, so explore again up to just
+      // before the exception.
       var thrown = outcome(Result.THROWS, rootCause(e).getClass().getSimpleName());
       return found.get() > 1
           ? thrown.or(judge(explore(system, found.get() - 1, ExploreProgress.NONE)))
@@ -110,7 +113,8 @@ final class Trial {
             system, ClusterQuestions.all(model), new Limits(states, Limits.NONE.time()), progress);
   }
 
-  /// The safety property that fails first, with the name of the assertion if it is one.
+  /// Returns the safety property that is violated first, followed by the assertion's name for an
+  /// assertion failure.
   private static Optional<String> violation(StateGraph<Cluster, Event> graph) {
     return graph.verdicts().stream()
         .filter(it -> it.kind() != Question.Kind.REACH && it.witness().isPresent())
@@ -124,7 +128,7 @@ final class Trial {
                 : it.name());
   }
 
-  /// The liveness properties that do not hold.
+  /// Returns the liveness properties that do not hold in this graph.
   private List<String> hangs(StateGraph<Cluster, Event> graph) {
     var liveness =
         Liveness.check(graph, Migrations.demands(model, Set.of()), _ -> true).orElseThrow();
@@ -143,7 +147,8 @@ final class Trial {
         .findFirst();
   }
 
-  /// The explorer is deterministic, so equal graphs number their states alike.
+  /// Whether this graph equals the unmutated one. The explorer is deterministic, so equal graphs
+  /// number their states identically.
   private boolean isOriginal(StateGraph<Cluster, Event> graph) {
     return graph.size() == original.size()
         && graph.transitions() == original.transitions()

@@ -1,5 +1,5 @@
-/// Mutation analysis of the protocol: one expression of the kernel is changed, and the properties
-/// are to notice. `docs/mutants.md` has the method and the results.
+/// Mutation analysis of the kernel: changes one expression at a time, and checks that some property
+/// is then violated. The manual describes the method and the results.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -23,7 +23,8 @@ final class StateReportTest {
   private static final Unnoticed UNNOTICED =
       Unnoticed.read(SPEC.resolve("coverage/unnoticed.json"));
 
-  /// A look at the files alone, so that a new component is told of at once.
+  /// Reads only the stored results, so that a new state component is reported without running the
+  /// analysis.
   @Test
   void everyComponentIsInOneOfTheFiles() {
     var noticed = Noticed.read(SPEC.resolve("coverage/noticed.json"));

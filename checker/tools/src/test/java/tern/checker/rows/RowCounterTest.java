@@ -14,7 +14,7 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 
-/// Models that cannot take a row don't, and those that must do.
+/// Tests that small models cover the rows that they must, and no row that is impossible in them.
 final class RowCounterTest {
   private static final String MODEL = "importer-dies";
 
