@@ -136,7 +136,7 @@ final class MutantsTest {
   void everySurvivorHasAReasonAndTheManualCountsThem() throws IOException {
     var survivors = Survivors.read();
     survivors.reasons().forEach(reason -> assertFalse(reason.why().isBlank(), reason.toString()));
-    var page = Files.readString(AllModels.HOME.resolve("docs/mutants.md"));
+    var page = Files.readString(AllModels.HOME.resolve("docs/performance.md"));
     for (var result : List.of(Result.THROWS, Result.GOAL, Result.GROWS, Result.SILENT)) {
       var row =
           "| `%s` | %s |"

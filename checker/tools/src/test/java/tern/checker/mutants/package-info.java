@@ -1,5 +1,5 @@
 /// Mutation analysis of the kernel: changes one expression at a time, and checks that some property
-/// is then violated. The manual describes the method and the results.
+/// is then violated. `docs/performance.md` describes the method and the results.
 ///
 /// Internal: this package may change with any release.
 @NullMarked
