@@ -25,17 +25,17 @@ final class RecoveryTextTest {
   void anImportInDoubtWaitsForAStandbyOfItsExporter() {
     assertTold(
         """
-        What everyone waits for after step 15 (HandleMdsMap):
-        r0, no instance runs
+        Waits after step 15 (HandleMdsMap):
+        r0, not running
           recovery, FAILED, since step 14 (PublishFailed), waits for
             a standby to take its place
               ▶ PublishReplay(r0): a standby takes over for r0
         r1, active, map 2
           import of /a from r0 (t1), ACKING, since step 12 (ImportLoggedStart), waits for
-            r0's MMDSResolve, as the import is in doubt, since step 15 (HandleMdsMap)
+            r0's MMDSResolve, which settles the ambiguous import, since step 15 (HandleMdsMap)
               ← r0's recovery, FAILED, waits for a standby to take its place
               ▶ PublishReplay(r0): a standby takes over for r0
-        Each of them can end.
+        Every wait can end.
         """,
         untilFailed(R0, untilAcking(recovering("one"))).when(new Event.HandleMdsMap(R1, 1)));
   }
@@ -44,10 +44,10 @@ final class RecoveryTextTest {
   void withoutAStandbyItWaitsForNobody() {
     assertTold(
         """
-        What everyone waits for after step 14 (HandleMdsMap):
+        Waits after step 14 (HandleMdsMap):
         r0, active, map 1, failed in the monitor's map
           recovery, FAILED, since step 13 (PublishFailed), waits for
-            the end of its instance
+            its process to exit
               ▶ Halt(r0): the instance of r0 crashes
           export of /a to r1 (t1), EXPORTING, since step 10 (ExportGoSynced), waits for
             r1's MExportDirAck
@@ -55,12 +55,12 @@ final class RecoveryTextTest {
               ▷ or Halt(r0): the instance of r0 crashes
         r1, active, map 2
           import of /a from r0 (t1), ACKING, since step 12 (ImportLoggedStart), waits for
-            r0's MMDSResolve, as the import is in doubt, since step 14 (HandleMdsMap)
-              ← suppose that the trace continues with step 15 Halt(r0)
+            r0's MMDSResolve, which settles the ambiguous import, since step 14 (HandleMdsMap)
+              ← if the trace continues with step 15 Halt(r0), then:
               ← r0's recovery, FAILED, waits for a standby to take its place
-              ← none is left
-              ✗ nothing: it waits for ever
-        1 of 3 will never end.
+              ← the model's budget of standbys is used up
+              ✗ stuck: the wait never ends
+        1 of 3 waits can never end.
         """,
         untilAcking(exporting("one").allowing(Kind.FAILURES, 1))
             .when(new Event.PublishFailed(R0))
@@ -71,12 +71,12 @@ final class RecoveryTextTest {
   void whoRecoversWaitsForAResolveThatIsKeptBack() {
     assertTold(
         """
-        What everyone waits for after step 14 (HandleMdsMap):
+        Waits after step 14 (HandleMdsMap):
         r0, active, map 4
           export of /a to r1 (t1), EXPORTING, since step 7 (ExportGoSynced), waits for
             r1's MExportDirAck
               ▶ HandleExportDir(r1, r0): r1 receives MExportDir t1 (/a) of step 7 from r0
-          resolves, kept back, since step 14 (HandleMdsMap), waits for
+          deferred sending of resolves, since step 14 (HandleMdsMap), waits for
             the end of its export of /a to r1
               ← r0's export of /a to r1, EXPORTING, waits for r1's MExportDirAck
               ▶ HandleExportDir(r1, r0): r1 receives MExportDir t1 (/a) of step 7 from r0
@@ -87,13 +87,13 @@ final class RecoveryTextTest {
         r2, resolve, map 4
           recovery, RESOLVE, since step 13 (HandleMdsMap), waits for
             r0's MMDSResolve
-              ← r0, which keeps its resolves back, waits for the end of its export of /a to r1
+              ← r0, which defers its resolves, waits for the end of its export of /a to r1
               ← r0's export of /a to r1, EXPORTING, waits for r1's MExportDirAck
               ▶ HandleExportDir(r1, r0): r1 receives MExportDir t1 (/a) of step 7 from r0
             r1's MMDSResolve
               ← r1 has not received map 4
               ▶ HandleMdsMap(r1, 1): r1 receives map 2 of step 9
-        Each of them can end.
+        Every wait can end.
         """,
         untilResolving(
                 R2,
@@ -112,7 +112,7 @@ final class RecoveryTextTest {
   void whatReplayLeavesInDoubtWaitsForTheResolve() {
     assertTold(
         """
-        What everyone waits for after step 18 (HandleMdsMap):
+        Waits after step 18 (HandleMdsMap):
         r0, active, map 1
           export of /a to r1 (t1), EXPORTING, since step 10 (ExportGoSynced), waits for
             r1's MExportDirAck
@@ -123,12 +123,12 @@ final class RecoveryTextTest {
             r0's MMDSResolve
               ← r0 has not received map 4
               ▶ HandleMdsMap(r0, 1): r0 receives map 2 of step 14
-          doubt about /a, since step 16 (BootStart), waits for
+          ambiguous import of /a, since step 16 (BootStart), waits for
             the end of its resolve
               ← r1's recovery, RESOLVE, waits for r0's MMDSResolve
               ← r0 has not received map 4
               ▶ HandleMdsMap(r0, 1): r0 receives map 2 of step 14
-        Each of them can end.
+        Every wait can end.
         """,
         untilResolving(R1, untilAcking(recovering("one"))));
   }
@@ -137,17 +137,17 @@ final class RecoveryTextTest {
   void aRankThatIsToStopWaitsForWhatItHas() {
     assertTold(
         """
-        What everyone waits for after step 3 (HandleMdsMap):
-        r0, active, map 1: nothing
+        Waits after step 3 (HandleMdsMap):
+        r0, active, map 1: no waits
         r1, stopping, map 2
           stop, since step 2 (PublishStopping), waits for
-            /a, which is its own, to be handed over, since step 3 (HandleMdsMap)
+            /a, for which it has authority, to be exported, since step 3 (HandleMdsMap)
               ▶ ShutdownExport(r1): r1 queues the export of what it owns
             its replica of / to be trimmed, since step 3 (HandleMdsMap)
               ← r1's stop waits for its inode of /a to be trimmed
-              ← r1's stop waits for /a, which is its own, to be handed over
+              ← r1's stop waits for /a, for which it has authority, to be exported
               ▶ ShutdownExport(r1): r1 queues the export of what it owns
-        Each of them can end.
+        Every wait can end.
         """,
         Scenario.given("awayHome")
             .allowing(Kind.STOPS, 1)
@@ -163,13 +163,13 @@ final class RecoveryTextTest {
   void aRankThatStartsWaitsForTheMonitor() {
     assertTold(
         """
-        What everyone waits for after step 8 (BootStart):
-        r0, active, map 1: nothing
+        Waits after step 8 (BootStart):
+        r0, active, map 1: no waits
         r1, starting, map 4
           recovery, STARTING, since step 8 (BootStart), waits for
-            the monitor to let it go on to active
+            the monitor to advance it to active
               ▶ PublishWanted(r1): the monitor marks r1 active
-        Each of them can end.
+        Every wait can end.
         """,
         exporting("one")
             .allowing(Kind.STOPS, 1)
@@ -190,18 +190,19 @@ final class RecoveryTextTest {
     var c1 = new Client("c1");
     assertTold(
         """
-        What everyone waits for after step 19 (ClientHandleCaps):
-        c1 has aborted on OpenMdsSessionAddress, which ends the model. Without c1 it would be so:
-        r0, active, map 1: nothing
+        Waits after step 19 (ClientHandleCaps):
+        c1 has failed the assertion OpenMdsSessionAddress, which ends the trace. This report treats c1 as
+        crashed.
+        r0, active, map 1: no waits
         r1, active, map 1, failed in the monitor's map
           recovery, FAILED, since step 17 (PublishFailed), waits for
-            the end of its instance
+            its process to exit
               ▶ Halt(r1): the instance of r1 crashes
           import of /a from r0 (t1), ACKING, since step 15 (ImportLoggedStart), waits for
             r0's MExportDirFinish
               ▶ HandleExportFinish(r1, r0): r1 receives MExportDirFinish t1 (/a, last) of step 18 from r0
               ▷ or Halt(r1): the instance of r1 crashes
-        Each of them can end.
+        Every wait can end.
         """,
         exporting("client")
             .allowing(Kind.FAILURES, 1)
@@ -231,18 +232,19 @@ final class RecoveryTextTest {
   void whoHasDiedIsLeftOut() {
     assertTold(
         """
-        What everyone waits for after step 6 (ShutdownPass):
-        r1 has aborted on ShutdownPassMigration, which ends the model. Without r1 it would be so:
+        Waits after step 6 (ShutdownPass):
+        r1 has failed the assertion ShutdownPassMigration, which ends the trace. This report treats r1 as
+        crashed.
         r0, active, map 1
           export of /a to r1 (t1), DISCOVERING, since step 1 (ExportDir), waits for
             r1's MExportDirDiscoverAck
-              ← r1's recovery, HALTED, waits for the monitor to learn of its end
+              ← r1's recovery, HALTED, waits for the monitor to detect the crash
               ▶ PublishFailed(r1): the monitor marks r1 failed
-        r1, no instance runs
+        r1, not running
           recovery, HALTED, since step 6 (ShutdownPass), waits for
-            the monitor to learn of its end
+            the monitor to detect the crash
               ▶ PublishFailed(r1): the monitor marks r1 failed
-        Each of them can end.
+        Every wait can end.
         """,
         exporting("one")
             .allowing(Kind.STOPS, 1)

@@ -46,12 +46,12 @@ final class SearchTest {
       delimiter = '|',
       textBlock =
           """
-          crossed-requests | 0 | import |  6 |  9 | DEADLOCK | r1's answer to r0 waits for /b to thaw
-          crossed-requests | 1 | import |  8 |  9 | DEADLOCK | r0's answer to r1 waits for /a to thaw
-          crossed-requests | 0 | export |  9 |  9 | DEADLOCK | r0's answer to r1 waits for /a to thaw
-          cancelled-other  | 2 | export | 21 | 24 | NOBODY   | r1 will not answer any more
-          denied-flush     | 1 | export | 45 | 50 | NOBODY   | c1 has lost the question
-          denied-flush     | 0 | import | 46 | 50 | NOBODY   | c1 has lost the question
+          crossed-requests | 0 | import |  6 |  9 | DEADLOCK | r1's reply to r0 waits for /b to unfreeze
+          crossed-requests | 1 | import |  8 |  9 | DEADLOCK | r0's reply to r1 waits for /a to unfreeze
+          crossed-requests | 0 | export |  9 |  9 | DEADLOCK | r0's reply to r1 waits for /a to unfreeze
+          cancelled-other  | 2 | export | 21 | 24 | NOBODY   | r1 will never reply
+          denied-flush     | 1 | export | 45 | 50 | NOBODY   | c1 never acks the flush
+          denied-flush     | 0 | import | 46 | 50 | NOBODY   | c1 never acks the flush
           """)
   void aWaitIsStuckBeforeTheClusterComesToRest(
       String name, int rank, String kind, int first, int last, Verdict verdict, String reason) {
@@ -67,7 +67,7 @@ final class SearchTest {
   void aDeadlockThatIsInevitableNamesTheStepsThatCompleteIt() {
     var wait = waitOf(report(finding("crossed-requests"), 9, Search.LIMIT), 0, "export");
     assertEquals(
-        "suppose that the trace continues with step 10 HandleExportDiscoverAck(r1, r0)",
+        "if the trace continues with step 10 HandleExportDiscoverAck(r1, r0), then:",
         wait.chain().getFirst());
     assertEquals(List.of("r0", "r1"), wait.ending().circle());
   }
@@ -76,7 +76,8 @@ final class SearchTest {
   void aWaitThatOnlyAnAbortEndsNamesTheAssertion() {
     var ending = waitOf(report(finding("cancelled-prep"), 38, Search.LIMIT), 0, "export").ending();
     assertEquals(Verdict.ABORT, ending.verdict());
-    assertEquals("only an abort ends it: r1 aborts on HandleExportPrepEntry", ending.text());
+    assertEquals(
+        "only an abort ends the wait: r1 fails the assertion HandleExportPrepEntry", ending.text());
   }
 
   @Test

@@ -45,9 +45,9 @@ final class WaitingJsonTest {
     assertEquals("WARNING", task.get("phase").stringValue());
     assertEquals(19, task.get("since").intValue());
     var missing = task.get("waits").get(0);
-    assertEquals("r2's MExportDirNotifyAck to the warning", missing.get("for").stringValue());
+    assertEquals("r2's MExportDirNotifyAck for the warning", missing.get("for").stringValue());
     assertEquals("nobody", missing.get("verdict").stringValue());
-    assertEquals("nothing: it waits for ever", missing.get("why").stringValue());
+    assertEquals("stuck: the wait never ends", missing.get("why").stringValue());
     assertEquals(1, missing.get("chain").size());
     assertEquals(false, missing.has("by"));
   }

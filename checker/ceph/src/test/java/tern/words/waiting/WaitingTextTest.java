@@ -22,10 +22,10 @@ final class WaitingTextTest {
   void atRestNobodyWaits() {
     assertTold(
         """
-        What everyone waits for after the start:
-        r0, active, map 1: nothing
-        r1, active, map 1: nothing
-        Nothing waits.
+        Waits after the start:
+        r0, active, map 1: no waits
+        r1, active, map 1: no waits
+        Nothing is waiting.
         """,
         Scenario.given("one"));
   }
@@ -34,7 +34,7 @@ final class WaitingTextTest {
   void aFreezeWaitsForEachPin() {
     assertTold(
         """
-        What everyone waits for after step 9 (RemoteWaiter):
+        Waits after step 9 (RemoteWaiter):
         r0, active, map 1
           export of /a to r1 (t1), FREEZING, since step 8 (HandleExportDiscoverAck), waits for
             a freeze of /a: a client's request holds an auth pin on /a/b
@@ -49,7 +49,7 @@ final class WaitingTextTest {
               ← r0's export of /a to r1, FREEZING, waits for a freeze of /a: a client's request holds an
                 auth pin on /a/b
               ▶ AuthUnpin(r0, /a/b): the client's request at r0 that pins /a/b ends
-        Each of them can end.
+        Every wait can end.
         """,
         untilFrozen(
                 exporting("enclosing")
@@ -71,32 +71,32 @@ final class WaitingTextTest {
             .when(new Event.ExportDir(R1, A, R2));
     assertTold(
         """
-        What everyone waits for after step 2 (ExportDir):
-        r0, active, map 1: nothing
+        Waits after step 2 (ExportDir):
+        r0, active, map 1: no waits
         r1, active, map 1
           export of /a to r2 (t1), LOCKING, since step 2 (ExportDir), waits for
-            r0's MMDSExportAuthPinAck to t1
+            r0's MMDSExportAuthPinAck for attempt t1
               ▶ HandleExportAuthPin(r0, r1): r0 receives MMDSExportAuthPin t1 (/a) of step 2 from r1
-        r2, active, map 1: nothing
-        Each of them can end.
+        r2, active, map 1: no waits
+        Every wait can end.
         """,
         asking);
     assertTold(
         """
-        What everyone waits for after step 3 (HandleExportAuthPin):
+        Waits after step 3 (HandleExportAuthPin):
         r0, active, map 1
-          pinning for r1's request (t1), since step 3 (HandleExportAuthPin), waits for
+          auth pins held for r1's request (t1), since step 3 (HandleExportAuthPin), waits for
             the end of r1's request (t1)
-              ← r1's export of /a to r2, LOCKING, waits for r0's MMDSExportAuthPinAck to t1
+              ← r1's export of /a to r2, LOCKING, waits for r0's MMDSExportAuthPinAck for attempt t1
               ▶ HandleExportAuthPinAck(r1, r0): r1 receives MMDSExportAuthPinAck t1 (/a: yes) of step 3 from
                 r0
         r1, active, map 1
           export of /a to r2 (t1), LOCKING, since step 2 (ExportDir), waits for
-            r0's MMDSExportAuthPinAck to t1
+            r0's MMDSExportAuthPinAck for attempt t1
               ▶ HandleExportAuthPinAck(r1, r0): r1 receives MMDSExportAuthPinAck t1 (/a: yes) of step 3 from
                 r0
-        r2, active, map 1: nothing
-        Each of them can end.
+        r2, active, map 1: no waits
+        Every wait can end.
         """,
         asking.when(new Event.HandleExportAuthPin(R0, R1)));
   }
@@ -105,7 +105,7 @@ final class WaitingTextTest {
   void aFreezeWaitsForTheExportThatPinsTheTree() {
     assertTold(
         """
-        What everyone waits for after step 7 (HandleExportDiscoverAck):
+        Waits after step 7 (HandleExportDiscoverAck):
         r0, active, map 1
           export of /a to r1 (t2), FREEZING, since step 7 (HandleExportDiscoverAck), waits for
             a freeze of /a: its export of /a/b to r2 holds an auth pin on /a
@@ -123,8 +123,8 @@ final class WaitingTextTest {
                 an auth pin on /a
               ← r0's export of /a/b to r2, DISCOVERING, waits for r2's MExportDirDiscoverAck
               ▶ HandleExportDiscover(r2, r0): r2 receives MExportDirDiscover t1 (/a/b) of step 1 from r0
-        r2, active, map 1: nothing
-        Each of them can end.
+        r2, active, map 1: no waits
+        Every wait can end.
         """,
         untilFrozen(
             Scenario.given("nestedApart")
@@ -136,18 +136,18 @@ final class WaitingTextTest {
   void aWarningWaitsForWhoIsStillToHearIt() {
     assertTold(
         """
-        What everyone waits for after step 9 (HandleExportPrepAck):
+        Waits after step 9 (HandleExportPrepAck):
         r0, active, map 1
           export of /a to r1 (t1), WARNING, since step 9 (HandleExportPrepAck), waits for
-            r2's MExportDirNotifyAck to the warning
+            r2's MExportDirNotifyAck for the warning
               ▶ HandleExportNotify(r2, r0): r2 receives MExportDirNotify t1 (/a) of step 9 from r0
         r1, active, map 1
           import of /a from r0 (t1), PREPPED, since step 8 (HandleExportPrep), waits for
             r0's MExportDir
-              ← r0's export of /a to r1, WARNING, waits for r2's MExportDirNotifyAck to the warning
+              ← r0's export of /a to r1, WARNING, waits for r2's MExportDirNotifyAck for the warning
               ▶ HandleExportNotify(r2, r0): r2 receives MExportDirNotify t1 (/a) of step 9 from r0
-        r2, active, map 1: nothing
-        Each of them can end.
+        r2, active, map 1: no waits
+        Every wait can end.
         """,
         untilPrepped(exporting("bystander")).when(new Event.HandleExportPrepAck(R0, R1)));
   }
@@ -156,19 +156,19 @@ final class WaitingTextTest {
   void theTreeWaitsForTheJournalOfTheImporter() {
     assertTold(
         """
-        What everyone waits for after step 12 (HandleExportDir):
+        Waits after step 12 (HandleExportDir):
         r0, active, map 1
           export of /a to r1 (t1), EXPORTING, since step 10 (ExportGoSynced), waits for
             r1's MExportDirAck
               ← r1's import of /a from r0, LOGGINGSTART, waits for its EImportStart to be durable
-              ← EImportStart /a stands behind others in the journal
+              ← EImportStart /a is behind other entries in the journal
               ▶ JournalSafe(r1): ESubtreeMap becomes durable at r1
         r1, active, map 1
           import of /a from r0 (t1), LOGGINGSTART, since step 12 (HandleExportDir), waits for
             its EImportStart to be durable
-              ← EImportStart /a stands behind others in the journal
+              ← EImportStart /a is behind other entries in the journal
               ▶ JournalSafe(r1): ESubtreeMap becomes durable at r1
-        Each of them can end.
+        Every wait can end.
         """,
         untilPrepped(exporting("one").allowing(Kind.SEGMENTS, 1))
             .when(new Event.HandleExportPrepAck(R0, R1))
@@ -181,12 +181,12 @@ final class WaitingTextTest {
   void aBoundWaitsForTheThawOfWhatItIsIn() {
     assertTold(
         """
-        What everyone waits for after step 15 (HandleDiscover):
+        Waits after step 15 (HandleDiscover):
         r0, active, map 1
           export of /a to r1 (t1), PREPPING, since step 11 (ExportFrozen), waits for
             r1's MExportDirPrepAck
               ← r1's import of /a from r0, PREPPING, waits for a replica of /a/b
-              ← r2's answer to r1 waits for /a/b to thaw
+              ← r2's reply to r1 waits for /a/b to unfreeze
               ← r2's export of /a/b to r0, PREPPING, waits for r0's MExportDirPrepAck
               ▶ HandleExportPrep(r0, r2): r0 receives MExportDirPrep t1 (/a/b) of step 4 from r2
           import of /a/b from r2 (t1), DISCOVERED, since step 2 (HandleExportDiscover), waits for
@@ -195,14 +195,14 @@ final class WaitingTextTest {
         r1, active, map 1
           import of /a from r0 (t1), PREPPING, since step 12 (HandleExportPrep), waits for
             a replica of /a/b
-              ← r2's answer to r1 waits for /a/b to thaw
+              ← r2's reply to r1 waits for /a/b to unfreeze
               ← r2's export of /a/b to r0, PREPPING, waits for r0's MExportDirPrepAck
               ▶ HandleExportPrep(r0, r2): r0 receives MExportDirPrep t1 (/a/b) of step 4 from r2
         r2, active, map 1
           export of /a/b to r0 (t1), PREPPING, since step 4 (ExportFrozen), waits for
             r0's MExportDirPrepAck
               ▶ HandleExportPrep(r0, r2): r0 receives MExportDirPrep t1 (/a/b) of step 4 from r2
-        Each of them can end.
+        Every wait can end.
         """,
         untilPrepped(
                 Scenario.given("boundMoves")
@@ -220,23 +220,23 @@ final class WaitingTextTest {
   void anExpireWaitsForTheEndOfTheMigration() {
     assertTold(
         """
-        What everyone waits for after step 12 (HandleCacheExpire):
+        Waits after step 12 (HandleCacheExpire):
         r0, active, map 1
           export of /a to r1 (t1), WARNING, since step 9 (HandleExportPrepAck), waits for
-            r2's MExportDirNotifyAck to the warning
+            r2's MExportDirNotifyAck for the warning
               ▶ HandleExportNotifyAck(r0, r2): r0 receives MExportDirNotifyAck t1 (/a) of step 10 from r2
         r1, active, map 1
           import of /a from r0 (t1), PREPPED, since step 8 (HandleExportPrep), waits for
             r0's MExportDir
-              ← r0's export of /a to r1, WARNING, waits for r2's MExportDirNotifyAck to the warning
+              ← r0's export of /a to r1, WARNING, waits for r2's MExportDirNotifyAck for the warning
               ▶ HandleExportNotifyAck(r0, r2): r0 receives MExportDirNotifyAck t1 (/a) of step 10 from r2
-          expires for /a, put aside, since step 12 (HandleCacheExpire), waits for
+          deferred handling of cache expires for /a, since step 12 (HandleCacheExpire), waits for
             the end of the migration
               ← r1's import of /a from r0, PREPPED, waits for r0's MExportDir
-              ← r0's export of /a to r1, WARNING, waits for r2's MExportDirNotifyAck to the warning
+              ← r0's export of /a to r1, WARNING, waits for r2's MExportDirNotifyAck for the warning
               ▶ HandleExportNotifyAck(r0, r2): r0 receives MExportDirNotifyAck t1 (/a) of step 10 from r2
-        r2, active, map 1: nothing
-        Each of them can end.
+        r2, active, map 1: no waits
+        Every wait can end.
         """,
         untilPrepped(exporting("bystander").allowing(Kind.TRIMS, 1))
             .when(new Event.HandleExportPrepAck(R0, R1))

@@ -17,14 +17,15 @@ final class WaitingOptions {
   @Option(
       names = "--waiting",
       description =
-          "Print what each migration, recovery and stop waits for at the end, since when, and which step can"
-              + " end the wait, instead of the diagram.")
+          "Instead of the diagram, list the waits of each migration, recovery and stop, with the"
+              + " next step toward ending each wait or the reason why it is stuck (default: off).")
   private boolean waiting;
 
   @Option(
       names = "--at",
       paramLabel = "STEP",
-      description = "The same after so many steps, from 0 up; goes with --waiting.")
+      description =
+          "With --waiting: report the state after STEP steps; 0 is the initial state (default: the last step).")
   private @Nullable Integer at;
 
   /// Whether that is asked for.
@@ -35,7 +36,8 @@ final class WaitingOptions {
   /// Says what is wrong with the options, before anything takes long.
   void check(FormatOptions formats, boolean json) {
     if (at != null && !waiting) {
-      throw new UserError("--at goes with --waiting: it says after which step");
+      throw new UserError(
+          "--at selects the step that --waiting reports on; add --waiting or remove --at");
     }
     if (waiting) {
       formats.checkText("--waiting");
@@ -55,7 +57,8 @@ final class WaitingOptions {
     int steps = behaviour.moves().size();
     int step = at == null ? steps : at;
     if (step < 0 || step > steps) {
-      throw new UserError("--at must be a step from 0 to %d: %d".formatted(steps, step));
+      throw new UserError(
+          "--at %d is not a step of this trace; choose a step from 0 to %d".formatted(step, steps));
     }
     var report = WaitingReport.of(chosen.model(), KernelMachine.path(behaviour), step);
     if (json) {

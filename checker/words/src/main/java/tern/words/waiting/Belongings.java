@@ -28,9 +28,11 @@ record Belongings(Stops stop) {
   private Wait exported(Dir d) {
     return new Wait(
         stop.topic(),
-        d + ", which is its own, to be handed over",
+        d + ", for which it has authority, to be exported",
         () -> blocker(d),
-        mayDrain() ? "it may not go" : "the model lets no stopping rank begin one more export");
+        mayDrain()
+            ? "the rank may not export this subtree"
+            : "the model's budget of exports by stopping ranks (MaxDrains) is used up");
   }
 
   /// Whether the model's budget allows a stopping rank to start another export.

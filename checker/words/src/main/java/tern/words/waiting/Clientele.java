@@ -32,7 +32,7 @@ record Clientele(World world, Rank r) {
                 export,
                 "the clients to flush their sessions",
                 () -> world.step(new Event.ExportSessionsFlushed(r, export.dir())),
-                "no client has to flush"))
+                "no flush is pending"))
         : acks;
   }
 
@@ -40,12 +40,12 @@ record Clientele(World world, Rank r) {
   private Wait ack(Topic export, Client c, int seq) {
     return new Wait(
         export.inAnyPhase(),
-        c + " to say that all has come",
+        c + " to ack the flush of its session",
         () ->
             fromClient(c, call -> call instanceof Call.FlushMsgAck(var acked) && acked >= seq)
                 .or(() -> toClient(c, it -> it instanceof Call.FlushMsg(var sent) && sent >= seq))
                 .or(() -> world.step(c + " is gone", List.of(new Event.FindIdleSessions(r, c)))),
-        c + " has lost the question, and is not asked again");
+        c + " never acks the flush request, and the rank does not resend it");
   }
 
   /// Returns the step that a new connection of any client needs next, if one is being opened.

@@ -16,7 +16,7 @@ import tern.kernel.Waiter.On;
 /// until a condition holds.
 record Continuations(World world) {
   /// The reason why an activity that has lost its context is stuck.
-  static final String NO_CONTEXT = "nothing brings it on: no context of it is queued or waits";
+  static final String NO_CONTEXT = "no queued or waiting context can resume the operation";
 
   /// Returns the waits of the contexts that `mine` selects at the topic's rank.
   ///
@@ -40,7 +40,8 @@ record Continuations(World world) {
     var r = topic.at();
     if (world.mds(r).contexts().exists(mine)) {
       return List.of(
-          new Wait(topic, "its turn in the queue", () -> world.queue(r, ""), NO_CONTEXT));
+          new Wait(
+              topic, "its context to run from the queue", () -> world.queue(r, ""), NO_CONTEXT));
     }
     var waits = new ArrayList<Wait>();
     for (var waiter : world.mds(r).waiting().filter(w -> mine.test(w.context()))) {
@@ -62,15 +63,15 @@ record Continuations(World world) {
       case Unfreeze ->
           new Wait(
               topic,
-              d + " to thaw",
+              d + " to unfreeze",
               () -> migration(r, world.mds(r).cache().get(d).map(f -> f.freeze()).getOrElse(d)),
-              "r%s has no migration that keeps it frozen".formatted(r));
+              "r%s has no migration that could unfreeze the directory".formatted(r));
       case SingleAuth ->
           new Wait(
               topic,
-              "a single owner of " + d,
+              "a single authority for " + d,
               () -> singleAuthority(r, d),
-              "no message tells r%s which".formatted(r));
+              "no message will settle the authority at r%s".formatted(r));
       case Dentry -> new Questions(world).inode(topic, d);
       case Dir -> new Questions(world).dirfrag(topic, d);
       case Lock ->
@@ -78,31 +79,31 @@ record Continuations(World world) {
               topic,
               "the lock of " + d + ", which a client's request holds",
               () -> world.step(new Event.ReleaseLock(r, d)),
-              "the request does not release it");
+              "the request never releases the lock");
       case Map ->
           new Wait(
               topic,
               "a map in which its peer is an export target",
               () -> world.nextMap(r, "").or(() -> exportTarget(topic)),
-              "the monitor publishes none");
+              "the monitor never publishes such a map");
       case Created ->
           new Wait(
               topic,
               "the dentry of " + d + " to be committed",
               () -> world.step(new Event.DirCommitted(r, d)),
-              "it is committed");
+              "no commit of the dentry is pending");
       case Active ->
           new Wait(
               topic,
               "its rank to be active",
               () -> new Recoveries(world).blocker(r),
-              "it does not recover");
+              "the rank is not recovering");
       case Connection ->
           new Wait(
               topic,
-              "a client that connects",
+              "a client to connect",
               () -> new Clientele(world, r).connection(),
-              "mds_inject_migrator_session_race is set, and no client has to connect");
+              "mds_inject_migrator_session_race is set, and no client is obliged to connect");
     };
   }
 

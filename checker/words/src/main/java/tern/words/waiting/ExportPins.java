@@ -24,7 +24,7 @@ record ExportPins(World world) {
             new Migration(world, topic)
                 .reply(
                     q,
-                    "MMDSExportAuthPinAck to t" + tid,
+                    "MMDSExportAuthPinAck for attempt t" + tid,
                     x -> x instanceof Message.MMDSExportAuthPinAck it && it.tid() == tid,
                     x -> x instanceof Message.MMDSExportAuthPin it && it.tid() == tid,
                     Optional::empty))
@@ -41,13 +41,13 @@ record ExportPins(World world) {
           topic,
           "r" + q + " to be active again",
           () -> world.outdatedMap(r, q).or(() -> new Recoveries(world).blocker(q)),
-          "r" + q + " does not come back");
+          "r" + q + " never becomes active again");
     }
     var answers = answers(topic, request.remote());
     Predicate<Context> mine = c -> c instanceof Context.DispatchExportDir it && it.tid() == tid;
     return new Task(
         topic,
-        answers.isEmpty() ? new Continuations(world).waits(topic, mine, "its end") : answers);
+        answers.isEmpty() ? new Continuations(world).waits(topic, mine, "its cleanup") : answers);
   }
 
   /// Returns one task for each request of another rank that holds auth pins at rank `at`.
@@ -79,7 +79,7 @@ record ExportPins(World world) {
                     .or(() -> world.isKnown(r, at) ? requester(r, tid) : Optional.empty())
                     .or(() -> new Recoveries(world).loss(at, r)),
             () ->
-                "no message tells r%s that it has ended".formatted(at)
+                "r%s never learns that the request has ended".formatted(at)
                     + world.history().fate(r, at, finish).map(fate -> "; " + fate).orElse(""));
     return new Task(topic, List.of(end));
   }

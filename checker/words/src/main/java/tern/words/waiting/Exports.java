@@ -39,7 +39,7 @@ record Exports(World world, Topic topic, Migration m) {
       case Export.Warning e -> Stream.concat(warnings(e), flushes(e)).toList();
       case Export.Exporting _ -> List.of(ack());
       case Export.LoggingFinish _ -> List.of(durable());
-      case Export.Notifying e -> notifyAcks(e.notifyAckWaiting(), "news", _ -> true).toList();
+      case Export.Notifying e -> notifyAcks(e.notifyAckWaiting(), "commit", _ -> true).toList();
       // A late ack of the warning names two authorities, and does not count for the abort.
       case Export.Cancelling e ->
           notifyAcks(e.notifyAckWaiting(), "abort", pair -> !pair.isAmbiguous()).toList();
@@ -94,7 +94,7 @@ record Exports(World world, Topic topic, Migration m) {
 
   private Wait sync() {
     return m.durable(
-        "its journal to be safe, before the tree goes",
+        "its journal to be flushed before the subtree is sent",
         e -> e instanceof Entry.ExportGo(var dir, var tid) && m.is(dir, tid));
   }
 

@@ -41,7 +41,7 @@ record Freezes(World world, Topic topic, Dir root) {
     for (var q : m.requests().get(d)) {
       var holder =
           ": a request holds an auth pin on %s, and waits for %s"
-              .formatted(d, q.equals(r) ? "a thaw" : "one at r" + q);
+              .formatted(d, q.equals(r) ? "a directory to unfreeze" : "another at r" + q);
       waits.add(pin(holder, () -> q.equals(r) ? localPin(d) : remotePin(q, d)));
     }
     for (var x : m.locked().filter((x, pins) -> pins && isChild(x, d)).keySet()) {
@@ -54,7 +54,7 @@ record Freezes(World world, Topic topic, Dir root) {
     }
     Predicate<Entry> importsCaps = e -> e instanceof Entry.ESessions it && it.dir().equals(d);
     if (m.journal().exists(importsCaps)) {
-      var holder = ": caps that come from a replica hold an auth pin on " + d;
+      var holder = ": an import of caps from a replica holds an auth pin on " + d;
       waits.add(pin(holder, () -> world.journal(r, importsCaps)));
     }
   }
@@ -71,7 +71,7 @@ record Freezes(World world, Topic topic, Dir root) {
     }
     for (var old : m.remoteRequests().aborted().filterValues(it -> it.pins().contains(d))) {
       var holder =
-          ": the request of its former export of %s (t%d) holds an auth pin on %s"
+          ": its leftover request for the export of %s (t%d) holds an auth pin on %s"
               .formatted(old._2.dir(), old._1, d);
       waits.add(pin(holder, () -> pins.request(r, old._1, old._2).blocker()));
     }
@@ -118,6 +118,7 @@ record Freezes(World world, Topic topic, Dir root) {
   }
 
   private Wait pin(String holder, Supplier<Optional<Blocker>> blocker) {
-    return new Wait(topic, "a freeze of " + root + holder, blocker, "nothing drops the last pin");
+    return new Wait(
+        topic, "a freeze of " + root + holder, blocker, "the auth pin is never released");
   }
 }

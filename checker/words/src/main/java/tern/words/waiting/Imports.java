@@ -47,7 +47,7 @@ record Imports(World world, Topic topic, Migration m) {
     var reason =
         world.mds(topic.at()).state() == State.ACTIVE
             ? Continuations.NO_CONTEXT
-            : "it has declined, which leaves the import as it is; " + Continuations.NO_CONTEXT;
+            : "the importer declined the import but kept its entry; " + Continuations.NO_CONTEXT;
     return new Continuations(world)
         .waits(
             topic,
@@ -55,7 +55,7 @@ record Imports(World world, Topic topic, Migration m) {
                 c instanceof Context.ResumeExportDiscover(var from, var message)
                     && from.equals(topic.peer())
                     && m.is(message.dir(), message.tid()),
-            new Wait(topic, "a look-up of the inode of " + topic.dir(), this::cancel, reason));
+            new Wait(topic, "a lookup of the inode of " + topic.dir(), this::cancel, reason));
   }
 
   private Wait prep() {
@@ -72,7 +72,7 @@ record Imports(World world, Topic topic, Migration m) {
                 c instanceof Context.ResumeExportPrep(var from, var message)
                     && from.equals(topic.peer())
                     && m.is(message.dir(), message.tid()),
-            "its bounds");
+            "replicas of the subtree's bounds");
   }
 
   /// Returns the wait for `MExportDir`. With `mds_inject_migrator_session_race` set, the importer
@@ -85,7 +85,7 @@ record Imports(World world, Topic topic, Migration m) {
     return m.reply(
         topic.peer(),
         world.model().rules().settings().injectSessionRace()
-            ? "MExportDir, and a client that connects then"
+            ? "MExportDir, which is deferred until a client connects"
             : "MExportDir",
         subtree,
         _ -> false,
@@ -103,7 +103,7 @@ record Imports(World world, Topic topic, Migration m) {
     var resolves = new Resolves(world);
     return new Wait(
         topic,
-        "r%s's MMDSResolve, as the import is in doubt".formatted(topic.peer()),
+        "r%s's MMDSResolve, which settles the ambiguous import".formatted(topic.peer()),
         () -> resolves.resolve(topic.at(), topic.peer()),
         () ->
             resolves.silence(topic.at(), topic.peer(), Message.MMDSResolve.class)

@@ -31,7 +31,7 @@ record Migration(World world, Topic topic) {
   Wait notifyAck(Rank q, String purpose, Predicate<DirAuth> counts) {
     return reply(
         q,
-        "MExportDirNotifyAck to the " + purpose,
+        "MExportDirNotifyAck for the " + purpose,
         x ->
             x instanceof Message.MExportDirNotifyAck it
                 && it.dir().equals(topic.dir())
@@ -78,19 +78,18 @@ record Migration(World world, Topic topic) {
       int since =
           history.since(
               step -> history.state(step).mds().get(r).get().map().stateOf(q) == map.stateOf(q));
-      return "r%s is %s in r%s's map since %s: it neither receives nor sends"
+      return "r%s has been %s in r%s's map since %s, so the two exchange no messages"
           .formatted(q, map.stateOf(q), r, history.cite(since));
     }
     return history
         .fate(q, r, reply)
-        .or(() ->
-            history.fate(r, q, request).map(it -> it + ", and r" + q + " will not answer any more"))
-        .orElse("r" + q + " will not answer it any more");
+        .or(() -> history.fate(r, q, request).map(it -> it + ", and r" + q + " will never reply"))
+        .orElse("r" + q + " will never send this message");
   }
 
   /// Returns the wait for a journal entry to become durable.
   Wait durable(String what, Predicate<Entry> entry) {
     return new Wait(
-        topic, what, () -> world.journal(topic.at(), entry), "there is none in its journal");
+        topic, what, () -> world.journal(topic.at(), entry), "the journal has no such entry");
   }
 }

@@ -29,7 +29,7 @@ record Questions(World world) {
             discover(r, request, reply)
                 .or(() -> new Continuations(world).blocker(asking, deferred))
                 .or(() -> new Recoveries(world).beforeRejoin(r)),
-        "no discover for it is in flight");
+        "no discover request or reply is in flight");
   }
 
   /// Whether the path to `want` passes through `d`.
@@ -47,7 +47,7 @@ record Questions(World world) {
         topic,
         "a replica of " + d,
         () -> discover(r, request, reply).or(() -> new Recoveries(world).beforeRejoin(r)),
-        "no discover for it is in flight");
+        "no discover request or reply is in flight");
   }
 
   /// Finds the reply in flight, the request in flight, or the rank that has deferred the request.

@@ -22,9 +22,9 @@ record Recoveries(World world) {
           Optional.of(
               Task.of(
                   topic(r, "BOOTING"),
-                  "its instance to begin",
+                  "its new process to boot",
                   () -> world.nextMap(r, ""),
-                  "no map tells it to"));
+                  "no map that starts the rank is in flight"));
       case RUNS -> running(r);
       case STOPPED -> Optional.empty();
     };
@@ -81,19 +81,20 @@ record Recoveries(World world) {
               topic(r, "FAILED"),
               "a standby to take its place",
               new Event.PublishReplay(r),
-              "none is left");
+              "the model's budget of standbys is used up");
       case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
           step(
               topic(r, "HALTED"),
-              "the monitor to learn of its end",
+              "the monitor to detect the crash",
               new Event.PublishFailed(r),
-              "it does not");
+              "the monitor never publishes that map");
     };
   }
 
   private Optional<Task> running(Rank r) {
     if (world.standing(r) == State.FAILED) {
-      return step(topic(r, "FAILED"), "the end of its instance", new Event.Halt(r), "it has ended");
+      return step(
+          topic(r, "FAILED"), "its process to exit", new Event.Halt(r), "the process cannot exit");
     }
     var state = world.mds(r).state();
     if (!state.isRecovering() && state != State.STARTING) {
@@ -107,12 +108,20 @@ record Recoveries(World world) {
     if (grant.isPresent()) {
       var wanted = world.cluster().monitor().asked().get(r).get();
       return Optional.of(
-          Task.of(topic, "the monitor to let it go on to " + wanted, () -> grant, "it does not"));
+          Task.of(
+              topic,
+              "the monitor to advance it to " + wanted,
+              () -> grant,
+              "the monitor never publishes that map"));
     }
     var waits = phase(topic, state);
     return Optional.of(
         waits.isEmpty()
-            ? Task.of(topic, "its next state", Optional::empty, "it has not asked for one")
+            ? Task.of(
+                topic,
+                "its next state",
+                Optional::empty,
+                "the monitor has no request for a new state that it can grant")
             : new Task(topic, waits));
   }
 
@@ -122,7 +131,7 @@ record Recoveries(World world) {
         topic,
         "the map in which it is " + world.standing(topic.at()),
         () -> world.nextMap(topic.at(), ""),
-        "no map is in flight to it");
+        "no map is in flight to the rank");
   }
 
   private List<Wait> phase(Topic topic, State state) {
@@ -136,9 +145,9 @@ record Recoveries(World world) {
           List.of(
               new Wait(
                   topic,
-                  "the others to recover",
+                  "the other ranks to recover",
                   () -> late(State.REPLAY, State.RESOLVE, State.RECONNECT, State.REJOIN),
-                  "none does"));
+                  "no other rank is recovering"));
       case REPLAY, ACTIVE, STOPPING, STOPPED, FAILED -> List.of();
     };
   }
@@ -160,7 +169,7 @@ record Recoveries(World world) {
                         new Event.ClientReconnect(c, r),
                         new Event.HandleClientReconnect(r, c),
                         new Event.ReconnectTick(r, c)),
-                c + " does not reconnect, and r" + r + " does not time it out"))
+                c + " does not reconnect, and r" + r + " never times the client out"))
         .toList();
   }
 
@@ -176,9 +185,9 @@ record Recoveries(World world) {
       waits.add(
           new Wait(
               topic,
-              "all others to be done with resolve",
+              "all other ranks to finish resolve",
               () -> late(State.REPLAY, State.RESOLVE).or(() -> world.nextMap(r, "")),
-              "no rank resolves"));
+              "no rank is in resolve, and no map that starts the rejoin is in flight"));
     }
     waits.addAll(lookups(topic));
     waits.addAll(resolves.rejoins(topic));
@@ -186,9 +195,9 @@ record Recoveries(World world) {
       waits.add(
           new Wait(
               topic,
-              "the sessions to open of its clients, and of those whose caps have come",
+              "its clients' sessions to open, including those for imported caps",
               () -> world.journal(r, Entry.ERejoinSessions.class::isInstance),
-              "there is none in its journal"));
+              "the journal has no such entry"));
     }
     return waits;
   }
@@ -201,7 +210,7 @@ record Recoveries(World world) {
 
   private Wait lookup(Topic topic, Dir d) {
     var r = topic.at();
-    var what = "the owner of the file in " + d;
+    var what = "the lookup of the authority for the file in " + d;
     var q = world.mds(r).recovery().openInos().get(d).get().checking();
     if (!q.isSomebody()) {
       return new Wait(topic, what, () -> beforeRejoin(r), "no rank is left to ask");

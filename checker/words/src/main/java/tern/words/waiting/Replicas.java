@@ -32,7 +32,7 @@ record Replicas(Stops stop) {
             stop.world()
                 .step(new Event.ShutdownTrimDirfrag(r, d), new Event.ShutdownTrimInode(r, d))
                 .or(() -> Blocker.behind(users(d))),
-        "something keeps it");
+        "the cache entry is still in use");
   }
 
   private Wait inode(Dir d) {
@@ -40,7 +40,7 @@ record Replicas(Stops stop) {
         stop.topic(),
         "its inode of " + d + " to be trimmed",
         () -> stop.world().step(new Event.ShutdownTrimInode(stop.r(), d)).or(() -> inodeUser(d)),
-        "something keeps it");
+        "the cache entry is still in use");
   }
 
   /// Returns the blocker of trimming an inode: first its dirfrag, and then its other users.
@@ -96,9 +96,9 @@ record Replicas(Stops stop) {
     Predicate<Import> pins = e -> e instanceof Import.Taken it && it.peerExports().containsKey(d);
     return new Wait(
         stop.topic(),
-        "the imports to end that pin the file in " + d,
+        "the end of the imports that pin the file in " + d,
         () -> Blocker.behind(stop.migrations(root -> stop.m().imports().get(root).exists(pins))),
-        "an import that is taken back leaves it pinned");
+        "a reverted import has left the file pinned");
   }
 
   /// Whether a parked context keeps the dirfrag `d` in the cache.

@@ -120,8 +120,8 @@ final class Reporter {
     var m = world.mds(r);
     var published = world.standing(r);
     return switch (world.instance(r)) {
-      case HALTED -> published == State.STOPPED ? "stopped" : "no instance runs";
-      case UNBOOTED -> "no instance runs yet";
+      case HALTED -> published == State.STOPPED ? "stopped" : "not running";
+      case UNBOOTED -> "not running yet";
       case STOPPED -> "stopped";
       case RUNS ->
           m.state()
@@ -174,7 +174,7 @@ final class Reporter {
       }
 
       case LOOPS -> {
-        var reason = "the cluster keeps taking steps, and none of them ends the wait";
+        var reason = "the cluster keeps taking steps forever, and no step ends this wait";
         yield endless(wait, chain.lines(), List.of(reason), never());
       }
       case UNDECIDED -> {
@@ -219,7 +219,7 @@ final class Reporter {
     }
     return steps.isEmpty()
         ? List.of()
-        : List.of("suppose that the trace continues with " + String.join(", ", steps));
+        : List.of("if the trace continues with " + String.join(", ", steps) + ", then:");
   }
 
   private Ending step(Event event) {
@@ -251,14 +251,15 @@ final class Reporter {
   }
 
   private static Ending never() {
-    return Ending.without(Verdict.NOBODY, "nothing: it waits for ever");
+    return Ending.without(Verdict.NOBODY, "stuck: the wait never ends");
   }
 
   private static Ending abort(Cluster state) {
     var death = deaths(state).getFirst();
     return Ending.without(
         Verdict.ABORT,
-        "only an abort ends it: %s aborts on %s".formatted(death.who(), death.assertion()));
+        "only an abort ends the wait: %s fails the assertion %s"
+            .formatted(death.who(), death.assertion()));
   }
 
   private static Ending deadlock(List<Wait> cycle) {
@@ -267,10 +268,10 @@ final class Reporter {
         Verdict.DEADLOCK,
         "",
         "",
-        "nothing, a deadlock: "
-            + topics.stream().map(Topic::who).distinct().collect(Collectors.joining(" → "))
+        "deadlock: "
+            + topics.stream().map(Topic::name).distinct().collect(Collectors.joining(" → "))
             + " → "
-            + topics.getFirst().who(),
+            + topics.getFirst().name(),
         topics.stream().map(topic -> "r" + topic.at()).distinct().toList());
   }
 

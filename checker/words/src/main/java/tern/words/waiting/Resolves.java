@@ -115,12 +115,12 @@ record Resolves(World world) {
     var fate = world.history().fate(q, at, type::isInstance);
     return switch (world.standing(q)) {
       case STOPPED ->
-          "r%s has stopped, and tells nothing any more".formatted(q)
+          "r%s has stopped and sends no more messages".formatted(q)
               + fate.map(it -> "; " + it).orElse("");
       case FAILED -> "r%s has failed".formatted(q);
       case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
-          fate.map(it -> it + ", and another one is not to come")
-              .orElse("r%s does not know that it is to tell".formatted(q));
+          fate.map(it -> it + ", and is never sent again")
+              .orElse("r%s does not know that it must send this message".formatted(q));
     };
   }
 
@@ -137,7 +137,7 @@ record Resolves(World world) {
             topic,
             "the end of its last migration",
             Optional::empty,
-            "there is none, and its end has let nothing go")
+            "the last migration has ended without sending the deferred resolves")
         : new Task(topic, waits);
   }
 

@@ -38,7 +38,10 @@ record Stops(World world, Rank r) {
     }
     if (world.cluster().monitor().asked().get(r).contains(State.STOPPED)) {
       return List.of(
-          step("the monitor to let it go", new Event.PublishStopped(r), "the monitor does not"));
+          step(
+              "the monitor to mark it stopped",
+              new Event.PublishStopped(r),
+              "the monitor never publishes that map"));
     }
     var all = new ArrayList<>(migrations(_ -> true));
     all.addAll(new Belongings(this).waits());
@@ -50,9 +53,9 @@ record Stops(World world, Rank r) {
     if (all.isEmpty()) {
       all.add(
           step(
-              "its next pass, with nothing left",
+              "its final shutdown pass",
               new Event.ShutdownPass(r),
-              "it has asked already"));
+              "the rank has already asked to be marked stopped"));
     }
     return all;
   }
@@ -83,13 +86,13 @@ record Stops(World world, Rank r) {
               topic(),
               what,
               this::closingSessions,
-              "an import that is over has left its mark on a session");
+              "a finished import has left a session marked as importing");
       case CLOSING, KILLING ->
           new Wait(
               topic(),
               what,
               () -> world.journal(r, e -> e instanceof Entry.ESession it && it.client().equals(c)),
-              "that it ends is in no journal");
+              "the journal has no entry that closes the session");
     };
   }
 

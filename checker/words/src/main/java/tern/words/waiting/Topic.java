@@ -23,23 +23,23 @@ record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attemp
     /// It takes a tree.
     IMPORT("import of %s from %s", "%s's import of %s from %s"),
     /// It has the request of an export that is over.
-    REQUEST("request of a former export of %s", "%s's request of a former export of %s"),
+    REQUEST("leftover request for the export of %s", "%s's leftover request for the export of %s"),
     /// It has given pins to the request of another rank's export.
-    GRANT("pinning for %2$s's request", "%1$s, which has pins for %3$s's request,"),
+    GRANT("auth pins held for %2$s's request", "%1$s, which holds auth pins for %3$s's request,"),
     /// It has put a question aside.
-    ANSWER("answer to %2$s", "%1$s's answer to %3$s"),
+    ANSWER("reply to %2$s", "%1$s's reply to %3$s"),
     /// It has put off asking.
-    QUESTION("question for the inode of %s", "%s's question for the inode of %s"),
+    QUESTION("discover of the inode of %s", "%s's discover of the inode of %s"),
     /// It does not know whether a tree is its own.
-    DOUBT("doubt about %s", "%s's doubt about %s"),
+    DOUBT("ambiguous import of %s", "%s's ambiguous import of %s"),
     /// It has expires put aside.
-    EXPIRES("expires for %s, put aside", "%s, with expires for %s put aside,"),
+    EXPIRES("deferred handling of cache expires for %s", "%s, which defers cache expires for %s,"),
     /// It keeps its resolves back.
-    RESOLVES("resolves, kept back", "%s, which keeps its resolves back,"),
+    RESOLVES("deferred sending of resolves", "%s, which defers its resolves,"),
     /// It keeps its rejoins back.
-    REJOINS("rejoins, kept back", "%s, which keeps its rejoins back,"),
+    REJOINS("deferred sending of rejoins", "%s, which defers its rejoins,"),
     /// It has told what it holds of others', and not heard of all of it.
-    UNANSWERED("rejoins, unanswered", "%s, whose rejoins are unanswered,"),
+    UNANSWERED("rejoin with the recovering ranks", "%s's rejoin with the recovering ranks"),
     /// It comes back, or is to.
     RECOVERY("recovery", "%s's recovery"),
     /// It is to stop.
@@ -103,7 +103,11 @@ record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attemp
 
   /// `r0's export of /a to r1, WARNING,`
   String who() {
-    return kind.subject.formatted("r" + at, dir, "r" + peer)
-        + (phase.isEmpty() ? "" : ", " + phase + ",");
+    return name() + (phase.isEmpty() ? "" : ", " + phase + ",");
+  }
+
+  /// Returns [#who] without the phase, such as `r0's export of /a to r1`.
+  String name() {
+    return kind.subject.formatted("r" + at, dir, "r" + peer);
   }
 }

@@ -23,7 +23,8 @@ record Wait(
   ///
   /// @param name the name of the migration in the report
   static Wait forEnd(Topic topic, String name, Task migration) {
-    return new Wait(topic, "the end of its " + name, migration::blocker, "it does not end");
+    return new Wait(
+        topic, "the end of its " + name, migration::blocker, "the migration never ends");
   }
 
   Key key() {

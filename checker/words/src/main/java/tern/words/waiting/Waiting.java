@@ -74,7 +74,7 @@ final class Waiting {
             m.state().isAtLeast(State.REJOIN) || m.recovery().recoverySet().isEmpty()
                 ? Optional.empty()
                 : new Recoveries(world).blocker(m.rank()),
-        "it does not resolve, as it is alone");
+        "a rank that recovers alone skips resolve");
   }
 
   /// Returns the task of the cache expires that a rank defers until the migration of `d` ends.
@@ -83,6 +83,6 @@ final class Waiting {
         Topic.of(Topic.Kind.EXPIRES, m, d),
         "the end of the migration",
         () -> new Continuations(world).migration(m.rank(), d),
-        "there is none");
+        "the rank has no migration of this subtree");
   }
 }

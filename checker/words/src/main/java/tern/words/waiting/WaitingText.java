@@ -22,12 +22,12 @@ public final class WaitingText {
   /// The report on a paper.
   public static String of(WaitingReport report, Paper paper) {
     var text = new WaitingText(paper);
-    text.print("What everyone waits for after " + report.after() + ":", Ink.BOLD, 0);
+    text.print("Waits after " + report.after() + ":", Ink.BOLD, 0);
     report
         .died()
         .forEach(death ->
             text.print(
-                "%s has aborted on %s, which ends the model. Without %s it would be so:"
+                "%s has failed the assertion %s, which ends the trace. This report treats %s as crashed."
                     .formatted(death.who(), death.assertion(), death.who()),
                 Ink.BAD,
                 0));
@@ -46,20 +46,20 @@ public final class WaitingText {
     long never =
         waits.stream().filter(it -> it.ending().verdict() != Verdict.SOMEBODY).count() - open;
     if (waits.isEmpty()) {
-      return "Nothing waits.";
+      return "Nothing is waiting.";
     }
     if (open > 0) {
-      return "%d of %d will never end, and %d could not be decided."
+      return "%d of %d waits can never end, and %d could not be decided."
           .formatted(never, waits.size(), open);
     }
     return never == 0
-        ? "Each of them can end."
-        : "%d of %d will never end.".formatted(never, waits.size());
+        ? "Every wait can end."
+        : "%d of %d waits can never end.".formatted(never, waits.size());
   }
 
   private void rank(OfRank rank) {
     var name = "r%d, %s".formatted(rank.rank(), rank.standing());
-    print(rank.tasks().isEmpty() ? name + ": nothing" : name, Ink.NORMAL, 0);
+    print(rank.tasks().isEmpty() ? name + ": no waits" : name, Ink.NORMAL, 0);
     rank.tasks().forEach(this::task);
   }
 

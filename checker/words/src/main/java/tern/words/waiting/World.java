@@ -134,7 +134,7 @@ record World(Model model, Cluster cluster, History history) {
   /// Returns the next context of a rank that takes no other step until its queue is empty.
   Optional<Blocker> busy(Rank r) {
     return mds(r).draining()
-        ? queue(r, "r" + r + " waits for the end of its queue of contexts")
+        ? queue(r, "r" + r + " must first run its queued contexts")
         : Optional.empty();
   }
 
@@ -163,7 +163,9 @@ record World(Model model, Cluster cluster, History history) {
       return Optional.empty();
     }
     var fact =
-        place == 0 ? "" : Labels.brief(journal.get(place)) + " stands behind others in the journal";
+        place == 0
+            ? ""
+            : Labels.brief(journal.get(place)) + " is behind other entries in the journal";
     return step(fact, List.of(Enabled.complete(r, journal.head()))).or(() -> busy(r));
   }
 
