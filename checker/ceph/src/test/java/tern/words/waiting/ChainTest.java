@@ -14,12 +14,14 @@ import tern.kernel.Rank;
 /// Checks how a chain follows made-up waits.
 final class ChainTest {
   private static final Rank R0 = new Rank(0);
-  private static final Topic TOPIC = new Topic(Topic.Kind.STOP, R0, 1, Dir.NONE, Rank.NONE, 0, "");
+  private static final Activity ACTIVITY =
+      new Activity(Activity.Kind.STOP, R0, 1, Dir.NONE, Rank.NONE, 0, "");
 
   private final Map<String, Blocker> blockers = new HashMap<>();
 
   private Wait named(String what) {
-    return new Wait(TOPIC, what, () -> Optional.ofNullable(blockers.get(what)), what + " is lost");
+    return new Wait(
+        ACTIVITY, what, () -> Optional.ofNullable(blockers.get(what)), what + " is lost");
   }
 
   private void behind(String what, String other) {

@@ -105,15 +105,15 @@ final class EveryStateTest {
       assertFalse(DUMP.matcher(text).find(), text);
       assertTrue(text.lines().allMatch(line -> line.length() <= Paper.PLAIN.width()), text);
       if (state.isAlive()) {
-        var world = World.of(model, state);
-        var waits = Verdicts.waits(world);
+        var view = ClusterView.of(model, state);
+        var waits = Verdicts.waits(view);
         var owed = state.enabled(model).filter(state::isOwed);
-        var reported = Told.waits(report);
+        var reported = Reports.waits(report);
         assertEquals(waits.size(), reported.size(), text);
         for (int i = 0; i < waits.size(); i++) {
           assertVerdict(owed, verdicts.canEnd(state, waits.get(i).key()), reported.get(i), text);
         }
-        assertEveryActivityIsListed(world);
+        assertEveryActivityIsListed(view);
         if (!Invariants.named("RestInv").holds(model, state)) {
           assertTrue(
               reported.stream().anyMatch(it -> it.ending().verdict() != Verdict.SOMEBODY), text);
@@ -137,21 +137,21 @@ final class EveryStateTest {
   }
 
   /// Checks that each migration and recovery has a task, and that each task has a wait.
-  private static void assertEveryActivityIsListed(World world) {
-    for (var r : world.ranks()) {
+  private static void assertEveryActivityIsListed(ClusterView view) {
+    for (var r : view.ranks()) {
       var found = new HashSet<String>();
-      for (var task : Waiting.tasks(world, r)) {
-        assertFalse(task.waits().isEmpty(), task.topic().who());
-        found.add(task.topic().kind() + " " + task.topic().dir());
+      for (var task : Tasks.tasks(view, r)) {
+        assertFalse(task.waits().isEmpty(), task.activity().subject());
+        found.add(task.activity().kind() + " " + task.activity().dir());
       }
-      var m = world.mds(r);
+      var m = view.mds(r);
       var expected = new HashSet<String>();
       m.exports().keySet().forEach(d -> expected.add("EXPORT " + d));
       m.imports().keySet().forEach(d -> expected.add("IMPORT " + d));
-      if (world.standing(r).isRecovering()) {
+      if (view.standing(r).isRecovering()) {
         expected.add("RECOVERY ");
       }
-      if (world.runs(r) && m.recovery().resolvesPending()) {
+      if (view.runs(r) && m.recovery().resolvesPending()) {
         expected.add("RESOLVES ");
       }
       assertTrue(found.containsAll(expected), () -> expected + " is not all in " + found);
@@ -178,8 +178,8 @@ final class EveryStateTest {
   private static Set<String> phases(Model model, List<Cluster> states) {
     return states.stream()
         .filter(Cluster::isAlive)
-        .flatMap(state -> Verdicts.waits(World.of(model, state)).stream())
-        .map(it -> it.topic().kind() + " " + it.topic().phase())
+        .flatMap(state -> Verdicts.waits(ClusterView.of(model, state)).stream())
+        .map(it -> it.activity().kind() + " " + it.activity().phase())
         .collect(Collectors.toSet());
   }
 }

@@ -1,15 +1,15 @@
 package tern.words.waiting;
 
-import static tern.words.waiting.Told.A;
-import static tern.words.waiting.Told.R0;
-import static tern.words.waiting.Told.R1;
-import static tern.words.waiting.Told.R2;
-import static tern.words.waiting.Told.assertTold;
-import static tern.words.waiting.Told.exporting;
-import static tern.words.waiting.Told.recovering;
-import static tern.words.waiting.Told.untilAcking;
-import static tern.words.waiting.Told.untilFailed;
-import static tern.words.waiting.Told.untilResolving;
+import static tern.words.waiting.Reports.A;
+import static tern.words.waiting.Reports.R0;
+import static tern.words.waiting.Reports.R1;
+import static tern.words.waiting.Reports.R2;
+import static tern.words.waiting.Reports.assertReport;
+import static tern.words.waiting.Reports.exporting;
+import static tern.words.waiting.Reports.recovering;
+import static tern.words.waiting.Reports.untilAcking;
+import static tern.words.waiting.Reports.untilFailed;
+import static tern.words.waiting.Reports.untilResolving;
 
 import org.junit.jupiter.api.Test;
 import tern.checker.scenario.Scenario;
@@ -22,8 +22,8 @@ import tern.kernel.session.Client;
 /// What is said of doubts, recoveries and stops at the end of some schedules.
 final class RecoveryTextTest {
   @Test
-  void anImportInDoubtWaitsForAStandbyOfItsExporter() {
-    assertTold(
+  void anAmbiguousImportWaitsForAStandbyOfItsExporter() {
+    assertReport(
         """
         Waits after step 15 (HandleMdsMap):
         r0, not running
@@ -41,8 +41,8 @@ final class RecoveryTextTest {
   }
 
   @Test
-  void withoutAStandbyItWaitsForNobody() {
-    assertTold(
+  void withoutAStandbyAnAmbiguousImportIsStuck() {
+    assertReport(
         """
         Waits after step 14 (HandleMdsMap):
         r0, active, map 1, failed in the monitor's map
@@ -68,8 +68,8 @@ final class RecoveryTextTest {
   }
 
   @Test
-  void whoRecoversWaitsForAResolveThatIsKeptBack() {
-    assertTold(
+  void aRecoveringRankWaitsForADeferredResolve() {
+    assertReport(
         """
         Waits after step 14 (HandleMdsMap):
         r0, active, map 4
@@ -109,8 +109,8 @@ final class RecoveryTextTest {
   }
 
   @Test
-  void whatReplayLeavesInDoubtWaitsForTheResolve() {
-    assertTold(
+  void anImportThatReplayLeavesAmbiguousWaitsForResolve() {
+    assertReport(
         """
         Waits after step 18 (HandleMdsMap):
         r0, active, map 1
@@ -134,8 +134,8 @@ final class RecoveryTextTest {
   }
 
   @Test
-  void aRankThatIsToStopWaitsForWhatItHas() {
-    assertTold(
+  void aStoppingRankWaitsForItsSubtreesAndReplicas() {
+    assertReport(
         """
         Waits after step 3 (HandleMdsMap):
         r0, active, map 1: no waits
@@ -161,7 +161,7 @@ final class RecoveryTextTest {
   /// The map that it has stopped in is still in flight to it when the next instance is to begin.
   @Test
   void aRankThatStartsWaitsForTheMonitor() {
-    assertTold(
+    assertReport(
         """
         Waits after step 8 (BootStart):
         r0, active, map 1: no waits
@@ -188,7 +188,7 @@ final class RecoveryTextTest {
   @Test
   void aClientThatHasDiedIsLeftOut() {
     var c1 = new Client("c1");
-    assertTold(
+    assertReport(
         """
         Waits after step 19 (ClientHandleCaps):
         c1 has failed the assertion OpenMdsSessionAddress, which ends the trace. This report treats c1 as
@@ -229,8 +229,8 @@ final class RecoveryTextTest {
   }
 
   @Test
-  void whoHasDiedIsLeftOut() {
-    assertTold(
+  void anAbortedRankIsTreatedAsCrashed() {
+    assertReport(
         """
         Waits after step 6 (ShutdownPass):
         r1 has failed the assertion ShutdownPassMigration, which ends the trace. This report treats r1 as

@@ -29,7 +29,9 @@ final class Verdicts {
       this.cluster = cluster;
       this.waits =
           cluster.isAlive()
-              ? waits(World.of(model, cluster)).stream().map(Wait::key).collect(Collectors.toSet())
+              ? waits(ClusterView.of(model, cluster)).stream()
+                  .map(Wait::key)
+                  .collect(Collectors.toSet())
               : Set.of();
     }
 
@@ -51,8 +53,8 @@ final class Verdicts {
   }
 
   /// Returns the waits of all ranks.
-  static List<Wait> waits(World world) {
-    return world.ranks().stream().flatMap(r -> Waiting.waits(world, r).stream()).toList();
+  static List<Wait> waits(ClusterView view) {
+    return view.ranks().stream().flatMap(r -> Tasks.waits(view, r).stream()).toList();
   }
 
   private State state(Cluster cluster) {

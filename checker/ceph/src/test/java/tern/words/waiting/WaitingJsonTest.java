@@ -33,7 +33,7 @@ final class WaitingJsonTest {
   }
 
   @Test
-  void aWaitForNobodySaysWhy() {
+  void aStuckWaitHasAReason() {
     var json = json("warned-stopped", 0);
     assertEquals("m", json.get("model").stringValue());
     assertEquals(20, json.get("step").intValue());
@@ -53,7 +53,7 @@ final class WaitingJsonTest {
   }
 
   @Test
-  void aWaitForSomebodySaysWho() {
+  void aWaitThatCanEndNamesTheNextStep() {
     var missing =
         json("warned-stopped", 2).get("ranks").get(0).get("tasks").get(0).get("waits").get(0);
     assertEquals("somebody", missing.get("verdict").stringValue());
@@ -62,7 +62,7 @@ final class WaitingJsonTest {
   }
 
   @Test
-  void whatDoesNotApplyIsLeftOut() {
+  void fieldsThatDoNotApplyAreOmitted() {
     var json = json("stopped-in-recovery", 0);
     var task = json.get("ranks").get(0).get("tasks").get(0);
     assertEquals("recovery", task.get("kind").stringValue());
@@ -73,7 +73,7 @@ final class WaitingJsonTest {
   }
 
   @Test
-  void whoHasDiedIsNamed() {
+  void abortedRanksAndClientsAreListed() {
     var died = json("unknown-cancel", 0).get("died").get(0);
     assertEquals(1, died.get("rank").intValue());
     assertEquals("HandleExportCancelUnknown", died.get("assertion").stringValue());

@@ -45,7 +45,7 @@ final class WaitingProperties {
 
   /// Until the environment acts, a wait that is said never to end goes on.
   @Property(tries = 60)
-  void whatIsSaidNeverToEndDoesNot(@ForAll("shapes") String shape, @ForAll long seed) {
+  void aWaitReportedAsEndlessDoesNotEnd(@ForAll("shapes") String shape, @ForAll long seed) {
     var model = model(shape);
     var random = new Random(seed);
     var cluster = Cluster.initial(model);
@@ -67,7 +67,7 @@ final class WaitingProperties {
   }
 
   private static void look(Model model, Cluster cluster, int number, Map<Wait.Key, Integer> never) {
-    var keys = Verdicts.waits(World.of(model, cluster)).stream().map(Wait::key).toList();
+    var keys = Verdicts.waits(ClusterView.of(model, cluster)).stream().map(Wait::key).toList();
     never.forEach((key, since) ->
         assertTrue(
             keys.contains(key),

@@ -1,15 +1,15 @@
 package tern.words.waiting;
 
-import static tern.words.waiting.Told.A;
-import static tern.words.waiting.Told.B;
-import static tern.words.waiting.Told.C;
-import static tern.words.waiting.Told.R0;
-import static tern.words.waiting.Told.R1;
-import static tern.words.waiting.Told.R2;
-import static tern.words.waiting.Told.assertTold;
-import static tern.words.waiting.Told.exporting;
-import static tern.words.waiting.Told.untilFrozen;
-import static tern.words.waiting.Told.untilPrepped;
+import static tern.words.waiting.Reports.A;
+import static tern.words.waiting.Reports.B;
+import static tern.words.waiting.Reports.C;
+import static tern.words.waiting.Reports.R0;
+import static tern.words.waiting.Reports.R1;
+import static tern.words.waiting.Reports.R2;
+import static tern.words.waiting.Reports.assertReport;
+import static tern.words.waiting.Reports.exporting;
+import static tern.words.waiting.Reports.untilFrozen;
+import static tern.words.waiting.Reports.untilPrepped;
 
 import org.junit.jupiter.api.Test;
 import tern.checker.scenario.Scenario;
@@ -19,8 +19,8 @@ import tern.kernel.cluster.Budget.Kind;
 /// What is said of migrations at the end of some schedules.
 final class WaitingTextTest {
   @Test
-  void atRestNobodyWaits() {
-    assertTold(
+  void anIdleClusterHasNoWaits() {
+    assertReport(
         """
         Waits after the start:
         r0, active, map 1: no waits
@@ -32,7 +32,7 @@ final class WaitingTextTest {
 
   @Test
   void aFreezeWaitsForEachPin() {
-    assertTold(
+    assertReport(
         """
         Waits after step 9 (RemoteWaiter):
         r0, active, map 1
@@ -69,7 +69,7 @@ final class WaitingTextTest {
             .allowing(Kind.LOCKS, 1)
             .when(new Event.TakeLock(R1, A))
             .when(new Event.ExportDir(R1, A, R2));
-    assertTold(
+    assertReport(
         """
         Waits after step 2 (ExportDir):
         r0, active, map 1: no waits
@@ -81,7 +81,7 @@ final class WaitingTextTest {
         Every wait can end.
         """,
         asking);
-    assertTold(
+    assertReport(
         """
         Waits after step 3 (HandleExportAuthPin):
         r0, active, map 1
@@ -103,7 +103,7 @@ final class WaitingTextTest {
 
   @Test
   void aFreezeWaitsForTheExportThatPinsTheTree() {
-    assertTold(
+    assertReport(
         """
         Waits after step 7 (HandleExportDiscoverAck):
         r0, active, map 1
@@ -133,8 +133,8 @@ final class WaitingTextTest {
   }
 
   @Test
-  void aWarningWaitsForWhoIsStillToHearIt() {
-    assertTold(
+  void aWarningWaitsForEachBystandersAck() {
+    assertReport(
         """
         Waits after step 9 (HandleExportPrepAck):
         r0, active, map 1
@@ -154,7 +154,7 @@ final class WaitingTextTest {
 
   @Test
   void theTreeWaitsForTheJournalOfTheImporter() {
-    assertTold(
+    assertReport(
         """
         Waits after step 12 (HandleExportDir):
         r0, active, map 1
@@ -178,8 +178,8 @@ final class WaitingTextTest {
   }
 
   @Test
-  void aBoundWaitsForTheThawOfWhatItIsIn() {
-    assertTold(
+  void aBoundWaitsForItsSubtreeToUnfreeze() {
+    assertReport(
         """
         Waits after step 15 (HandleDiscover):
         r0, active, map 1
@@ -218,7 +218,7 @@ final class WaitingTextTest {
 
   @Test
   void anExpireWaitsForTheEndOfTheMigration() {
-    assertTold(
+    assertReport(
         """
         Waits after step 12 (HandleCacheExpire):
         r0, active, map 1

@@ -31,7 +31,7 @@ record Chain(List<Wait> waits, Optional<Blocker.Pending> pending, List<Wait> cyc
   /// Returns one line for each wait after the first, and the fact about the pending step.
   List<String> lines() {
     return Stream.concat(
-            waits.stream().skip(1).map(it -> it.topic().who() + " waits for " + it.what()),
+            waits.stream().skip(1).map(it -> it.activity().subject() + " waits for " + it.what()),
             pending.stream().map(Blocker.Pending::fact).filter(fact -> !fact.isEmpty()))
         .toList();
   }

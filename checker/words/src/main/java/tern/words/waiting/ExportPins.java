@@ -13,15 +13,15 @@ import tern.kernel.pinning.Grant;
 import tern.kernel.pinning.Remote;
 
 /// The waits for auth pins that an export's internal request takes at other ranks.
-record ExportPins(World world) {
-  /// Returns one wait for each rank that has yet to answer the topic's request for auth pins.
-  List<Wait> answers(Topic topic, Remote remote) {
-    int tid = topic.attempt();
+record ExportPins(ClusterView view) {
+  /// Returns one wait for each rank that has yet to answer the activity's request for auth pins.
+  List<Wait> answers(Activity activity, Remote remote) {
+    int tid = activity.attempt();
     return remote
         .waitingOnSlave()
         .toJavaStream()
         .map(q ->
-            new Migration(world, topic)
+            new Migration(view, activity)
                 .reply(
                     q,
                     "MMDSExportAuthPinAck for attempt t" + tid,
@@ -33,32 +33,32 @@ record ExportPins(World world) {
 
   /// Returns the task of a request that has outlived its export.
   Task request(Rank r, int tid, AbortedRequest request) {
-    int incarnation = world.mds(r).incarnation();
-    var topic = new Topic(Topic.Kind.REQUEST, r, incarnation, request.dir(), Rank.NONE, tid, "");
+    int incarnation = view.mds(r).incarnation();
+    var activity =
+        new Activity(Activity.Kind.REQUEST, r, incarnation, request.dir(), Rank.NONE, tid, "");
     var q = request.awaited();
     if (!q.equals(Rank.NONE)) {
       return Task.of(
-          topic,
+          activity,
           "r" + q + " to be active again",
-          () -> world.outdatedMap(r, q).or(() -> new Recoveries(world).blocker(q)),
+          () -> view.outdatedMap(r, q).or(() -> new Recoveries(view).blocker(q)),
           "r" + q + " never becomes active again");
     }
-    var answers = answers(topic, request.remote());
+    var answers = answers(activity, request.remote());
     Predicate<Context> mine = c -> c instanceof Context.DispatchExportDir it && it.tid() == tid;
     return new Task(
-        topic,
-        answers.isEmpty() ? new Continuations(world).waits(topic, mine, "its cleanup") : answers);
+        activity,
+        answers.isEmpty() ? new ContextWaits(view).waits(activity, mine, "its cleanup") : answers);
   }
 
   /// Returns one task for each request of another rank that holds auth pins at rank `at`.
   List<Task> grants(Rank at) {
-    return world
-        .mds(at)
+    return view.mds(at)
         .remoteRequests()
         .granted()
         .toVector()
         .map(grant -> grant(at, grant))
-        .distinctBy(Task::topic)
+        .distinctBy(Task::activity)
         .toJavaList();
   }
 
@@ -66,30 +66,30 @@ record ExportPins(World world) {
   Task grant(Rank at, Grant grant) {
     var r = grant.rank();
     int tid = grant.tid();
-    var topic = new Topic(Topic.Kind.GRANT, at, world.mds(at).incarnation(), Dir.NONE, r, tid, "");
+    var activity =
+        new Activity(Activity.Kind.GRANT, at, view.mds(at).incarnation(), Dir.NONE, r, tid, "");
     Predicate<Message> finish =
         x -> x instanceof Message.MMDSExportRequestFinish it && it.tid() == tid;
     var end =
         new Wait(
-            topic,
+            activity,
             "the end of r%s's request (t%d)".formatted(r, tid),
             () ->
-                world
-                    .inFlight(r, at, finish)
-                    .or(() -> world.isKnown(r, at) ? requester(r, tid) : Optional.empty())
-                    .or(() -> new Recoveries(world).loss(at, r)),
+                view.inFlight(r, at, finish)
+                    .or(() -> view.isKnown(r, at) ? requester(r, tid) : Optional.empty())
+                    .or(() -> new Recoveries(view).loss(at, r)),
             () ->
                 "r%s never learns that the request has ended".formatted(at)
-                    + world.history().fate(r, at, finish).map(fate -> "; " + fate).orElse(""));
-    return new Task(topic, List.of(end));
+                    + view.history().fate(r, at, finish).map(fate -> "; " + fate).orElse(""));
+    return new Task(activity, List.of(end));
   }
 
   /// Returns a dependency on the export, or the leftover request, with the given attempt number.
   private Optional<Blocker> requester(Rank r, int tid) {
-    var m = world.mds(r);
+    var m = view.mds(r);
     return m.exports()
         .find(e -> e._2.tid() == tid && e._2 instanceof Export.Requested)
-        .map(e -> Exports.of(world, r, e._1).task())
+        .map(e -> Exports.of(view, r, e._1).task())
         .orElse(() -> m.remoteRequests().aborted().get(tid).map(it -> request(r, tid, it)))
         .toJavaOptional()
         .flatMap(Task::blocker);

@@ -15,22 +15,22 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
 /// The waits of one export, in each of its phases.
-record Exports(World world, Topic topic, Migration m) {
+record Exports(ClusterView view, Activity activity, Migration m) {
   /// Returns the export of `d` at rank `r`, which must exist.
-  static Exports of(World world, Rank r, Dir d) {
-    var topic = Topic.ofExport(world.mds(r), d);
-    return new Exports(world, topic, new Migration(world, topic));
+  static Exports of(ClusterView view, Rank r, Dir d) {
+    var activity = Activity.ofExport(view.mds(r), d);
+    return new Exports(view, activity, new Migration(view, activity));
   }
 
   /// Returns the export with everything that it waits for.
   Task task() {
-    return new Task(topic, waits());
+    return new Task(activity, waits());
   }
 
   private List<Wait> waits() {
-    return switch (world.mds(topic.at()).exportOf(topic.dir())) {
+    return switch (view.mds(activity.at()).exportOf(activity.dir())) {
       case Export.Locking e when !e.remote().waitingOnSlave().isEmpty() ->
-          new ExportPins(world).answers(topic, e.remote());
+          new ExportPins(view).answers(activity, e.remote());
       case Export.Locking _ -> locks();
       case Export.Discovering _ -> List.of(discoverAck());
       case Export.Freezing _ -> freeze();
@@ -47,16 +47,16 @@ record Exports(World world, Topic topic, Migration m) {
   }
 
   private List<Wait> locks() {
-    return new Continuations(world)
+    return new ContextWaits(view)
         .waits(
-            topic,
+            activity,
             c -> c instanceof Context.DispatchExportDir(var dir, var tid, _) && m.is(dir, tid),
             "its locks");
   }
 
   private Wait discoverAck() {
     return m.reply(
-        topic.peer(),
+        activity.peer(),
         "MExportDirDiscoverAck",
         x -> x instanceof Message.MExportDirDiscoverAck it && m.is(it.dir(), it.tid()),
         x -> x instanceof Message.MExportDirDiscover it && m.is(it.dir(), it.tid()),
@@ -64,16 +64,16 @@ record Exports(World world, Topic topic, Migration m) {
   }
 
   private List<Wait> freeze() {
-    return new Continuations(world)
+    return new ContextWaits(view)
         .waits(
-            topic,
+            activity,
             c -> c instanceof Context.ExportFrozen(var dir, var tid) && m.is(dir, tid),
-            "a freeze of " + topic.dir());
+            "a freeze of " + activity.dir());
   }
 
   private Wait prepAck() {
     return m.reply(
-        topic.peer(),
+        activity.peer(),
         "MExportDirPrepAck",
         x -> x instanceof Message.MExportDirPrepAck it && m.is(it.dir(), it.tid()),
         x -> x instanceof Message.MExportDirPrep it && m.is(it.dir(), it.tid()),
@@ -88,7 +88,7 @@ record Exports(World world, Topic topic, Migration m) {
   /// acks.
   private Stream<Wait> flushes(Export.Warned e) {
     return e.warningAckWaiting().contains(Rank.NONE)
-        ? new Clientele(world, topic.at()).flushes(topic).stream()
+        ? new ClientAcks(view, activity.at()).flushes(activity).stream()
         : Stream.of();
   }
 
@@ -100,7 +100,7 @@ record Exports(World world, Topic topic, Migration m) {
 
   private Wait ack() {
     return m.reply(
-        topic.peer(),
+        activity.peer(),
         "MExportDirAck",
         x -> x instanceof Message.MExportDirAck it && m.is(it.dir(), it.tid()),
         x -> x instanceof Message.MExportDir it && m.is(it.dir(), it.tid()),
@@ -110,7 +110,7 @@ record Exports(World world, Topic topic, Migration m) {
   private Wait durable() {
     return m.durable(
         "its EExport to be durable",
-        e -> e instanceof Entry.EExport it && it.dir().equals(topic.dir()));
+        e -> e instanceof Entry.EExport it && it.dir().equals(activity.dir()));
   }
 
   private Stream<Wait> notifyAcks(TreeSet<Rank> from, String purpose, Predicate<DirAuth> counts) {
@@ -119,10 +119,10 @@ record Exports(World world, Topic topic, Migration m) {
 
   /// Returns a dependency on the matching import, if the peer has it in one of the given phases.
   private Optional<Blocker> importer(Predicate<Import> phases) {
-    var peer = topic.peer();
-    var entry = world.mds(peer).imports().get(topic.dir()).filter(phases);
-    return world.isKnown(topic.at(), peer) && entry.exists(e -> m.isOtherEnd(e.peer(), e.tid()))
-        ? Imports.of(world, peer, topic.dir()).task().blocker()
+    var peer = activity.peer();
+    var entry = view.mds(peer).imports().get(activity.dir()).filter(phases);
+    return view.isKnown(activity.at(), peer) && entry.exists(e -> m.isOtherEnd(e.peer(), e.tid()))
+        ? Imports.of(view, peer, activity.dir()).task().blocker()
         : Optional.empty();
   }
 }

@@ -15,13 +15,13 @@ import tern.kernel.journal.Entry;
 
 /// The auth pins that keep a subtree from becoming frozen.
 ///
-/// @param topic the activity that waits for the freeze
+/// @param activity the activity that waits for the freeze
 /// @param root the root of the subtree
-record Freezes(World world, Topic topic, Dir root) {
+record Freezes(ClusterView view, Activity activity, Dir root) {
   /// Returns one wait for each holder of an auth pin in the subtree; never an empty list.
   List<Wait> waits() {
     var waits = new ArrayList<Wait>();
-    for (var dirfrag : world.mds(topic.at()).cache()) {
+    for (var dirfrag : view.mds(activity.at()).cache()) {
       if (dirfrag._2.freeze().equals(root)) {
         requests(dirfrag._1, waits);
         migrations(dirfrag._1, waits);
@@ -32,11 +32,11 @@ record Freezes(World world, Topic topic, Dir root) {
 
   /// Adds a wait for each auth pin on `d` that a request, a lock or an import of caps holds.
   private void requests(Dir d, List<Wait> waits) {
-    var r = topic.at();
-    var m = world.mds(r);
+    var r = activity.at();
+    var m = view.mds(r);
     if (m.clientPins().contains(d)) {
       var holder = ": a client's request holds an auth pin on " + d;
-      waits.add(pin(holder, () -> world.step(new Event.AuthUnpin(r, d))));
+      waits.add(pin(holder, () -> view.step(new Event.AuthUnpin(r, d))));
     }
     for (var q : m.requests().get(d)) {
       var holder =
@@ -47,23 +47,23 @@ record Freezes(World world, Topic topic, Dir root) {
     for (var x : m.locked().filter((x, pins) -> pins && isChild(x, d)).keySet()) {
       var holder =
           ": a client's request holds the lock of %s, and so an auth pin on %s".formatted(x, d)
-              + (world.model().rules().revocationEnds(x)
+              + (view.model().rules().revocationEnds(x)
                   ? ""
                   : "; the lock waits for a client that does not return its cap");
-      waits.add(pin(holder, () -> world.step(new Event.ReleaseLock(r, x))));
+      waits.add(pin(holder, () -> view.step(new Event.ReleaseLock(r, x))));
     }
     Predicate<Entry> importsCaps = e -> e instanceof Entry.ESessions it && it.dir().equals(d);
     if (m.journal().exists(importsCaps)) {
       var holder = ": an import of caps from a replica holds an auth pin on " + d;
-      waits.add(pin(holder, () -> world.journal(r, importsCaps)));
+      waits.add(pin(holder, () -> view.journal(r, importsCaps)));
     }
   }
 
   /// Adds a wait for each auth pin on `d` that another export, or its request, holds.
   private void migrations(Dir d, List<Wait> waits) {
-    var r = topic.at();
-    var m = world.mds(r);
-    var pins = new ExportPins(world);
+    var r = activity.at();
+    var m = view.mds(r);
+    var pins = new ExportPins(view);
     for (var grant : m.remoteRequests().granted().filter(it -> isChild(it.dir(), d))) {
       var holder =
           ": r%s's request (t%d) holds an auth pin on %s".formatted(grant.rank(), grant.tid(), d);
@@ -75,17 +75,17 @@ record Freezes(World world, Topic topic, Dir root) {
               .formatted(old._2.dir(), old._1, d);
       waits.add(pin(holder, () -> pins.request(r, old._1, old._2).blocker()));
     }
-    for (var e : m.exports().remove(topic.dir())) {
+    for (var e : m.exports().remove(activity.dir())) {
       if (e._2.pins().contains(d) || (e._1.equals(d) && pinsItsRoot(e._2))) {
-        var export = Exports.of(world, r, e._1);
-        var holder = ": its %s holds an auth pin on %s".formatted(export.topic().title(), d);
+        var export = Exports.of(view, r, e._1);
+        var holder = ": its %s holds an auth pin on %s".formatted(export.activity().title(), d);
         waits.add(pin(holder, () -> export.task().blocker()));
       }
     }
   }
 
   private boolean isChild(Dir x, Dir d) {
-    return world.tree().parentOf(x).equals(d);
+    return view.tree().parentOf(x).equals(d);
   }
 
   private static boolean pinsItsRoot(Export e) {
@@ -96,29 +96,29 @@ record Freezes(World world, Topic topic, Dir root) {
 
   /// Returns the blocker of a request that pins `d` and needs another auth pin at the same rank.
   private Optional<Blocker> localPin(Dir d) {
-    return new Continuations(world)
-        .blocker(topic, c -> c instanceof Context.RetryRequest it && it.dir().equals(d));
+    return new ContextWaits(view)
+        .blocker(activity, c -> c instanceof Context.RetryRequest it && it.dir().equals(d));
   }
 
   /// Returns the blocker of a request that pins `d` and needs another auth pin at rank `q`: the
   /// reply or the request is in flight, or the target is frozen.
   private Optional<Blocker> remotePin(Rank q, Dir d) {
-    var r = topic.at();
+    var r = activity.at();
     Predicate<Context> deferred =
         c ->
             c instanceof Context.RetrySlaveAuthPin(var from, var message)
                 && from.equals(r)
                 && message.dir().equals(d);
-    return world
-        .inFlight(q, r, m -> m instanceof Message.MMDSSlaveAuthPinAck it && it.dir().equals(d))
+    return view.inFlight(
+            q, r, m -> m instanceof Message.MMDSSlaveAuthPinAck it && it.dir().equals(d))
         .or(() ->
-            world.inFlight(
+            view.inFlight(
                 r, q, m -> m instanceof Message.MMDSSlaveAuthPin it && it.dir().equals(d)))
-        .or(() -> new Continuations(world).blocker(Topic.ofReply(world.mds(q), r), deferred));
+        .or(() -> new ContextWaits(view).blocker(Activity.ofReply(view.mds(q), r), deferred));
   }
 
   private Wait pin(String holder, Supplier<Optional<Blocker>> blocker) {
     return new Wait(
-        topic, "a freeze of " + root + holder, blocker, "the auth pin is never released");
+        activity, "a freeze of " + root + holder, blocker, "the auth pin is never released");
   }
 }

@@ -12,16 +12,16 @@ import tern.kernel.journal.Entry;
 /// The waits that exports and imports have in common: for a message from another rank, and for a
 /// journal entry.
 ///
-/// @param topic the export, import or request that waits
-record Migration(World world, Topic topic) {
+/// @param activity the export, import or request that waits
+record Migration(ClusterView view, Activity activity) {
   /// Whether a directory and an attempt number are those of this migration.
   boolean is(Dir dir, int tid) {
-    return dir.equals(topic.dir()) && tid == topic.attempt();
+    return dir.equals(activity.dir()) && tid == activity.attempt();
   }
 
   /// Whether an entry at the peer, with the given peer and attempt, belongs to this migration.
   boolean isOtherEnd(Rank peer, int tid) {
-    return peer.equals(topic.at()) && tid == topic.attempt();
+    return peer.equals(activity.at()) && tid == activity.attempt();
   }
 
   /// Returns the wait for a bystander's ack of an `MExportDirNotify`.
@@ -34,11 +34,11 @@ record Migration(World world, Topic topic) {
         "MExportDirNotifyAck for the " + purpose,
         x ->
             x instanceof Message.MExportDirNotifyAck it
-                && it.dir().equals(topic.dir())
+                && it.dir().equals(activity.dir())
                 && counts.test(it.newAuth()),
         x ->
             x instanceof Message.MExportDirNotify it
-                && it.dir().equals(topic.dir())
+                && it.dir().equals(activity.dir())
                 && it.wantsAck()
                 && counts.test(it.newAuth()),
         Optional::empty);
@@ -56,24 +56,23 @@ record Migration(World world, Topic topic) {
       Predicate<Message> reply,
       Predicate<Message> request,
       Supplier<Optional<Blocker>> sender) {
-    var r = topic.at();
+    var r = activity.at();
     return new Wait(
-        topic,
+        activity,
         "r%s's %s".formatted(q, name),
         () ->
-            world
-                .inFlight(q, r, reply)
-                .or(() -> world.inFlight(r, q, request))
+            view.inFlight(q, r, reply)
+                .or(() -> view.inFlight(r, q, request))
                 .or(sender)
-                .or(() -> new Recoveries(world).loss(r, q)),
-        () -> silence(q, reply, request));
+                .or(() -> new Recoveries(view).loss(r, q)),
+        () -> whyNeverSent(q, reply, request));
   }
 
   /// Explains why rank `q` never sends a reply.
-  private String silence(Rank q, Predicate<Message> reply, Predicate<Message> request) {
-    var r = topic.at();
-    var history = world.history();
-    var map = world.mds(r).map();
+  private String whyNeverSent(Rank q, Predicate<Message> reply, Predicate<Message> request) {
+    var r = activity.at();
+    var history = view.history();
+    var map = view.mds(r).map();
     if (!map.isUp(q)) {
       int since =
           history.since(
@@ -90,6 +89,6 @@ record Migration(World world, Topic topic) {
   /// Returns the wait for a journal entry to become durable.
   Wait durable(String what, Predicate<Entry> entry) {
     return new Wait(
-        topic, what, () -> world.journal(topic.at(), entry), "the journal has no such entry");
+        activity, what, () -> view.journal(activity.at(), entry), "the journal has no such entry");
   }
 }

@@ -13,17 +13,17 @@ import tern.kernel.cluster.Instance;
 import tern.kernel.journal.Entry;
 
 /// The waits of a rank that has failed, is recovering or is starting.
-record Recoveries(World world) {
+record Recoveries(ClusterView view) {
   /// Returns the recovery of a rank, or empty if it has none.
   Optional<Task> task(Rank r) {
-    return switch (world.instance(r)) {
+    return switch (view.instance(r)) {
       case HALTED -> halted(r);
       case UNBOOTED ->
           Optional.of(
               Task.of(
-                  topic(r, "BOOTING"),
+                  activity(r, "BOOTING"),
                   "its new process to boot",
-                  () -> world.nextMap(r, ""),
+                  () -> view.nextMap(r, ""),
                   "no map that starts the rank is in flight"));
       case RUNS -> running(r);
       case STOPPED -> Optional.empty();
@@ -37,16 +37,16 @@ record Recoveries(World world) {
 
   /// Returns the blocker that keeps rank `r` from learning that rank `q` has failed or stopped.
   Optional<Blocker> loss(Rank r, Rank q) {
-    return isUnreported(q) ? blocker(q) : world.outdatedMap(r, q);
+    return isUnreported(q) ? blocker(q) : view.outdatedMap(r, q);
   }
 
   /// Returns a dependency on the first rank that is down or in one of the given states.
   Optional<Blocker> late(State... states) {
     var early = List.of(states);
     return Blocker.first(
-        world.ranks(),
+        view.ranks(),
         q -> {
-          var state = world.standing(q);
+          var state = view.standing(q);
           return early.contains(state) || state == State.FAILED || isUnreported(q)
               ? blocker(q)
               : Optional.empty();
@@ -56,35 +56,35 @@ record Recoveries(World world) {
   /// Returns the blocker of a request that rank `r` repeats when it sees a recovering rank reach
   /// rejoin. Ceph: `MDCache::kick_discovers`.
   Optional<Blocker> beforeRejoin(Rank r) {
-    return late(State.REPLAY, State.RESOLVE, State.RECONNECT).or(() -> world.nextMap(r, ""));
+    return late(State.REPLAY, State.RESOLVE, State.RECONNECT).or(() -> view.nextMap(r, ""));
   }
 
   /// Whether a rank has crashed and the monitor's map does not show that yet.
   private boolean isUnreported(Rank r) {
-    return world.instance(r) == Instance.HALTED && world.map().isUp(r);
+    return view.instance(r) == Instance.HALTED && view.map().isUp(r);
   }
 
-  private Topic topic(Rank r, String phase) {
-    return Topic.of(Topic.Kind.RECOVERY, world.mds(r), phase);
+  private Activity activity(Rank r, String phase) {
+    return Activity.of(Activity.Kind.RECOVERY, view.mds(r), phase);
   }
 
   /// Returns a task that waits for a single step.
-  private Optional<Task> step(Topic topic, String what, Event event, String reason) {
-    return Optional.of(Task.of(topic, what, () -> world.step(event), reason));
+  private Optional<Task> step(Activity activity, String what, Event event, String reason) {
+    return Optional.of(Task.of(activity, what, () -> view.step(event), reason));
   }
 
   private Optional<Task> halted(Rank r) {
-    return switch (world.standing(r)) {
+    return switch (view.standing(r)) {
       case STOPPED -> Optional.empty();
       case FAILED ->
           step(
-              topic(r, "FAILED"),
+              activity(r, "FAILED"),
               "a standby to take its place",
               new Event.PublishReplay(r),
               "the model's budget of standbys is used up");
       case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
           step(
-              topic(r, "HALTED"),
+              activity(r, "HALTED"),
               "the monitor to detect the crash",
               new Event.PublishFailed(r),
               "the monitor never publishes that map");
@@ -92,59 +92,64 @@ record Recoveries(World world) {
   }
 
   private Optional<Task> running(Rank r) {
-    if (world.standing(r) == State.FAILED) {
+    if (view.standing(r) == State.FAILED) {
       return step(
-          topic(r, "FAILED"), "its process to exit", new Event.Halt(r), "the process cannot exit");
+          activity(r, "FAILED"),
+          "its process to exit",
+          new Event.Halt(r),
+          "the process cannot exit");
     }
-    var state = world.mds(r).state();
+    var state = view.mds(r).state();
     if (!state.isRecovering() && state != State.STARTING) {
       return Optional.empty();
     }
-    var topic = topic(r, state.name());
-    if (world.standing(r) != state) {
-      return Optional.of(new Task(topic, List.of(ownMap(topic))));
+    var activity = activity(r, state.name());
+    if (view.standing(r) != state) {
+      return Optional.of(new Task(activity, List.of(ownMap(activity))));
     }
-    var grant = world.step(new Event.PublishWanted(r), new Event.PublishStopped(r));
+    var grant = view.step(new Event.PublishWanted(r), new Event.PublishStopped(r));
     if (grant.isPresent()) {
-      var wanted = world.cluster().monitor().asked().get(r).get();
+      var wanted = view.cluster().monitor().asked().get(r).get();
       return Optional.of(
           Task.of(
-              topic,
+              activity,
               "the monitor to advance it to " + wanted,
               () -> grant,
               "the monitor never publishes that map"));
     }
-    var waits = phase(topic, state);
+    var waits = phase(activity, state);
     return Optional.of(
         waits.isEmpty()
             ? Task.of(
-                topic,
+                activity,
                 "its next state",
                 Optional::empty,
                 "the monitor has no request for a new state that it can grant")
-            : new Task(topic, waits));
+            : new Task(activity, waits));
   }
 
   /// Returns the wait of a rank for the map that shows the state that the monitor has given it.
-  Wait ownMap(Topic topic) {
+  Wait ownMap(Activity activity) {
     return new Wait(
-        topic,
-        "the map in which it is " + world.standing(topic.at()),
-        () -> world.nextMap(topic.at(), ""),
+        activity,
+        "the map in which it is " + view.standing(activity.at()),
+        () -> view.nextMap(activity.at(), ""),
         "no map is in flight to the rank");
   }
 
-  private List<Wait> phase(Topic topic, State state) {
+  private List<Wait> phase(Activity activity, State state) {
     return switch (state) {
-      case RESOLVE -> new Resolves(world).resolves(topic);
-      case RECONNECT -> reconnects(topic);
+      case RESOLVE -> new RecoveryMessages(view).resolves(activity);
+      case RECONNECT -> reconnects(activity);
       case REJOIN ->
-          Stream.concat(gathering(topic.at()).stream(), new Resolves(world).acks(topic).stream())
+          Stream.concat(
+                  gathering(activity.at()).stream(),
+                  new RecoveryMessages(view).acks(activity).stream())
               .toList();
       case STARTING ->
           List.of(
               new Wait(
-                  topic,
+                  activity,
                   "the other ranks to recover",
                   () -> late(State.REPLAY, State.RESOLVE, State.RECONNECT, State.REJOIN),
                   "no other rank is recovering"));
@@ -153,19 +158,18 @@ record Recoveries(World world) {
   }
 
   /// Returns one wait for each client that has neither reconnected nor timed out.
-  private List<Wait> reconnects(Topic topic) {
-    var r = topic.at();
-    return world
-        .mds(r)
+  private List<Wait> reconnects(Activity activity) {
+    var r = activity.at();
+    return view.mds(r)
         .sessionMap()
         .reconnectGather()
         .toJavaStream()
         .map(c ->
             new Wait(
-                topic,
+                activity,
                 c + " to reconnect",
                 () ->
-                    world.step(
+                    view.step(
                         new Event.ClientReconnect(c, r),
                         new Event.HandleClientReconnect(r, c),
                         new Event.ReconnectTick(r, c)),
@@ -175,56 +179,55 @@ record Recoveries(World world) {
 
   /// Returns the waits that must end before a recovering rank acks the other ranks' rejoins.
   List<Wait> gathering(Rank r) {
-    var topic = topic(r, State.REJOIN.name());
-    var m = world.mds(r);
-    var resolves = new Resolves(world);
+    var activity = activity(r, State.REJOIN.name());
+    var m = view.mds(r);
+    var resolves = new RecoveryMessages(view);
     var waits = new ArrayList<Wait>();
     if (m.recovery().rejoinsPending()) {
-      waits.addAll(resolves.resolves(topic));
+      waits.addAll(resolves.resolves(activity));
     } else if (!m.map().isRejoining()) {
       waits.add(
           new Wait(
-              topic,
+              activity,
               "all other ranks to finish resolve",
-              () -> late(State.REPLAY, State.RESOLVE).or(() -> world.nextMap(r, "")),
+              () -> late(State.REPLAY, State.RESOLVE).or(() -> view.nextMap(r, "")),
               "no rank is in resolve, and no map that starts the rejoin is in flight"));
     }
-    waits.addAll(lookups(topic));
-    waits.addAll(resolves.rejoins(topic));
+    waits.addAll(lookups(activity));
+    waits.addAll(resolves.rejoins(activity));
     if (m.journal().exists(Entry.ERejoinSessions.class::isInstance)) {
       waits.add(
           new Wait(
-              topic,
+              activity,
               "its clients' sessions to open, including those for imported caps",
-              () -> world.journal(r, Entry.ERejoinSessions.class::isInstance),
+              () -> view.journal(r, Entry.ERejoinSessions.class::isInstance),
               "the journal has no such entry"));
     }
     return waits;
   }
 
   /// Returns one wait for each file that the rank looks up by inode number to find its authority.
-  List<Wait> lookups(Topic topic) {
-    var unopened = world.mds(topic.at()).recovery().unopened();
-    return unopened.toJavaStream().map(d -> lookup(topic, d)).toList();
+  List<Wait> lookups(Activity activity) {
+    var unopened = view.mds(activity.at()).recovery().unopened();
+    return unopened.toJavaStream().map(d -> lookup(activity, d)).toList();
   }
 
-  private Wait lookup(Topic topic, Dir d) {
-    var r = topic.at();
+  private Wait lookup(Activity activity, Dir d) {
+    var r = activity.at();
     var what = "the lookup of the authority for the file in " + d;
-    var q = world.mds(r).recovery().openInos().get(d).get().checking();
+    var q = view.mds(r).recovery().openInos().get(d).get().checking();
     if (!q.isSomebody()) {
-      return new Wait(topic, what, () -> beforeRejoin(r), "no rank is left to ask");
+      return new Wait(activity, what, () -> beforeRejoin(r), "no rank is left to ask");
     }
     return new Wait(
-        topic,
+        activity,
         what,
         () ->
-            world
-                .inFlight(q, r, m -> m instanceof Message.MMDSOpenInoReply it && it.dir().equals(d))
+            view.inFlight(q, r, m -> m instanceof Message.MMDSOpenInoReply it && it.dir().equals(d))
                 .or(() ->
-                    world.inFlight(
+                    view.inFlight(
                         r, q, m -> m instanceof Message.MMDSOpenIno it && it.dir().equals(d)))
                 .or(() -> beforeRejoin(r)),
-        () -> new Resolves(world).silence(r, q, Message.MMDSOpenInoReply.class));
+        () -> new RecoveryMessages(view).whyNeverSent(r, q, Message.MMDSOpenInoReply.class));
   }
 }

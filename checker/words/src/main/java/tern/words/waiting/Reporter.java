@@ -36,7 +36,7 @@ import tern.words.waiting.WaitingReport.Verdict;
 final class Reporter {
   private final Model model;
   private final History history;
-  private final World world;
+  private final ClusterView view;
   private final Search search;
 
   /// The tasks that each rank had in earlier states, cached for the "since" of the report.
@@ -45,7 +45,7 @@ final class Reporter {
   Reporter(Model model, History history, Search search) {
     this.model = model;
     this.history = history;
-    this.world = new World(model, withoutDead(history.state(history.steps())), history);
+    this.view = new ClusterView(model, withoutDead(history.state(history.steps())), history);
     this.search = search;
   }
 
@@ -84,12 +84,12 @@ final class Reporter {
             cluster.clients().mapValues(ClientState::revived),
             cluster.calls(),
             cluster.budget().with(Budget.Kind.GONE, cluster.budget().gone() + 1));
-    return World.of(model, living).after(new Event.ClientGone(c)).orElse(living);
+    return ClusterView.of(model, living).after(new Event.ClientGone(c)).orElse(living);
   }
 
   WaitingReport report() {
     int steps = history.steps();
-    var ranks = world.ranks().stream().map(this::rank).toList();
+    var ranks = view.ranks().stream().map(this::rank).toList();
     return new WaitingReport(steps, history.cite(steps), deaths(history.state(steps)), ranks);
   }
 
@@ -111,15 +111,15 @@ final class Reporter {
   }
 
   private OfRank rank(Rank r) {
-    var tasks = Waiting.tasks(world, r).stream().map(this::task).toList();
+    var tasks = Tasks.tasks(view, r).stream().map(this::task).toList();
     return new OfRank(r.number(), standing(r), tasks);
   }
 
   /// Returns a text such as `active, map 3`, with the monitor's view of the rank if that differs.
   private String standing(Rank r) {
-    var m = world.mds(r);
-    var published = world.standing(r);
-    return switch (world.instance(r)) {
+    var m = view.mds(r);
+    var published = view.standing(r);
+    return switch (view.instance(r)) {
       case HALTED -> published == State.STOPPED ? "stopped" : "not running";
       case UNBOOTED -> "not running yet";
       case STOPPED -> "stopped";
@@ -132,21 +132,21 @@ final class Reporter {
   }
 
   private OfTask task(Task task) {
-    var topic = task.topic();
+    var activity = task.activity();
     return new OfTask(
-        topic.kind().name().toLowerCase(Locale.ROOT),
-        topic.label(),
-        topic.dir().path(),
-        topic.peer().number(),
-        topic.attempt(),
-        topic.phase(),
-        since(topic.at(), it -> it.topic().equals(topic)),
+        activity.kind().name().toLowerCase(Locale.ROOT),
+        activity.label(),
+        activity.dir().path(),
+        activity.peer().number(),
+        activity.attempt(),
+        activity.phase(),
+        since(activity.at(), it -> it.activity().equals(activity)),
         task.waits().stream().map(this::decide).toList());
   }
 
   private OfWait decide(Wait wait) {
     var key = wait.key();
-    var result = search.decide(world.cluster(), key);
+    var result = search.decide(view.cluster(), key);
     var path = result.path();
     var chain = Chain.of(wait);
     return switch (result.answer()) {
@@ -154,7 +154,7 @@ final class Reporter {
         var next = nextStep(path);
         var others =
             Vector.of(next)
-                .appendAll(search.endingSteps(world.cluster(), key))
+                .appendAll(search.endingSteps(view.cluster(), key))
                 .distinctBy(Event::getClass)
                 .tail();
         yield new OfWait(
@@ -204,7 +204,7 @@ final class Reporter {
 
   /// Returns a wait as it is at the end of a path that continues the history.
   private Wait later(Path<Cluster, Event> path, Wait.Key key) {
-    return Waiting.waits(new World(model, path.last(), history.then(path)), key.topic().at())
+    return Tasks.waits(new ClusterView(model, path.last(), history.then(path)), key.activity().at())
         .stream()
         .filter(it -> it.key().equals(key))
         .findFirst()
@@ -227,7 +227,7 @@ final class Reporter {
         Verdict.SOMEBODY,
         actor(event),
         Actions.call(event).toString(),
-        Labels.pending(event, world.cluster(), history.log()),
+        Labels.pending(event, view.cluster(), history.log()),
         List.of());
   }
 
@@ -263,21 +263,21 @@ final class Reporter {
   }
 
   private static Ending deadlock(List<Wait> cycle) {
-    var topics = cycle.stream().map(Wait::topic).toList();
+    var activities = cycle.stream().map(Wait::activity).toList();
     return new Ending(
         Verdict.DEADLOCK,
         "",
         "",
         "deadlock: "
-            + topics.stream().map(Topic::name).distinct().collect(Collectors.joining(" → "))
+            + activities.stream().map(Activity::name).distinct().collect(Collectors.joining(" → "))
             + " → "
-            + topics.getFirst().name(),
-        topics.stream().map(topic -> "r" + topic.at()).distinct().toList());
+            + activities.getFirst().name(),
+        activities.stream().map(activity -> "r" + activity.at()).distinct().toList());
   }
 
   private Since since(Wait.Key key) {
     return since(
-        key.topic().at(), task -> task.waits().stream().anyMatch(w -> w.key().equals(key)));
+        key.activity().at(), task -> task.waits().stream().anyMatch(w -> w.key().equals(key)));
   }
 
   /// Returns the step since which a rank has had a wanted task without interruption.
@@ -286,7 +286,8 @@ final class Reporter {
     int since =
         history.since(step ->
             tasks
-                .computeIfAbsent(step, _ -> Waiting.tasks(World.of(model, history.state(step)), r))
+                .computeIfAbsent(
+                    step, _ -> Tasks.tasks(ClusterView.of(model, history.state(step)), r))
                 .stream()
                 .anyMatch(wanted));
     return new Since(since, history.cite(since));

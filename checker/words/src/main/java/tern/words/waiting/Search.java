@@ -65,32 +65,32 @@ final class Search {
   /// A state, with the transitions and waits that have been computed for it. Equal states share one
   /// vertex.
   private final class Vertex {
-    private final World world;
+    private final ClusterView view;
     private final Map<Event, Optional<Vertex>> successors = new HashMap<>();
     private final Map<Rank, List<Wait>> waits = new HashMap<>();
     private @Nullable List<Event> candidates;
 
     private Vertex(Cluster state) {
-      this.world = World.of(model, state);
+      this.view = ClusterView.of(model, state);
     }
 
     private List<Event> candidates() {
       if (candidates == null) {
-        candidates = world.candidates();
+        candidates = view.candidates();
       }
       return candidates;
     }
 
     private Optional<Vertex> after(Event event) {
-      return successors.computeIfAbsent(event, _ -> world.after(event).map(Search.this::vertex));
+      return successors.computeIfAbsent(event, _ -> view.after(event).map(Search.this::vertex));
     }
 
     private boolean isAlive() {
-      return world.cluster().isAlive();
+      return view.cluster().isAlive();
     }
 
     private Optional<Wait> find(Wait.Key key) {
-      return waits.computeIfAbsent(key.topic().at(), r -> Waiting.waits(world, r)).stream()
+      return waits.computeIfAbsent(key.activity().at(), r -> Tasks.waits(view, r)).stream()
           .filter(it -> it.key().equals(key))
           .findFirst();
     }
@@ -114,7 +114,7 @@ final class Search {
     Optional<Visit> after(Event event) {
       return vertex
           .after(event)
-          .map(next -> new Visit(next, steps.append(new Step<>(event, next.world.cluster()))));
+          .map(next -> new Visit(next, steps.append(new Step<>(event, next.view.cluster()))));
     }
   }
 
@@ -157,7 +157,7 @@ final class Search {
   List<Event> endingSteps(Cluster state, Wait.Key key) {
     var start = vertex(state);
     return start.candidates().stream()
-        .filter(event -> !(event instanceof Event.AtRank at) || at.r().equals(key.topic().at()))
+        .filter(event -> !(event instanceof Event.AtRank at) || at.r().equals(key.activity().at()))
         .filter(event ->
             start
                 .after(event)
@@ -228,7 +228,7 @@ final class Search {
       }
       for (var open : visited) {
         if (successors(open).noneMatch(Vertex::isAlive)) {
-          var aborted = successors(open).findFirst().map(next -> next.world.cluster());
+          var aborted = successors(open).findFirst().map(next -> next.view.cluster());
           return new Result(Answer.ABORTS, path(nearestLike(open)), aborted, seen.size());
         }
       }
@@ -260,7 +260,7 @@ final class Search {
     }
 
     private Path<Cluster, Event> path(Visit visit) {
-      return new Path<>(start.vertex().world.cluster(), visit.steps().toJavaList());
+      return new Path<>(start.vertex().view.cluster(), visit.steps().toJavaList());
     }
   }
 }

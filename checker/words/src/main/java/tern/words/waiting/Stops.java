@@ -15,28 +15,28 @@ import tern.kernel.session.Client;
 
 /// The waits of a stopping rank, in the order in which its shutdown passes check them. Ceph:
 /// `MDCache::shutdown_pass`.
-record Stops(World world, Rank r) {
+record Stops(ClusterView view, Rank r) {
   /// Returns the stop of the rank, or empty if it is not stopping.
   Optional<Task> task() {
-    boolean stopping = world.standing(r) == State.STOPPING || m().state() == State.STOPPING;
-    return stopping && world.instance(r) == Instance.RUNS && world.standing(r) != State.FAILED
-        ? Optional.of(new Task(topic(), waits()))
+    boolean stopping = view.standing(r) == State.STOPPING || m().state() == State.STOPPING;
+    return stopping && view.instance(r) == Instance.RUNS && view.standing(r) != State.FAILED
+        ? Optional.of(new Task(activity(), waits()))
         : Optional.empty();
   }
 
-  Topic topic() {
-    return Topic.of(Topic.Kind.STOP, m(), "");
+  Activity activity() {
+    return Activity.of(Activity.Kind.STOP, m(), "");
   }
 
   Mds m() {
-    return world.mds(r);
+    return view.mds(r);
   }
 
   private List<Wait> waits() {
-    if (m().state() != world.standing(r)) {
-      return List.of(new Recoveries(world).ownMap(topic()));
+    if (m().state() != view.standing(r)) {
+      return List.of(new Recoveries(view).ownMap(activity()));
     }
-    if (world.cluster().monitor().asked().get(r).contains(State.STOPPED)) {
+    if (view.cluster().monitor().asked().get(r).contains(State.STOPPED)) {
       return List.of(
           step(
               "the monitor to mark it stopped",
@@ -44,8 +44,8 @@ record Stops(World world, Rank r) {
               "the monitor never publishes that map"));
     }
     var all = new ArrayList<>(migrations(_ -> true));
-    all.addAll(new Belongings(this).waits());
-    all.addAll(new Replicas(this).waits());
+    all.addAll(new SubtreesToDrain(this).waits());
+    all.addAll(new ReplicasToTrim(this).waits());
     m().sessionMap().sessions().keySet().forEach(c -> all.add(session(c)));
     if (!m().journal().isEmpty()) {
       all.add(durable("its journal to be durable", _ -> true));
@@ -61,19 +61,19 @@ record Stops(World world, Rank r) {
   }
 
   private Wait step(String what, Event event, String reason) {
-    return new Wait(topic(), what, () -> world.step(event), reason);
+    return new Wait(activity(), what, () -> view.step(event), reason);
   }
 
   /// Returns the wait for a wanted journal entry to become durable.
   Wait durable(String what, Predicate<Entry> wanted) {
-    return new Wait(topic(), what, () -> world.journal(r, wanted), "its journal is empty");
+    return new Wait(activity(), what, () -> view.journal(r, wanted), "its journal is empty");
   }
 
   /// Returns one wait for the end of each export and import whose root `roots` selects.
   List<Wait> migrations(Predicate<Dir> roots) {
-    return Waiting.migrations(world, r).stream()
-        .filter(it -> roots.test(it.topic().dir()))
-        .map(it -> Wait.forEnd(topic(), it.topic().label(), it))
+    return Tasks.migrations(view, r).stream()
+        .filter(it -> roots.test(it.activity().dir()))
+        .map(it -> Wait.forEnd(activity(), it.activity().label(), it))
         .toList();
   }
 
@@ -83,25 +83,24 @@ record Stops(World world, Rank r) {
     return switch (m().sessionMap().sessions().get(c).get().state()) {
       case CLOSED, OPENING, OPEN, STALE ->
           new Wait(
-              topic(),
+              activity(),
               what,
               this::closingSessions,
               "a finished import has left a session marked as importing");
       case CLOSING, KILLING ->
           new Wait(
-              topic(),
+              activity(),
               what,
-              () -> world.journal(r, e -> e instanceof Entry.ESession it && it.client().equals(c)),
+              () -> view.journal(r, e -> e instanceof Entry.ESession it && it.client().equals(c)),
               "the journal has no entry that closes the session");
     };
   }
 
   /// Returns the blocker of closing the sessions, which a rank does once it has no subtrees left.
   private Optional<Blocker> closingSessions() {
-    return world
-        .step(new Event.ShutdownSessions(r))
-        .or(() -> Blocker.behind(new Belongings(this).waits()))
+    return view.step(new Event.ShutdownSessions(r))
+        .or(() -> Blocker.behind(new SubtreesToDrain(this).waits()))
         .or(() -> Blocker.behind(migrations(_ -> true)))
-        .or(() -> world.journal(r, _ -> true));
+        .or(() -> view.journal(r, _ -> true));
   }
 }

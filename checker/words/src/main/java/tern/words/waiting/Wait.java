@@ -5,29 +5,29 @@ import java.util.function.Supplier;
 
 /// One thing that an activity needs before it can continue.
 ///
-/// @param topic the activity that waits
+/// @param activity the activity that waits
 /// @param what the missing thing, as the object of "waits for"
 /// @param blocker finds the step or other wait that this wait depends on, if there is one
 /// @param reason explains why the missing thing cannot come. The text is valid only if there is no
 ///   blocker and [Search] has found that the wait cannot end
 record Wait(
-    Topic topic, String what, Supplier<Optional<Blocker>> blocker, Supplier<String> reason) {
+    Activity activity, String what, Supplier<Optional<Blocker>> blocker, Supplier<String> reason) {
   /// The identity of a wait across states. A wait has ended when its key has disappeared.
-  record Key(Topic topic, String what) {}
+  record Key(Activity activity, String what) {}
 
-  Wait(Topic topic, String what, Supplier<Optional<Blocker>> blocker, String reason) {
-    this(topic, what, blocker, () -> reason);
+  Wait(Activity activity, String what, Supplier<Optional<Blocker>> blocker, String reason) {
+    this(activity, what, blocker, () -> reason);
   }
 
   /// Returns the wait of one activity for the end of a migration at the same rank.
   ///
   /// @param name the name of the migration in the report
-  static Wait forEnd(Topic topic, String name, Task migration) {
+  static Wait forEnd(Activity activity, String name, Task migration) {
     return new Wait(
-        topic, "the end of its " + name, migration::blocker, "the migration never ends");
+        activity, "the end of its " + name, migration::blocker, "the migration never ends");
   }
 
   Key key() {
-    return new Key(topic, what);
+    return new Key(activity, what);
   }
 }

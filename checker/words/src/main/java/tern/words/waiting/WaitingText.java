@@ -32,11 +32,11 @@ public final class WaitingText {
                 Ink.BAD,
                 0));
     report.ranks().forEach(text::rank);
-    text.print(sum(report), Ink.BOLD, 0);
+    text.print(summary(report), Ink.BOLD, 0);
     return text.out.toString();
   }
 
-  private static String sum(WaitingReport report) {
+  private static String summary(WaitingReport report) {
     var waits =
         report.ranks().stream()
             .flatMap(rank -> rank.tasks().stream())

@@ -2,13 +2,13 @@
 /// state of the cluster, and whether each wait can end.
 ///
 /// ```text
-/// Task    = Topic Wait*       an activity, such as an export, and everything that it needs
+/// Task    = Activity Wait*       an activity, such as an export, and everything that it needs
 /// Wait    = what Blocker?     one missing thing
 /// Blocker = Pending event     a step that is enabled, such as the delivery of a message
 ///         | Behind Wait       another wait
 /// ```
 ///
-/// [Waiting] and the classes that it calls describe only the given state, and predict nothing.
+/// [Tasks] and the classes that it calls describe only the given state, and predict nothing.
 /// [Chain] follows the blockers of a wait. [Search] runs the kernel forward to decide whether the
 /// wait can end, and [Reporter] combines the chain and the verdict.
 ///

@@ -16,7 +16,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 
 /// Schedules, and what is told at their end.
-final class Told {
+final class Reports {
   static final Dir A = new Dir("/a");
   static final Dir B = new Dir("/a/b");
   static final Dir C = new Dir("/a/b/c");
@@ -24,9 +24,9 @@ final class Told {
   static final Rank R1 = new Rank(1);
   static final Rank R2 = new Rank(2);
 
-  private Told() {}
+  private Reports() {}
 
-  static void assertTold(String expected, Scenario scenario) {
+  static void assertReport(String expected, Scenario scenario) {
     var initial = Cluster.initial(scenario.model());
     var cluster = initial;
     var steps = new ArrayList<Step<Cluster, Event>>();

@@ -8,11 +8,11 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 
 /// The waits of a rank for replicas that it has requested with `MDiscover`.
-record Questions(World world) {
+record DiscoverWaits(ClusterView view) {
   /// Returns the wait for a replica of the inode of `d`.
-  Wait inode(Topic topic, Dir d) {
-    var r = topic.at();
-    var above = world.tree().parentOf(d);
+  Wait inode(Activity activity, Dir d) {
+    var r = activity.at();
+    var above = view.tree().parentOf(d);
     Predicate<Message.MDiscover> request = m -> m.base().equals(above) && leadsTo(m.want(), d);
     Predicate<Message.MDiscoverReply> reply =
         m -> m.inodes().contains(d) || (m.base().equals(above) && leadsTo(m.want(), d));
@@ -21,32 +21,32 @@ record Questions(World world) {
             c instanceof Context.RetryDiscoverPath(var dir, var want)
                 && dir.equals(above)
                 && leadsTo(want, d);
-    var asking = Topic.of(Topic.Kind.QUESTION, world.mds(r), d);
+    var asking = Activity.of(Activity.Kind.DISCOVER, view.mds(r), d);
     return new Wait(
-        topic,
+        activity,
         "the inode of " + d,
         () ->
             discover(r, request, reply)
-                .or(() -> new Continuations(world).blocker(asking, deferred))
-                .or(() -> new Recoveries(world).beforeRejoin(r)),
+                .or(() -> new ContextWaits(view).blocker(asking, deferred))
+                .or(() -> new Recoveries(view).beforeRejoin(r)),
         "no discover request or reply is in flight");
   }
 
   /// Whether the path to `want` passes through `d`.
   private boolean leadsTo(Dir want, Dir d) {
-    return !want.equals(Dir.NONE) && world.tree().isWithin(want, d);
+    return !want.equals(Dir.NONE) && view.tree().isWithin(want, d);
   }
 
   /// Returns the wait for a replica of the dirfrag `d`.
-  Wait dirfrag(Topic topic, Dir d) {
-    var r = topic.at();
+  Wait dirfrag(Activity activity, Dir d) {
+    var r = activity.at();
     Predicate<Message.MDiscover> request = m -> m.base().equals(d) && m.wantsBaseDir();
     Predicate<Message.MDiscoverReply> reply =
         m -> m.dirs().containsKey(d) || (m.base().equals(d) && m.wantsBaseDir());
     return new Wait(
-        topic,
+        activity,
         "a replica of " + d,
-        () -> discover(r, request, reply).or(() -> new Recoveries(world).beforeRejoin(r)),
+        () -> discover(r, request, reply).or(() -> new Recoveries(view).beforeRejoin(r)),
         "no discover request or reply is in flight");
   }
 
@@ -59,14 +59,12 @@ record Questions(World world) {
                 && from.equals(r)
                 && request.test(m);
     return Blocker.first(
-        world.others(r),
+        view.others(r),
         q ->
-            world
-                .inFlight(q, r, m -> m instanceof Message.MDiscoverReply it && reply.test(it))
+            view.inFlight(q, r, m -> m instanceof Message.MDiscoverReply it && reply.test(it))
                 .or(() ->
-                    world.inFlight(
-                        r, q, m -> m instanceof Message.MDiscover it && request.test(it)))
+                    view.inFlight(r, q, m -> m instanceof Message.MDiscover it && request.test(it)))
                 .or(() ->
-                    new Continuations(world).blocker(Topic.ofReply(world.mds(q), r), deferred)));
+                    new ContextWaits(view).blocker(Activity.ofReply(view.mds(q), r), deferred)));
   }
 }

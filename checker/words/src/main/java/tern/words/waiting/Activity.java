@@ -14,7 +14,8 @@ import tern.kernel.Rank;
 /// @param peer the other end, or [Rank#NONE]
 /// @param attempt the number of the attempt, or 0
 /// @param phase how far it has got
-record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attempt, String phase) {
+record Activity(
+    Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attempt, String phase) {
 
   /// What there is to be busy with.
   enum Kind {
@@ -27,9 +28,9 @@ record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attemp
     /// It has given pins to the request of another rank's export.
     GRANT("auth pins held for %2$s's request", "%1$s, which holds auth pins for %3$s's request,"),
     /// It has put a question aside.
-    ANSWER("reply to %2$s", "%1$s's reply to %3$s"),
+    REPLY("reply to %2$s", "%1$s's reply to %3$s"),
     /// It has put off asking.
-    QUESTION("discover of the inode of %s", "%s's discover of the inode of %s"),
+    DISCOVER("discover of the inode of %s", "%s's discover of the inode of %s"),
     /// It does not know whether a tree is its own.
     DOUBT("ambiguous import of %s", "%s's ambiguous import of %s"),
     /// It has expires put aside.
@@ -55,35 +56,35 @@ record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attemp
   }
 
   /// Returns an activity of a rank that concerns no particular subtree or peer.
-  static Topic of(Kind kind, Mds m, String phase) {
-    return new Topic(kind, m.rank(), m.incarnation(), Dir.NONE, Rank.NONE, 0, phase);
+  static Activity of(Kind kind, Mds m, String phase) {
+    return new Activity(kind, m.rank(), m.incarnation(), Dir.NONE, Rank.NONE, 0, phase);
   }
 
   /// Returns an activity of a rank that concerns one directory and has no phases.
-  static Topic of(Kind kind, Mds m, Dir d) {
-    return new Topic(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
+  static Activity of(Kind kind, Mds m, Dir d) {
+    return new Activity(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
   }
 
   /// Returns the deferred reply of a rank to a request from rank `to`.
-  static Topic ofReply(Mds m, Rank to) {
-    return new Topic(Kind.ANSWER, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
+  static Activity ofReply(Mds m, Rank to) {
+    return new Activity(Kind.REPLY, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
   }
 
   /// That of an export.
-  static Topic ofExport(Mds m, Dir d) {
+  static Activity ofExport(Mds m, Dir d) {
     var e = m.exportOf(d);
-    return new Topic(Kind.EXPORT, m.rank(), m.incarnation(), d, e.peer(), e.tid(), phase(e));
+    return new Activity(Kind.EXPORT, m.rank(), m.incarnation(), d, e.peer(), e.tid(), phase(e));
   }
 
   /// That of an import.
-  static Topic ofImport(Mds m, Dir d) {
+  static Activity ofImport(Mds m, Dir d) {
     var e = m.importOf(d);
-    return new Topic(Kind.IMPORT, m.rank(), m.incarnation(), d, e.peer(), e.tid(), phase(e));
+    return new Activity(Kind.IMPORT, m.rank(), m.incarnation(), d, e.peer(), e.tid(), phase(e));
   }
 
   /// The same for what does not depend on how far it has got.
-  Topic inAnyPhase() {
-    return new Topic(kind, at, incarnation, dir, peer, attempt, "");
+  Activity inAnyPhase() {
+    return new Activity(kind, at, incarnation, dir, peer, attempt, "");
   }
 
   /// `WARNING`, of an entry of that type.
@@ -102,11 +103,11 @@ record Topic(Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attemp
   }
 
   /// `r0's export of /a to r1, WARNING,`
-  String who() {
+  String subject() {
     return name() + (phase.isEmpty() ? "" : ", " + phase + ",");
   }
 
-  /// Returns [#who] without the phase, such as `r0's export of /a to r1`.
+  /// Returns [#subject] without the phase, such as `r0's export of /a to r1`.
   String name() {
     return kind.subject.formatted("r" + at, dir, "r" + peer);
   }

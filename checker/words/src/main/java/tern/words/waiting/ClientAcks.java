@@ -14,11 +14,11 @@ import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
 /// The waits of a rank for acks and other messages from its clients.
-record Clientele(World world, Rank r) {
+record ClientAcks(ClusterView view, Rank r) {
   /// Returns the waits of an export for the flush of its clients' sessions.
-  List<Wait> flushes(Topic export) {
+  List<Wait> flushes(Activity export) {
     var acks = new ArrayList<Wait>();
-    for (var session : world.mds(r).sessionMap().sessions()) {
+    for (var session : view.mds(r).sessionMap().sessions()) {
       session
           ._2
           .flushes()
@@ -31,42 +31,42 @@ record Clientele(World world, Rank r) {
             new Wait(
                 export,
                 "the clients to flush their sessions",
-                () -> world.step(new Event.ExportSessionsFlushed(r, export.dir())),
+                () -> view.step(new Event.ExportSessionsFlushed(r, export.dir())),
                 "no flush is pending"))
         : acks;
   }
 
   /// Returns the wait for one client's ack of a flush, which lasts from PREPPING into WARNING.
-  private Wait ack(Topic export, Client c, int seq) {
+  private Wait ack(Activity export, Client c, int seq) {
     return new Wait(
         export.inAnyPhase(),
         c + " to ack the flush of its session",
         () ->
             fromClient(c, call -> call instanceof Call.FlushMsgAck(var acked) && acked >= seq)
                 .or(() -> toClient(c, it -> it instanceof Call.FlushMsg(var sent) && sent >= seq))
-                .or(() -> world.step(c + " is gone", List.of(new Event.FindIdleSessions(r, c)))),
+                .or(() -> view.step(c + " is gone", List.of(new Event.FindIdleSessions(r, c)))),
         c + " never acks the flush request, and the rank does not resend it");
   }
 
   /// Returns the step that a new connection of any client needs next, if one is being opened.
   Optional<Blocker> connection() {
     return Blocker.first(
-        world.model().rules().clients(), c -> fromClient(c, Call.Accept.class::isInstance));
+        view.model().rules().clients(), c -> fromClient(c, Call.Accept.class::isInstance));
   }
 
   /// Returns the delivery that a wanted message from a client needs next, if one is in flight.
   private Optional<Blocker> fromClient(Client c, Predicate<Call> wanted) {
-    var up = Calls.line(world.cluster().calls(), c, r).up();
+    var up = Calls.line(view.cluster().calls(), c, r).up();
     return up.exists(wanted)
-        ? world.step(behind(up, wanted), List.of(Enabled.hear(r, c, up.head())))
+        ? view.step(behind(up, wanted), List.of(Enabled.hear(r, c, up.head())))
         : Optional.empty();
   }
 
   /// Returns the delivery that a wanted message to a client needs next, if one is in flight.
   private Optional<Blocker> toClient(Client c, Predicate<Call> wanted) {
-    var down = Calls.line(world.cluster().calls(), c, r).down();
-    return down.exists(wanted) && !world.cluster().clients().get(c).get().gone()
-        ? world.step(behind(down, wanted), Enabled.listen(c, r, Budget.NONE))
+    var down = Calls.line(view.cluster().calls(), c, r).down();
+    return down.exists(wanted) && !view.cluster().clients().get(c).get().gone()
+        ? view.step(behind(down, wanted), Enabled.listen(c, r, Budget.NONE))
         : Optional.empty();
   }
 

@@ -16,7 +16,7 @@ import tern.kernel.importing.Import;
 
 /// The waits of a stopping rank for the trimming of its replicas. A rank trims a replica when
 /// nothing in its cache needs it.
-record Replicas(Stops stop) {
+record ReplicasToTrim(Stops stop) {
   /// Returns one wait for each dirfrag of which the rank has a replica.
   List<Wait> waits() {
     var cache = stop.m().cache();
@@ -26,10 +26,10 @@ record Replicas(Stops stop) {
   private Wait dirfrag(Dir d) {
     var r = stop.r();
     return new Wait(
-        stop.topic(),
+        stop.activity(),
         "its replica of " + d + " to be trimmed",
         () ->
-            stop.world()
+            stop.view()
                 .step(new Event.ShutdownTrimDirfrag(r, d), new Event.ShutdownTrimInode(r, d))
                 .or(() -> Blocker.behind(users(d))),
         "the cache entry is still in use");
@@ -37,9 +37,9 @@ record Replicas(Stops stop) {
 
   private Wait inode(Dir d) {
     return new Wait(
-        stop.topic(),
+        stop.activity(),
         "its inode of " + d + " to be trimmed",
-        () -> stop.world().step(new Event.ShutdownTrimInode(stop.r(), d)).or(() -> inodeUser(d)),
+        () -> stop.view().step(new Event.ShutdownTrimInode(stop.r(), d)).or(() -> inodeUser(d)),
         "the cache entry is still in use");
   }
 
@@ -49,27 +49,27 @@ record Replicas(Stops stop) {
       return Blocker.behind(users(d));
     }
     return Blocker.behind(
-        stop.m().dirfrag(d).auth() ? new Belongings(stop).subtreeOf(d) : dirfrag(d));
+        stop.m().dirfrag(d).auth() ? new SubtreesToDrain(stop).subtreeOf(d) : dirfrag(d));
   }
 
   /// Returns one wait for each thing that keeps the dirfrag or the inode of `d` in the cache.
   private List<Wait> users(Dir d) {
-    var world = stop.world();
-    var tree = world.tree();
+    var view = stop.view();
+    var tree = view.tree();
     var m = stop.m();
     var waits = new ArrayList<Wait>();
     tree.childrenOf(d).filter(m.inodes()::containsKey).forEach(x -> waits.add(inode(x)));
     if (isInodeAuth(tree, m, d) && !d.equals(Dir.ROOT)) {
-      waits.add(new Belongings(stop).subtreeOf(tree.parentOf(d)));
+      waits.add(new SubtreesToDrain(stop).subtreeOf(tree.parentOf(d)));
     }
     if (m.locked().containsKey(d)) {
-      waits.add(new Continuations(world).condition(stop.topic(), On.Lock, d));
+      waits.add(new ContextWaits(view).condition(stop.activity(), On.Lock, d));
     }
     m.remoteRequests()
         .aborted()
         .filterValues(request -> request.dir().equals(d) || request.remote().asked().contains(d))
         .forEach(
-            (tid, it) -> waits.addAll(new ExportPins(world).request(m.rank(), tid, it).waits()));
+            (tid, it) -> waits.addAll(new ExportPins(view).request(m.rank(), tid, it).waits()));
     m.sessionMap().capsOn(d).keySet().forEach(c -> waits.add(stop.session(c)));
     if (m.sessionMap().importingCaps().containsKey(d)) {
       waits.add(importedCaps(d));
@@ -80,14 +80,14 @@ record Replicas(Stops stop) {
     }
     var rejoining = m.recovery().rejoinAckGather();
     if (m.cache().get(d).exists(f -> rejoining.contains(f.dirAuth().first()))) {
-      waits.addAll(new Resolves(world).unacked(m.rank()).waits());
+      waits.addAll(new RecoveryMessages(view).unacked(m.rank()).waits());
     }
     waits.addAll(stop.migrations(root -> tree.isWithin(d, root) || tree.isWithin(root, d)));
     for (var waiter : m.waiting().filter(it -> isParkedOn(it, d))) {
       waiter
           .dirs()
           .forEach(
-              x -> waits.add(new Continuations(world).condition(stop.topic(), waiter.on(), x)));
+              x -> waits.add(new ContextWaits(view).condition(stop.activity(), waiter.on(), x)));
     }
     return waits;
   }
@@ -95,7 +95,7 @@ record Replicas(Stops stop) {
   private Wait importedCaps(Dir d) {
     Predicate<Import> pins = e -> e instanceof Import.Taken it && it.peerExports().containsKey(d);
     return new Wait(
-        stop.topic(),
+        stop.activity(),
         "the end of the imports that pin the file in " + d,
         () -> Blocker.behind(stop.migrations(root -> stop.m().imports().get(root).exists(pins))),
         "a reverted import has left the file pinned");
@@ -104,7 +104,7 @@ record Replicas(Stops stop) {
   /// Whether a parked context keeps the dirfrag `d` in the cache.
   private boolean isParkedOn(Waiter waiter, Dir d) {
     return switch (waiter.on()) {
-      case Dentry -> waiter.dirs().exists(x -> stop.world().tree().parentOf(x).equals(d));
+      case Dentry -> waiter.dirs().exists(x -> stop.view().tree().parentOf(x).equals(d));
       case Dir, SingleAuth, Unfreeze -> waiter.dirs().contains(d);
       case Frozen, Lock, Map, Created, Active, Connection -> false;
     };

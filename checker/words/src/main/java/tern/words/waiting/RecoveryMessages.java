@@ -13,33 +13,33 @@ import tern.kernel.journal.Entry;
 
 /// The waits for the three messages that ranks exchange during a recovery: resolves, rejoins and
 /// the acks of rejoins.
-record Resolves(World world) {
+record RecoveryMessages(ClusterView view) {
   /// Returns one wait for each rank whose resolve has not arrived.
-  List<Wait> resolves(Topic topic) {
-    var missing = world.mds(topic.at()).recovery().resolveGather();
-    return waits(topic, Message.MMDSResolve.class, missing, this::resolve);
+  List<Wait> resolves(Activity activity) {
+    var missing = view.mds(activity.at()).recovery().resolveGather();
+    return waits(activity, Message.MMDSResolve.class, missing, this::resolve);
   }
 
   /// Returns one wait for each rank whose rejoin has not arrived.
-  List<Wait> rejoins(Topic topic) {
-    var m = world.mds(topic.at());
+  List<Wait> rejoins(Activity activity) {
+    var m = view.mds(activity.at());
     var missing =
         m.state() == State.REJOIN
             ? m.recovery().rejoinGather().remove(m.rank())
             : m.recovery().recoverySet();
-    return waits(topic, Message.MMDSCacheRejoin.class, missing, this::rejoin);
+    return waits(activity, Message.MMDSCacheRejoin.class, missing, this::rejoin);
   }
 
-  /// Returns one wait for each rank that has not acked the rejoin of the topic's rank.
-  List<Wait> acks(Topic topic) {
-    var m = world.mds(topic.at());
+  /// Returns one wait for each rank that has not acked the rejoin of the activity's rank.
+  List<Wait> acks(Activity activity) {
+    var m = view.mds(activity.at());
     var all = m.recovery().rejoinAckGather();
     var missing = m.state().isRecovering() ? all.remove(m.rank()) : all;
-    return waits(topic, Message.MMDSCacheRejoinAck.class, missing, this::ack);
+    return waits(activity, Message.MMDSCacheRejoinAck.class, missing, this::ack);
   }
 
   private List<Wait> waits(
-      Topic topic,
+      Activity activity,
       Class<? extends Message> type,
       TreeSet<Rank> senders,
       BiFunction<Rank, Rank, Optional<Blocker>> blocker) {
@@ -47,16 +47,16 @@ record Resolves(World world) {
         .toJavaStream()
         .map(q ->
             new Wait(
-                topic,
+                activity,
                 "r%s's %s".formatted(q, type.getSimpleName()),
-                () -> blocker.apply(topic.at(), q),
-                () -> silence(topic.at(), q, type)))
+                () -> blocker.apply(activity.at(), q),
+                () -> whyNeverSent(activity.at(), q, type)))
         .toList();
   }
 
   /// Returns the blocker of the resolve that rank `at` expects from rank `q`.
   Optional<Blocker> resolve(Rank at, Rank q) {
-    boolean deferred = world.runs(q) && world.mds(q).recovery().resolvesPending();
+    boolean deferred = view.runs(q) && view.mds(q).recovery().resolvesPending();
     return message(
         at,
         q,
@@ -70,7 +70,7 @@ record Resolves(World world) {
         q,
         Message.MMDSCacheRejoin.class,
         () ->
-            world.mds(q).recovery().rejoinsPending()
+            view.mds(q).recovery().rejoinsPending()
                 ? deferredRejoins(q).blocker()
                 : recoveries().late(State.REPLAY, State.RESOLVE));
   }
@@ -78,16 +78,15 @@ record Resolves(World world) {
   /// Returns the blocker of an ack. A surviving rank acks a rejoin on receipt, and a recovering
   /// rank acks when it has gathered all rejoins.
   private Optional<Blocker> ack(Rank at, Rank q) {
-    var m = world.mds(q);
+    var m = view.mds(q);
     boolean gathers = m.state().isRecovering() && !m.recovery().rejoinAckSent().contains(at);
     return message(
         at,
         q,
         Message.MMDSCacheRejoinAck.class,
         () ->
-            world
-                .inFlight(at, q, Message.MMDSCacheRejoin.class::isInstance)
-                .or(() -> world.journal(q, Entry.ERejoinSessions.class::isInstance))
+            view.inFlight(at, q, Message.MMDSCacheRejoin.class::isInstance)
+                .or(() -> view.journal(q, Entry.ERejoinSessions.class::isInstance))
                 .or(() -> gathers ? Blocker.behind(recoveries().gathering(q)) : Optional.empty()));
   }
 
@@ -96,24 +95,23 @@ record Resolves(World world) {
   /// @param sender finds the work that has to finish before `q` sends the message
   private Optional<Blocker> message(
       Rank at, Rank q, Class<? extends Message> type, Supplier<Optional<Blocker>> sender) {
-    if (world.mds(at).map().stateOf(q) == State.STOPPED) {
+    if (view.mds(at).map().stateOf(q) == State.STOPPED) {
       return Optional.empty();
     }
-    return world
-        .inFlight(q, at, type::isInstance)
+    return view.inFlight(q, at, type::isInstance)
         .or(sender)
-        .or(() -> world.nextMap(q, "r%s has not received map %d".formatted(q, world.map().epoch())))
+        .or(() -> view.nextMap(q, "r%s has not received map %d".formatted(q, view.map().epoch())))
         .or(() -> recoveries().loss(at, q));
   }
 
   private Recoveries recoveries() {
-    return new Recoveries(world);
+    return new Recoveries(view);
   }
 
   /// Explains why rank `q` never sends rank `at` a message of the given type.
-  String silence(Rank at, Rank q, Class<? extends Message> type) {
-    var fate = world.history().fate(q, at, type::isInstance);
-    return switch (world.standing(q)) {
+  String whyNeverSent(Rank at, Rank q, Class<? extends Message> type) {
+    var fate = view.history().fate(q, at, type::isInstance);
+    return switch (view.standing(q)) {
       case STOPPED ->
           "r%s has stopped and sends no more messages".formatted(q)
               + fate.map(it -> "; " + it).orElse("");
@@ -126,33 +124,33 @@ record Resolves(World world) {
 
   /// Returns the task of a rank that defers its resolves until its migrations have ended.
   Task deferredResolves(Rank q) {
-    var m = world.mds(q);
-    var topic = Topic.of(Topic.Kind.RESOLVES, m, "");
+    var m = view.mds(q);
+    var activity = Activity.of(Activity.Kind.RESOLVES, m, "");
     var waits =
-        Waiting.migrations(world, q).stream()
-            .map(it -> Wait.forEnd(topic, it.topic().title(), it))
+        Tasks.migrations(view, q).stream()
+            .map(it -> Wait.forEnd(activity, it.activity().title(), it))
             .toList();
     return waits.isEmpty()
         ? Task.of(
-            topic,
+            activity,
             "the end of its last migration",
             Optional::empty,
             "the last migration has ended without sending the deferred resolves")
-        : new Task(topic, waits);
+        : new Task(activity, waits);
   }
 
   /// Returns the task of a rank that defers its rejoins until all resolves have arrived and all
   /// lookups by inode number have finished.
   Task deferredRejoins(Rank q) {
-    var topic = Topic.of(Topic.Kind.REJOINS, world.mds(q), "");
-    var waits = new ArrayList<>(resolves(topic));
-    waits.addAll(recoveries().lookups(topic));
-    return new Task(topic, waits);
+    var activity = Activity.of(Activity.Kind.REJOINS, view.mds(q), "");
+    var waits = new ArrayList<>(resolves(activity));
+    waits.addAll(recoveries().lookups(activity));
+    return new Task(activity, waits);
   }
 
   /// Returns the task of a surviving rank whose rejoins have not all been acked.
   Task unacked(Rank r) {
-    var topic = Topic.of(Topic.Kind.UNANSWERED, world.mds(r), "");
-    return new Task(topic, acks(topic));
+    var activity = Activity.of(Activity.Kind.UNANSWERED, view.mds(r), "");
+    return new Task(activity, acks(activity));
   }
 }

@@ -9,7 +9,7 @@ import tern.kernel.Event;
 import tern.kernel.stopping.Shutdown;
 
 /// The waits of a stopping rank for the export of the dirfrags for which it has authority.
-record Belongings(Stops stop) {
+record SubtreesToDrain(Stops stop) {
   /// Returns one wait for each such dirfrag that is not the root of an export in progress.
   List<Wait> waits() {
     var m = stop.m();
@@ -22,12 +22,12 @@ record Belongings(Stops stop) {
 
   /// Returns the wait for the export of the subtree that contains `d`.
   Wait subtreeOf(Dir d) {
-    return exported(subtreeRoot(stop.world().tree(), stop.m(), d));
+    return exported(subtreeRoot(stop.view().tree(), stop.m(), d));
   }
 
   private Wait exported(Dir d) {
     return new Wait(
-        stop.topic(),
+        stop.activity(),
         d + ", for which it has authority, to be exported",
         () -> blocker(d),
         mayDrain()
@@ -37,19 +37,19 @@ record Belongings(Stops stop) {
 
   /// Whether the model's budget allows a stopping rank to start another export.
   private boolean mayDrain() {
-    return stop.world().cluster().budget().drains() > 0;
+    return stop.view().cluster().budget().drains() > 0;
   }
 
   private Optional<Blocker> blocker(Dir d) {
-    var world = stop.world();
+    var view = stop.view();
     var m = stop.m();
     var r = stop.r();
-    if (!subtreeRoot(world.tree(), m, d).equals(d)) {
+    if (!subtreeRoot(view.tree(), m, d).equals(d)) {
       return Blocker.behind(subtreeOf(d));
     }
-    var drain = Shutdown.mayDrain(world.model().rules(), m, d);
-    return (drain ? world.step(new Event.ShutdownExport(r)) : Optional.<Blocker>empty())
-        .or(() -> world.step(new Event.ShutdownTrimEmptyImport(r, d)))
+    var drain = Shutdown.mayDrain(view.model().rules(), m, d);
+    return (drain ? view.step(new Event.ShutdownExport(r)) : Optional.<Blocker>empty())
+        .or(() -> view.step(new Event.ShutdownTrimEmptyImport(r, d)))
         .or(() ->
             Blocker.behind(stop.migrations(x -> x.equals(d) || x.equals(m.dirfrag(d).freeze()))))
         .or(() -> mayDrain() && m.map().isDegraded() ? degraded() : Optional.empty());
@@ -57,7 +57,7 @@ record Belongings(Stops stop) {
 
   /// Returns the blocker of a rank that starts no export because its map is degraded.
   private Optional<Blocker> degraded() {
-    return Blocker.first(stop.world().ranks(), new Recoveries(stop.world())::blocker)
-        .or(() -> stop.world().nextMap(stop.r(), ""));
+    return Blocker.first(stop.view().ranks(), new Recoveries(stop.view())::blocker)
+        .or(() -> stop.view().nextMap(stop.r(), ""));
   }
 }

@@ -9,47 +9,47 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 
 /// Lists the unfinished activities of a rank.
-final class Waiting {
-  private Waiting() {}
+final class Tasks {
+  private Tasks() {}
 
   /// Returns the tasks of a rank, in the order of the report.
-  static List<Task> tasks(World world, Rank r) {
-    var m = world.mds(r);
+  static List<Task> tasks(ClusterView view, Rank r) {
+    var m = view.mds(r);
     var tasks = new ArrayList<Task>();
-    new Recoveries(world).task(r).ifPresent(tasks::add);
-    if (world.runs(r)) {
-      new Stops(world, r).task().ifPresent(tasks::add);
-      tasks.addAll(migrations(world, r));
+    new Recoveries(view).task(r).ifPresent(tasks::add);
+    if (view.runs(r)) {
+      new Stops(view, r).task().ifPresent(tasks::add);
+      tasks.addAll(migrations(view, r));
       m.remoteRequests()
           .aborted()
-          .forEach((tid, it) -> tasks.add(new ExportPins(world).request(r, tid, it)));
-      tasks.addAll(new ExportPins(world).grants(r));
-      recovery(world, m, tasks);
-      m.delayedExpires().keySet().forEach(d -> tasks.add(expires(world, m, d)));
+          .forEach((tid, it) -> tasks.add(new ExportPins(view).request(r, tid, it)));
+      tasks.addAll(new ExportPins(view).grants(r));
+      recovery(view, m, tasks);
+      m.delayedExpires().keySet().forEach(d -> tasks.add(expires(view, m, d)));
     }
     return tasks;
   }
 
   /// Returns the waits of all tasks of a rank.
-  static List<Wait> waits(World world, Rank r) {
-    return tasks(world, r).stream().flatMap(task -> task.waits().stream()).toList();
+  static List<Wait> waits(ClusterView view, Rank r) {
+    return tasks(view, r).stream().flatMap(task -> task.waits().stream()).toList();
   }
 
   /// Returns the exports of a rank, followed by its imports.
-  static List<Task> migrations(World world, Rank r) {
+  static List<Task> migrations(ClusterView view, Rank r) {
     var tasks = new ArrayList<Task>();
-    world.mds(r).exports().keySet().forEach(d -> tasks.add(Exports.of(world, r, d).task()));
-    world.mds(r).imports().keySet().forEach(d -> tasks.add(Imports.of(world, r, d).task()));
+    view.mds(r).exports().keySet().forEach(d -> tasks.add(Exports.of(view, r, d).task()));
+    view.mds(r).imports().keySet().forEach(d -> tasks.add(Imports.of(view, r, d).task()));
     return tasks;
   }
 
   /// Adds the tasks that a rank has because of its own recovery or that of another rank.
-  private static void recovery(World world, Mds m, List<Task> tasks) {
-    var resolves = new Resolves(world);
+  private static void recovery(ClusterView view, Mds m, List<Task> tasks) {
+    var resolves = new RecoveryMessages(view);
     m.ambiguousImports()
         .keySet()
         .filter(d -> !m.imports().containsKey(d))
-        .forEach(d -> tasks.add(ambiguousImport(world, m, d)));
+        .forEach(d -> tasks.add(ambiguousImport(view, m, d)));
     if (m.recovery().resolvesPending()) {
       tasks.add(resolves.deferredResolves(m.rank()));
     }
@@ -66,23 +66,23 @@ final class Waiting {
 
   /// Returns the task of an import that replay has left ambiguous. Such an import is settled when
   /// resolve ends, and a rank that recovers alone skips resolve.
-  private static Task ambiguousImport(World world, Mds m, Dir d) {
+  private static Task ambiguousImport(ClusterView view, Mds m, Dir d) {
     return Task.of(
-        Topic.of(Topic.Kind.DOUBT, m, d),
+        Activity.of(Activity.Kind.DOUBT, m, d),
         "the end of its resolve",
         () ->
             m.state().isAtLeast(State.REJOIN) || m.recovery().recoverySet().isEmpty()
                 ? Optional.empty()
-                : new Recoveries(world).blocker(m.rank()),
+                : new Recoveries(view).blocker(m.rank()),
         "a rank that recovers alone skips resolve");
   }
 
   /// Returns the task of the cache expires that a rank defers until the migration of `d` ends.
-  private static Task expires(World world, Mds m, Dir d) {
+  private static Task expires(ClusterView view, Mds m, Dir d) {
     return Task.of(
-        Topic.of(Topic.Kind.EXPIRES, m, d),
+        Activity.of(Activity.Kind.EXPIRES, m, d),
         "the end of the migration",
-        () -> new Continuations(world).migration(m.rank(), d),
+        () -> new ContextWaits(view).migration(m.rank(), d),
         "the rank has no migration of this subtree");
   }
 }

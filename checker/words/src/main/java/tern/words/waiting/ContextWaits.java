@@ -14,120 +14,119 @@ import tern.kernel.Waiter.On;
 
 /// The waits of contexts. A context is a callback that a rank has queued to run, or has parked
 /// until a condition holds.
-record Continuations(World world) {
+record ContextWaits(ClusterView view) {
   /// The reason why an activity that has lost its context is stuck.
   static final String NO_CONTEXT = "no queued or waiting context can resume the operation";
 
-  /// Returns the waits of the contexts that `mine` selects at the topic's rank.
+  /// Returns the waits of the contexts that `mine` selects at the activity's rank.
   ///
   /// @param what the missing thing to report if there is no such context
-  List<Wait> waits(Topic topic, Predicate<Context> mine, String what) {
-    return waits(topic, mine, new Wait(topic, what, Optional::empty, NO_CONTEXT));
+  List<Wait> waits(Activity activity, Predicate<Context> mine, String what) {
+    return waits(activity, mine, new Wait(activity, what, Optional::empty, NO_CONTEXT));
   }
 
   /// Returns the waits of the contexts that `mine` selects, or `otherwise` if there are none.
-  List<Wait> waits(Topic topic, Predicate<Context> mine, Wait otherwise) {
-    var waits = waits(topic, mine);
+  List<Wait> waits(Activity activity, Predicate<Context> mine, Wait otherwise) {
+    var waits = waits(activity, mine);
     return waits.isEmpty() ? List.of(otherwise) : waits;
   }
 
   /// Returns a dependency on the contexts that `mine` selects, or empty if there are none.
-  Optional<Blocker> blocker(Topic topic, Predicate<Context> mine) {
-    return Blocker.behind(waits(topic, mine));
+  Optional<Blocker> blocker(Activity activity, Predicate<Context> mine) {
+    return Blocker.behind(waits(activity, mine));
   }
 
-  private List<Wait> waits(Topic topic, Predicate<Context> mine) {
-    var r = topic.at();
-    if (world.mds(r).contexts().exists(mine)) {
+  private List<Wait> waits(Activity activity, Predicate<Context> mine) {
+    var r = activity.at();
+    if (view.mds(r).contexts().exists(mine)) {
       return List.of(
           new Wait(
-              topic, "its context to run from the queue", () -> world.queue(r, ""), NO_CONTEXT));
+              activity, "its context to run from the queue", () -> view.queue(r, ""), NO_CONTEXT));
     }
     var waits = new ArrayList<Wait>();
-    for (var waiter : world.mds(r).waiting().filter(w -> mine.test(w.context()))) {
+    for (var waiter : view.mds(r).waiting().filter(w -> mine.test(w.context()))) {
       for (var d : waiter.dirs()) {
         waits.addAll(
             waiter.on() == On.Frozen
-                ? new Freezes(world, topic, d).waits()
-                : List.of(condition(topic, waiter.on(), d)));
+                ? new Freezes(view, activity, d).waits()
+                : List.of(condition(activity, waiter.on(), d)));
       }
     }
     return waits;
   }
 
   /// Returns the wait of a parked context for one condition on one directory.
-  Wait condition(Topic topic, On on, Dir d) {
-    var r = topic.at();
+  Wait condition(Activity activity, On on, Dir d) {
+    var r = activity.at();
     return switch (on) {
-      case Frozen -> new Freezes(world, topic, d).waits().getFirst();
+      case Frozen -> new Freezes(view, activity, d).waits().getFirst();
       case Unfreeze ->
           new Wait(
-              topic,
+              activity,
               d + " to unfreeze",
-              () -> migration(r, world.mds(r).cache().get(d).map(f -> f.freeze()).getOrElse(d)),
+              () -> migration(r, view.mds(r).cache().get(d).map(f -> f.freeze()).getOrElse(d)),
               "r%s has no migration that could unfreeze the directory".formatted(r));
       case SingleAuth ->
           new Wait(
-              topic,
+              activity,
               "a single authority for " + d,
               () -> singleAuthority(r, d),
               "no message will settle the authority at r%s".formatted(r));
-      case Dentry -> new Questions(world).inode(topic, d);
-      case Dir -> new Questions(world).dirfrag(topic, d);
+      case Dentry -> new DiscoverWaits(view).inode(activity, d);
+      case Dir -> new DiscoverWaits(view).dirfrag(activity, d);
       case Lock ->
           new Wait(
-              topic,
+              activity,
               "the lock of " + d + ", which a client's request holds",
-              () -> world.step(new Event.ReleaseLock(r, d)),
+              () -> view.step(new Event.ReleaseLock(r, d)),
               "the request never releases the lock");
       case Map ->
           new Wait(
-              topic,
+              activity,
               "a map in which its peer is an export target",
-              () -> world.nextMap(r, "").or(() -> exportTarget(topic)),
+              () -> view.nextMap(r, "").or(() -> exportTarget(activity)),
               "the monitor never publishes such a map");
       case Created ->
           new Wait(
-              topic,
+              activity,
               "the dentry of " + d + " to be committed",
-              () -> world.step(new Event.DirCommitted(r, d)),
+              () -> view.step(new Event.DirCommitted(r, d)),
               "no commit of the dentry is pending");
       case Active ->
           new Wait(
-              topic,
+              activity,
               "its rank to be active",
-              () -> new Recoveries(world).blocker(r),
+              () -> new Recoveries(view).blocker(r),
               "the rank is not recovering");
       case Connection ->
           new Wait(
-              topic,
+              activity,
               "a client to connect",
-              () -> new Clientele(world, r).connection(),
+              () -> new ClientAcks(view, r).connection(),
               "mds_inject_migrator_session_race is set, and no client is obliged to connect");
     };
   }
 
-  private Optional<Blocker> exportTarget(Topic topic) {
-    return topic.peer().isSomebody()
-        ? world.step(new Event.PublishTarget(topic.at(), topic.peer()))
+  private Optional<Blocker> exportTarget(Activity activity) {
+    return activity.peer().isSomebody()
+        ? view.step(new Event.PublishTarget(activity.at(), activity.peer()))
         : Optional.empty();
   }
 
   /// Returns a dependency on the export or import of `root` at a rank, if it has one.
   Optional<Blocker> migration(Rank r, Dir root) {
-    if (world.mds(r).exports().containsKey(root)) {
-      return Exports.of(world, r, root).task().blocker();
+    if (view.mds(r).exports().containsKey(root)) {
+      return Exports.of(view, r, root).task().blocker();
     }
-    return world.mds(r).imports().containsKey(root)
-        ? Imports.of(world, r, root).task().blocker()
+    return view.mds(r).imports().containsKey(root)
+        ? Imports.of(view, r, root).task().blocker()
         : Optional.empty();
   }
 
   /// Returns the blocker of a rank that does not know which of two ranks has authority for `root`.
   private Optional<Blocker> singleAuthority(Rank r, Dir root) {
     var both =
-        world
-            .mds(r)
+        view.mds(r)
             .cache()
             .get(root)
             .toVector()
@@ -141,8 +140,8 @@ record Continuations(World world) {
                     && !it.newAuth().isAmbiguous())
                 || (m instanceof Message.MMDSResolve claim && claim.subtrees().containsKey(root));
     return migration(r, root)
-        .or(() -> Blocker.first(world.others(r), q -> world.inFlight(q, r, decides)))
+        .or(() -> Blocker.first(view.others(r), q -> view.inFlight(q, r, decides)))
         .or(() -> Blocker.first(both, q -> migration(q, root)))
-        .or(() -> Blocker.first(both, new Recoveries(world)::blocker));
+        .or(() -> Blocker.first(both, new Recoveries(view)::blocker));
   }
 }

@@ -25,10 +25,10 @@ import tern.words.story.Labels;
 /// of waits share.
 ///
 /// @param history the steps that led to the state, as far as they are known
-record World(Model model, Cluster cluster, History history) {
+record ClusterView(Model model, Cluster cluster, History history) {
   /// Returns a state whose history is unknown.
-  static World of(Model model, Cluster cluster) {
-    return new World(model, cluster, History.of(cluster));
+  static ClusterView of(Model model, Cluster cluster) {
+    return new ClusterView(model, cluster, History.of(cluster));
   }
 
   Mds mds(Rank r) {
