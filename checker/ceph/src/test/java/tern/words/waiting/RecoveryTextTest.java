@@ -19,7 +19,8 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.session.Client;
 
-/// What is said of doubts, recoveries and stops at the end of some schedules.
+/// Checks the printed report on ambiguous imports, recoveries and stops at the end of some
+/// scenarios.
 final class RecoveryTextTest {
   @Test
   void anAmbiguousImportWaitsForAStandbyOfItsExporter() {
@@ -158,7 +159,7 @@ final class RecoveryTextTest {
             .when(new Event.HandleMdsMap(R1, 1)));
   }
 
-  /// The map that it has stopped in is still in flight to it when the next instance is to begin.
+  /// The map that marks r1 as stopped is still in flight when r1's next incarnation boots.
   @Test
   void aRankThatStartsWaitsForTheMonitor() {
     assertReport(

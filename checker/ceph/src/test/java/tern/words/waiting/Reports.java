@@ -15,7 +15,8 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 
-/// Schedules, and what is told at their end.
+/// Scenarios that the tests of the report share, and helpers that check the report on their last
+/// state.
 final class Reports {
   static final Dir A = new Dir("/a");
   static final Dir B = new Dir("/a/b");
@@ -49,12 +50,12 @@ final class Reports {
         .toList();
   }
 
-  /// A cluster in which there may be one export.
+  /// Returns a scenario whose budget allows one export.
   static Scenario exporting(String shape) {
     return Scenario.given(shape).allowing(Kind.EXPORTS, 1);
   }
 
-  /// A cluster in which there may be one export, and one rank that fails and comes back.
+  /// Returns a scenario whose budget allows one export, one failure and one standby.
   static Scenario recovering(String shape) {
     return exporting(shape).allowing(Kind.FAILURES, 1).allowing(Kind.STANDBYS, 1);
   }

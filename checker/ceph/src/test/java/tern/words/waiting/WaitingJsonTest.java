@@ -13,7 +13,7 @@ import tern.words.story.KernelMachine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A report as JSON says what its text says.
+/// Checks the fields of the report's JSON form.
 final class WaitingJsonTest {
   private static final List<Witness> WITNESSES =
       Witness.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));

@@ -15,7 +15,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.words.codec.SmallModel;
 
-/// What is said on random walks through clusters that are too large to explore.
+/// Checks the verdicts on random walks through models that are too large to explore.
 final class WaitingProperties {
   private static final int LENGTH = 150;
   private static final int ENVIRONMENT = 7;
@@ -43,7 +43,7 @@ final class WaitingProperties {
     return Arbitraries.of("bystander", "bound", "attempts", "lookup", "enclosing", "pair");
   }
 
-  /// Until the environment acts, a wait that is said never to end goes on.
+  /// Checks that a wait that the search calls endless remains until the environment takes a step.
   @Property(tries = 60)
   void aWaitReportedAsEndlessDoesNotEnd(@ForAll("shapes") String shape, @ForAll long seed) {
     var model = model(shape);
@@ -84,7 +84,8 @@ final class WaitingProperties {
     }
   }
 
-  /// A step that is owed or, now and then, one of the environment.
+  /// Draws a step that must eventually happen or, occasionally, a step of the environment. Returns
+  /// null if no step is enabled.
   private static Cluster.@Nullable Step draw(Random random, Model model, Cluster cluster) {
     var steps = cluster.steps(model);
     var parts = steps.partition(step -> cluster.isOwed(step.event()));

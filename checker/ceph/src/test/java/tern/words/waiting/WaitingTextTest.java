@@ -16,7 +16,7 @@ import tern.checker.scenario.Scenario;
 import tern.kernel.Event;
 import tern.kernel.cluster.Budget.Kind;
 
-/// What is said of migrations at the end of some schedules.
+/// Checks the printed report on migrations at the end of some scenarios.
 final class WaitingTextTest {
   @Test
   void anIdleClusterHasNoWaits() {

@@ -11,8 +11,8 @@ import tern.words.waiting.WaitingJson;
 import tern.words.waiting.WaitingReport;
 import tern.words.waiting.WaitingText;
 
-/// What everyone waits for, instead of how it has come about: the options of every command that
-/// tells a behaviour.
+/// The options `--waiting` and `--at` of the commands that print a trace. They replace the diagram
+/// with a report on the waits in one state.
 final class WaitingOptions {
   @Option(
       names = "--waiting",
@@ -28,12 +28,12 @@ final class WaitingOptions {
           "With --waiting: report the state after STEP steps; 0 is the initial state (default: the last step).")
   private @Nullable Integer at;
 
-  /// Whether that is asked for.
+  /// Whether `--waiting` was given.
   boolean wanted() {
     return waiting;
   }
 
-  /// Says what is wrong with the options, before anything takes long.
+  /// Rejects invalid combinations of options with a [UserError], before any slow work begins.
   void check(FormatOptions formats, boolean json) {
     if (at != null && !waiting) {
       throw new UserError(
@@ -47,7 +47,9 @@ final class WaitingOptions {
     }
   }
 
-  /// Prints it; a [UserError] says that the behaviour has no such step.
+  /// Prints the report as text or JSON.
+  ///
+  /// @throws UserError if `--at` is not a step of the trace
   void print(
       CephBinding chosen,
       Behaviour behaviour,

@@ -5,45 +5,47 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
 
-/// What somebody is busy with.
+/// An unfinished operation of one rank, such as an export or a recovery. Two values are equal if
+/// they denote the same operation in the same phase.
 ///
-/// @param kind what it is
-/// @param at the rank
-/// @param incarnation which instance of it
-/// @param dir the root of the tree, or [Dir#NONE]
-/// @param peer the other end, or [Rank#NONE]
-/// @param attempt the number of the attempt, or 0
-/// @param phase how far it has got
+/// @param at the rank that performs the operation
+/// @param incarnation the incarnation of that rank
+/// @param dir the root of the subtree concerned, or [Dir#NONE]
+/// @param peer the other rank involved, or [Rank#NONE]
+/// @param attempt the number of the export attempt, or 0
+/// @param phase the name of the current phase, or empty
 record Activity(
     Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attempt, String phase) {
 
-  /// What there is to be busy with.
+  /// The kinds of activity, each with the formats of its title and of its name as a subject. The
+  /// JSON field `kind` contains a constant's name in lower case.
   enum Kind {
-    /// It hands a tree over.
+    /// An export of a subtree.
     EXPORT("export of %s to %s", "%s's export of %s to %s"),
-    /// It takes a tree.
+    /// An import of a subtree.
     IMPORT("import of %s from %s", "%s's import of %s from %s"),
-    /// It has the request of an export that is over.
+    /// The internal request of an export, which has outlived the export.
     REQUEST("leftover request for the export of %s", "%s's leftover request for the export of %s"),
-    /// It has given pins to the request of another rank's export.
+    /// Auth pins that the rank holds for the request of another rank's export.
     GRANT("auth pins held for %2$s's request", "%1$s, which holds auth pins for %3$s's request,"),
-    /// It has put a question aside.
+    /// A deferred reply to a request from another rank. It appears only inside a [Chain].
     REPLY("reply to %2$s", "%1$s's reply to %3$s"),
-    /// It has put off asking.
+    /// A deferred discover request. It appears only inside a [Chain].
     DISCOVER("discover of the inode of %s", "%s's discover of the inode of %s"),
-    /// It does not know whether a tree is its own.
+    /// An import that journal replay has left ambiguous: the rank does not know whether it has
+    /// authority.
     DOUBT("ambiguous import of %s", "%s's ambiguous import of %s"),
-    /// It has expires put aside.
+    /// Cache expires that the rank defers until a migration ends.
     EXPIRES("deferred handling of cache expires for %s", "%s, which defers cache expires for %s,"),
-    /// It keeps its resolves back.
+    /// Resolve messages that the rank defers until its migrations end.
     RESOLVES("deferred sending of resolves", "%s, which defers its resolves,"),
-    /// It keeps its rejoins back.
+    /// Rejoin messages that the rank defers until all resolves have arrived.
     REJOINS("deferred sending of rejoins", "%s, which defers its rejoins,"),
-    /// It has told what it holds of others', and not heard of all of it.
+    /// Rejoin messages of a surviving rank that have not all been acked.
     UNANSWERED("rejoin with the recovering ranks", "%s's rejoin with the recovering ranks"),
-    /// It comes back, or is to.
+    /// The recovery of a failed rank, or the start of a new rank.
     RECOVERY("recovery", "%s's recovery"),
-    /// It is to stop.
+    /// The shutdown of a stopping rank.
     STOP("stop", "%s's stop");
 
     private final String title;
@@ -70,39 +72,40 @@ record Activity(
     return new Activity(Kind.REPLY, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
   }
 
-  /// That of an export.
+  /// Returns the export of `d` at a rank, in its current phase.
   static Activity ofExport(Mds m, Dir d) {
     var e = m.exportOf(d);
     return new Activity(Kind.EXPORT, m.rank(), m.incarnation(), d, e.peer(), e.tid(), phase(e));
   }
 
-  /// That of an import.
+  /// Returns the import of `d` at a rank, in its current phase.
   static Activity ofImport(Mds m, Dir d) {
     var e = m.importOf(d);
     return new Activity(Kind.IMPORT, m.rank(), m.incarnation(), d, e.peer(), e.tid(), phase(e));
   }
 
-  /// The same for what does not depend on how far it has got.
+  /// Returns this activity without its phase, for a wait that lasts through several phases.
   Activity inAnyPhase() {
     return new Activity(kind, at, incarnation, dir, peer, attempt, "");
   }
 
-  /// `WARNING`, of an entry of that type.
+  /// Returns the phase of an export or import entry, such as `WARNING`.
   private static String phase(Object entry) {
     return entry.getClass().getSimpleName().toUpperCase(Locale.ROOT);
   }
 
-  /// `export of /a to r1`
+  /// Returns a title such as `export of /a to r1`.
   String title() {
     return kind.title.formatted(dir, "r" + peer);
   }
 
-  /// `export of /a to r1 (t1)`
+  /// Returns the title with the attempt number, such as `export of /a to r1 (t1)`.
   String label() {
     return title() + (attempt == 0 ? "" : " (t" + attempt + ")");
   }
 
-  /// `r0's export of /a to r1, WARNING,`
+  /// Returns the activity as the subject of a sentence, such as `r0's export of /a to r1,
+  /// WARNING,`.
   String subject() {
     return name() + (phase.isEmpty() ? "" : ", " + phase + ",");
   }

@@ -9,13 +9,13 @@ import tern.words.waiting.WaitingReport.Verdict;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A report for a machine.
+/// Formats a [WaitingReport] as JSON.
 public final class WaitingJson {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private WaitingJson() {}
 
-  /// The report on a state of a model, as one JSON object.
+  /// Returns the report as one JSON object that also names the model and the protocol.
   public static String of(String model, String protocol, WaitingReport report) {
     var object =
         JSON.createObjectNode()
@@ -45,7 +45,7 @@ public final class WaitingJson {
     rank.tasks().forEach(task -> put(tasks.addObject(), task));
   }
 
-  /// What does not apply is left out.
+  /// Writes the fields of a task, and omits the fields that do not apply to its kind.
   private static void put(ObjectNode object, OfTask task) {
     object.put("kind", task.kind()).put("label", task.label());
     if (!task.dir().isEmpty()) {

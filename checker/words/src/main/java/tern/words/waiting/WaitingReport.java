@@ -7,43 +7,44 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// What everyone waits for after so many steps of a behaviour.
+/// The waits of all ranks in one state of a trace, each with a verdict on whether it can end.
 ///
-/// @param step after how many steps
-/// @param after the last of them, as a story cites it
-/// @param died which ranks and clients have died by then: the rest is what it would be without them
-/// @param ranks rank by rank
+/// @param step the number of steps that led to the state
+/// @param after a reference to the last of these steps, such as `step 3 (ExportDir)`
+/// @param died the ranks and clients that have failed an assertion; the rest of the report treats
+///   them as crashed
+/// @param ranks one entry for each rank, in ascending order
 public record WaitingReport(int step, String after, List<Death> died, List<OfRank> ranks) {
   public WaitingReport {
     died = List.copyOf(died);
     ranks = List.copyOf(ranks);
   }
 
-  /// A rank or a client that has died.
+  /// A rank or client that has failed an assertion.
   ///
-  /// @param who `r0` or `c1`
+  /// @param who its name, such as `r0` or `c1`
   /// @param rank the rank's number, or -1 for a client
   public record Death(String who, int rank, Assertion assertion) {}
 
-  /// One rank.
+  /// The unfinished activities of one rank.
   ///
-  /// @param rank its number
-  /// @param standing how it stands, in a few words
+  /// @param rank the rank's number
+  /// @param standing the rank's state in a few words, such as `active, map 3`
   public record OfRank(int rank, String standing, List<OfTask> tasks) {
     public OfRank {
       tasks = List.copyOf(tasks);
     }
   }
 
-  /// Something that a rank is busy with.
+  /// An unfinished activity of a rank, with its waits.
   ///
-  /// @param kind `export`, for instance
-  /// @param label what it is
-  /// @param dir the root of the tree, or empty
-  /// @param peer the number of the other rank, or a negative one
-  /// @param attempt the number of the attempt, or 0
-  /// @param phase how far it has got, or empty
-  /// @param since the step since which it has been so far; 0 for the start
+  /// @param kind the kind of activity, such as `export`
+  /// @param label a description, such as `export of /a to r1 (t1)`
+  /// @param dir the root of the subtree concerned, or empty
+  /// @param peer the number of the other rank involved, or a negative number
+  /// @param attempt the number of the export attempt, or 0
+  /// @param phase the current phase, or empty
+  /// @param since the step in which the activity entered that phase
   public record OfTask(
       String kind,
       String label,
@@ -58,17 +59,17 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     }
   }
 
-  /// A step since which something has been so.
+  /// The step in which a phase or a wait began.
   ///
-  /// @param step its number; 0 for the start
-  /// @param cited as a story cites it
+  /// @param step the step's number, or 0 for the initial state
+  /// @param cited a reference to the step, such as `step 3 (ExportDir)`
   public record Since(int step, String cited) {}
 
-  /// Something that is missing.
+  /// One thing that an activity waits for.
   ///
-  /// @param what it is
-  /// @param chain what that depends on, from here to the root
-  /// @param others who can end it, too, though that is not the usual way
+  /// @param what the missing thing, as the object of "waits for"
+  /// @param chain lines that explain the wait, from its direct cause to the underlying one
+  /// @param others other kinds of step that would end the wait immediately
   public record OfWait(
       String what, Since since, List<String> chain, Ending ending, List<Ending> others) {
     public OfWait {
@@ -77,13 +78,14 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     }
   }
 
-  /// Who ends a wait.
+  /// The verdict on a wait, with the next step toward its end if it can end.
   ///
-  /// @param verdict whether anybody does
-  /// @param kind who does, `message` for instance; empty if nobody does
-  /// @param event the step, as a trace has it; empty if nobody does
-  /// @param text the same in plain words
-  /// @param circle who waits for the next, and the last for the first; none if that is not why
+  /// @param kind the kind of actor that takes the step, such as `message`; empty if there is no
+  ///   step
+  /// @param event the step as a trace names it; empty if there is no step
+  /// @param text the step or the verdict in plain words
+  /// @param circle the ranks of a deadlock, of which each waits for the next and the last for the
+  ///   first; empty for other verdicts
   public record Ending(
       Verdict verdict, String kind, String event, String text, List<String> circle) {
     public Ending {
@@ -96,13 +98,14 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     }
   }
 
-  /// Whether a wait ends.
+  /// Whether a wait can end by steps that must eventually happen. The JSON field `verdict` contains
+  /// a constant's name in lower case.
   public enum Verdict {
-    /// Somebody can do something now.
+    /// The wait can end, and a step toward its end is enabled.
     SOMEBODY,
-    /// Nobody can.
+    /// The wait cannot end, and the cause is not a deadlock.
     NOBODY,
-    /// Nobody can, as some wait for each other.
+    /// The wait cannot end, because it depends on waits that form a cycle.
     DEADLOCK,
     /// The wait cannot end, and the cluster cannot come to rest without an assertion failure.
     ABORT,
@@ -110,7 +113,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     UNDECIDED
   }
 
-  /// The report after so many steps of a behaviour of a model.
+  /// Returns the report on the state after the first `steps` steps of a trace.
   public static WaitingReport of(Model model, Path<Cluster, Event> path, int steps) {
     return new Reporter(model, History.of(path, steps), new Search(model, Search.LIMIT)).report();
   }

@@ -10,7 +10,7 @@ import tern.words.waiting.WaitingReport.OfWait;
 import tern.words.waiting.WaitingReport.Since;
 import tern.words.waiting.WaitingReport.Verdict;
 
-/// A report for a reader.
+/// Formats a [WaitingReport] as text for a terminal.
 public final class WaitingText {
   private final Paper paper;
   private final StringBuilder out = new StringBuilder();
@@ -19,7 +19,7 @@ public final class WaitingText {
     this.paper = paper;
   }
 
-  /// The report on a paper.
+  /// Returns the report as text, with the line width and colours of `paper`.
   public static String of(WaitingReport report, Paper paper) {
     var text = new WaitingText(paper);
     text.print("Waits after " + report.after() + ":", Ink.BOLD, 0);
