@@ -152,7 +152,7 @@ record ClusterView(Model model, Cluster cluster, History history) {
         known.stateOf(q) == standing(q) && known.incarnationOf(q) == map().incarnationOf(q);
     return current
         ? Optional.empty()
-        : nextMap(r, "r%s is %s in map %d".formatted(q, standing(q), map().epoch()));
+        : nextMap(r, "r%s has state %s in map %d".formatted(q, standing(q), map().epoch()));
   }
 
   /// Returns the next journal write of a rank, if a wanted entry is not durable yet.
