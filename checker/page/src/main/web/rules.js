@@ -36,7 +36,7 @@ function inside(seen) {
   return html`<p>After each step the checker tests ${all.length} invariants. The main ones are that no server crashes, that every directory has an owner, and that only one server may change it.</p>
     <ul class="laws">${all.filter(rule => !rule.holds).map(law)}</ul>
     <h4>Who waits for whom</h4>
-    ${waits.length ? html`${circle(waits)}<ul>${waits.map(w => html`<li>${line(`${w.who}, ${w.task}: waits for ${w.what}`, false)}${w.ends ? html`. <span class="quiet">${line(capital(w.ending), false)}</span>` : html`. <b class="broken">This wait never ends</b>`}.</li>`)}</ul>` : html`<p>Nobody waits for anything.</p>`}
+    ${waits.length ? html`${circle(waits)}<ul>${waits.map(w => html`<li>${line(`${w.who}, ${w.task}: waits for ${w.what}`, false)}${w.ends || w.undecided ? html`. <span class="quiet">${line(capital(w.ending), false)}</span>` : html`. <b class="broken">This wait never ends</b>`}.</li>`)}</ul>` : html`<p>Nobody waits for anything.</p>`}
     <details class="code" .open=${open.code} @toggle=${fold('code')}><summary>For engineers: names, guards, the state</summary>${open.code ? code(seen, all) : nothing}</details>`;
 }
 

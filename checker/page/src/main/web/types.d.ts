@@ -46,6 +46,8 @@ export interface Wait {
   who: string; task: string; what: string;
   /** A description of how the wait ends, and whether it can end. */
   ending: string; ends: boolean;
+  /** Whether the search reached its state limit before it found an answer. */
+  undecided: boolean;
   /** The ranks in a deadlock cycle: each waits for the next, and the last for the first. */
   circle: string[];
 }

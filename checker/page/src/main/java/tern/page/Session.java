@@ -230,6 +230,7 @@ final class Session {
                   "what", missing.what(),
                   "ending", ending.text(),
                   "ends", ending.verdict() == WaitingReport.Verdict.SOMEBODY,
+                  "undecided", ending.verdict() == WaitingReport.Verdict.UNDECIDED,
                   "circle", ending.circle()));
         }
       }
