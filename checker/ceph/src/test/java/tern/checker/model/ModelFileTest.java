@@ -64,7 +64,7 @@ final class ModelFileTest {
   void anUnknownModelIsToldWithTheKnownOnes() {
     UserError error =
         assertThrows(UserError.class, () -> ModelFile.find(directory, "three").name());
-    assertEquals("no model three; there are one, two", error.getMessage());
+    assertEquals("no model three; valid names: one, two", error.getMessage());
   }
 
   @Test
@@ -73,9 +73,9 @@ final class ModelFileTest {
       Files.copy(directory.resolve("two.cfg"), directory.resolve(name + ".cfg"));
     }
     assertEquals(
-        "no model covers; there are recovers-again, client-recovers, one, cancel, handover and others: "
+        "no model covers; valid names include recovers-again, client-recovers, one, cancel, handover ("
             + directory.resolve("manifest.json")
-            + " has all",
+            + " has them all)",
         assertThrows(UserError.class, () -> ModelFile.find(directory, "covers")).getMessage());
   }
 

@@ -174,11 +174,11 @@ final class ItfTraceTest {
           """
           "#meta":{"tern":1,"repair":[]},       | #meta has no key repair, did you mean repairs?
           "#meta":{"tern":1,"protocol":[]},     | expected a string for protocol, found []
-          "#meta":{"tern":2},                   | format 2 of traces; this Tern reads 1
+          "#meta":{"tern":2},                   | unsupported trace format 2: this release of Tern reads format 1
           "Loop":0,                             | ITF has no key Loop, did you mean loop?
           "loop":2,                             | loop: expected a number from 0 to 1, found 2
           "loop":"0",                           | loop: expected a number from 0 to 1, found "0"
-          "loop":0,"loop":1,                    | "loop" is there twice
+          "loop":0,"loop":1,                    | "loop" occurs twice
           """)
   void whatIsNotUnderstoodIsToldWithItsLine(String keys, String message) {
     assertEquals("t:2: " + message, refusal(itf(2, "\n" + keys, "")));
@@ -203,7 +203,7 @@ final class ItfTraceTest {
     for (Map.Entry<String, String> wrong :
         Map.of(
                 "{\"#unserializable\":\"Nat\"}",
-                "a value that its writer could not write: Nat",
+                "the trace marks a value as #unserializable: Nat",
                 "{\"#map\":[[1,2],[1,3]]}",
                 "a function with two values for 1",
                 "{\"#set\":[],\"x\":1}",

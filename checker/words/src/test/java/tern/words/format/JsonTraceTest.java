@@ -70,7 +70,7 @@ final class JsonTraceTest {
   void aProtocolIsKnownInLettersOfAnyCase() {
     assertSame(PLAIN.replace("\"seed\"", "\"Seed\""));
     assertEquals(
-        "t:1: no protocol best; there are seed, sound",
+        "t:1: no protocol best; valid names: seed, sound",
         refusal(PLAIN.replace("\"seed\"", "\"best\"")));
   }
 
@@ -96,9 +96,9 @@ final class JsonTraceTest {
         "t:1: expected JSON, found 12:01 INFO", refusal(PLAIN.replaceAll("(?m)^", "12:01 INFO ")));
     assertEquals("t:1: expected JSON, found building Tern", refusal("building Tern\n" + PLAIN));
     assertTrue(
-        refusal(HEAD + "\n" + EXPORT + "\nWARNING\n").startsWith("t:3: not JSON, character 1"));
+        refusal(HEAD + "\n" + EXPORT + "\nWARNING\n").startsWith("t:3: invalid JSON at column 1"));
     assertEquals(
-        "t:1: the head is missing: the first object of a trace has \"tern\": 1",
+        "t:1: the header is missing: the first object of a trace must contain \"tern\": 1",
         refusal(EXPORT + "\n" + WAITER));
   }
 
@@ -117,11 +117,11 @@ final class JsonTraceTest {
       delimiter = '|',
       textBlock =
           """
-          "repair":["MatchCancel"]      | the head has no key repair, did you mean repairs?
-          "bounds":{"MaxPins":2}        | the head has no key bounds, only tern, model, protocol, repairs, set, violates, repeated
-          "violates":"A","violates":"B" | "violates" is there twice
+          "repair":["MatchCancel"]      | the header has no key repair, did you mean repairs?
+          "bounds":{"MaxPins":2}        | the header has no key bounds; valid keys: tern, model, protocol, repairs, set, violates, repeated
+          "violates":"A","violates":"B" | "violates" occurs twice
           "violates":3                  | expected a string for violates, found 3
-          "violates":"\\u001b[31m"      | not a name for violates: ?[31m
+          "violates":"\\u001b[31m"      | not a valid name for violates: ?[31m
           "repeated":"2"                | repeated: expected a number from 0 to 2, found "2"
           "repeated":3                  | repeated: expected a number from 0 to 2, found 3
           "repeated":-1                 | repeated: expected a number from 0 to 2, found -1
@@ -137,11 +137,11 @@ final class JsonTraceTest {
       textBlock =
           """
           "action":"RemoteWaiter","param":{"r":0}          | a step has no key param, did you mean params?
-          "action":"RemoteWaiter","params":{"r":0,"r":1}   | "r" is there twice
+          "action":"RemoteWaiter","params":{"r":0,"r":1}   | "r" occurs twice
           "action":"RemoteWaiter","params":[0]             | expected an object, found [0]
-          "action":"\\u001b[31mred"                        | no action is called ?[31mred
-          "action":"RemoteWaiter","params":{"r":99999999999} | an integer that has more than TLC's 32 bits: 99999999999
-          "params":{"r":0}                                 | parameters without an action
+          "action":"\\u001b[31mred"                        | not a valid action name: ?[31mred
+          "action":"RemoteWaiter","params":{"r":99999999999} | an integer does not fit in TLC's 32 bits: 99999999999
+          "params":{"r":0}                                 | this step has parameters but no action
           """)
   void aStepSaysNothingThatIsNotUnderstood(String keys, String message) {
     assertEquals("t:3: " + message, refusal(HEAD + "\n" + EXPORT + "\n{" + keys + "}\n"));

@@ -156,8 +156,8 @@ final class TlcFormsTest {
     assertSame(
         PLAIN.substring(0, PLAIN.indexOf("State 2")) + text.substring(text.indexOf("State 2")));
     assertRefused(
-        "t:14: the text ends within state 2, before budget, calls, clients, maps, monitor, net;"
-            + " if that is as it was, add an empty line",
+        "t:14: the text ends within state 2, before budget, calls, clients, maps, monitor, net:"
+            + " if the remaining variables are unchanged, add an empty line",
         "State 1:\n" + variables("1") + "\n\nState 2:\n/\\ mds = 2\n/\\ ne");
   }
 
@@ -176,9 +176,10 @@ final class TlcFormsTest {
     }
     assertEquals(OptionalInt.of(3), TraceFile.parse("t", PLAIN + "Back to state 1\n").repeated());
     assertRefused(
-        "t:28: back to state 4, which the trace does not have", PLAIN + "Back to state 4: <A>");
+        "t:28: the trace loops back to state 4, which it does not contain",
+        PLAIN + "Back to state 4: <A>");
     assertRefused(
-        "t:28: the text ends in the number of a state: it may be cut off",
+        "t:28: the text ends right after a state number: it may be cut off",
         PLAIN + "Back to state 1");
   }
 

@@ -117,7 +117,7 @@ final class TlcJsonTraceTest {
   void aStateThatIsMissingIsToldWithItsLine() {
     String text = dump(3, 0).replace("\n" + state(2) + ",", "");
     assertEquals(
-        "t:3: state 3 comes where 2 is due",
+        "t:3: expected state 2, found state 3",
         assertThrows(BadTrace.class, () -> TraceFile.parse("t", text)).getMessage());
   }
 }

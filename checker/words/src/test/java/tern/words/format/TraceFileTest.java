@@ -146,15 +146,15 @@ final class TraceFileTest {
   @Test
   void aTraceThatIsCutOffIsToldWithItsLine() {
     assertEquals(
-        "t:2: cut off in the middle of an object",
+        "t:2: the JSON is cut off in the middle of an object",
         refusal("{\"tern\": 1}", "{\"action\": \"ExportDir\", \"params\":"));
     assertEquals(
         "t:9: in the value of mds: expected }, found the end of the file",
         refusal("State 1: <Initial predicate>", VARIABLES + "/\\ mds = {1,", "2"));
     assertEquals(
-        "t:3: state 3 comes where 2 is due",
+        "t:3: expected state 2, found state 3",
         refusal("State 1: <I>", "/\\ x = 1", "State 3: <I>", "/\\ x = 1"));
-    assertEquals("t:1: no variables follow", refusal("State 1: <Initial predicate>", ""));
+    assertEquals("t:1: this state has no variables", refusal("State 1: <Initial predicate>", ""));
     assertEquals("t:1: the trace has no steps", refusal("{\"tern\": 1, \"model\": \"one\"}"));
   }
 
@@ -166,9 +166,11 @@ final class TraceFileTest {
         refusal("hello"));
     assertEquals("t:1: the file is empty", refusal(" ", ""));
     assertEquals(
-        "t:1: JSON, but no trace: expected an object with \"states\" (ITF)",
+        "t:1: this JSON is not a trace: expected an object with \"states\" (ITF)",
         refusal("{\"a\": {}}"));
-    assertEquals("t:1: format 2 of traces; this Tern reads 1", refusal("{\"tern\": 2}"));
+    assertEquals(
+        "t:1: unsupported trace format 2: this release of Tern reads format 1",
+        refusal("{\"tern\": 2}"));
     assertEquals(
         "t:2: unknown action ExportDirs, did you mean ExportDir?",
         refusal("{\"tern\": 1}", "{\"action\": \"ExportDirs\"}"));
@@ -181,7 +183,8 @@ final class TraceFileTest {
     assertEquals("t:2: expected an object, found 3", refusal("{\"tern\": 1}", "3"));
     assertEquals(
         "t:2: expected a string for action, found 3", refusal("{\"tern\": 1}", "{\"action\": 3}"));
-    assertEquals("t:2: neither an action nor a state", refusal("{\"tern\": 1}", "{}"));
+    assertEquals(
+        "t:2: this step has neither an action nor a state", refusal("{\"tern\": 1}", "{}"));
   }
 
   @Test
@@ -211,6 +214,6 @@ final class TraceFileTest {
     String deep = "{\"states\": [{\"mds\": " + "[".repeat(5000) + "]".repeat(5000) + "}]}";
     String message =
         String.valueOf(assertThrows(BadTrace.class, () -> TraceFile.parse("x", deep)).getMessage());
-    assertTrue(message.equals("x:1: brackets more than 500 deep"), message);
+    assertTrue(message.equals("x:1: brackets are nested more than 500 deep"), message);
   }
 }

@@ -58,8 +58,8 @@ final class ValueReaderTest {
     assertWrong("not a 32-bit integer: 99999999999", "99999999999", 0);
     assertWrong("expected a function, found 1", "1 @@ 2", 0);
     assertWrong("the field a occurs twice", "[a |-> 1, a |-> 2]", 10);
-    assertWrong("nested too deep", "{".repeat(1000), 200);
-    assertWrong("intervals of more than a million numbers", "0..2000000000", 0);
+    assertWrong("the value is nested too deeply", "{".repeat(1000), 200);
+    assertWrong("the intervals contain more than a million numbers", "0..2000000000", 0);
   }
 
   private static void assertWrong(String message, String text, int position) {

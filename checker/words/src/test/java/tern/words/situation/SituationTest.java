@@ -204,7 +204,7 @@ final class SituationTest {
     assertWrong("c1 is stopped", 7, "expected gone; found stopped");
     assertWrong(
         "message Accept from c3", 21, "expected a rank or a client: r0, r1, any, c1, c2; found c3");
-    assertWrong("message Accept from r2", 21, "no rank r2 in this model, only r0, r1");
+    assertWrong("message Accept from r2", 21, "no rank r2 in this model, which has only r0, r1");
   }
 
   @Test
@@ -233,8 +233,8 @@ final class SituationTest {
         20,
         "expected a phase of an import: DISCOVERING, DISCOVERED, PREPPING, PREPPED, LOGGINGSTART, ACKING,"
             + " FINISHING, ABORTING; found WARNING");
-    assertWrong("r2 died", 1, "no rank r2 in this model, only r0, r1");
-    assertWrong("r0 holds /c", 10, "no directory /c in this model, only /, /a, /a/b");
+    assertWrong("r2 died", 1, "no rank r2 in this model, which has only r0, r1");
+    assertWrong("r0 holds /c", 10, "no directory /c in this model, which has only /, /a, /a/b");
     assertWrong("r0 holds a", 10, "expected a directory: /, /a, /a/b; found a");
     assertWrong("r0 died of Audt", 12, "unknown assertion Audt, did you mean Audit?");
     assertWrong(
