@@ -75,7 +75,7 @@ public final class Documents {
                     "import-diagram", StateDiagram.of(Role.IMPORTER, edges),
                     "recovery-diagram", StateDiagram.of(Role.RECOVERER, edges),
                     "phases", PhaseTable.of(home, edges))),
-            entry("spec/coverage/COVERAGE.md", Map.of("functions", SeedTable.of(home))));
+            entry("spec/coverage/COVERAGE.md", Map.of("functions", MigratorTable.of(home))));
     return contents.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
         .map(entry -> new Document(home, Path.of(entry.getKey()), entry.getValue()))

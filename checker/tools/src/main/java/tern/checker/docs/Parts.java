@@ -39,14 +39,14 @@ public record Parts(String name, String text) {
 
   /// The names of the parts that would change, and of those that have no place.
   public List<String> stale(Map<String, String> contents) {
-    var there = new HashMap<String, String>();
+    var present = new HashMap<String, String>();
     PART.matcher(text)
         .results()
-        .forEach(part -> there.put(part.group("name"), part.group("content")));
-    var names = new TreeSet<>(there.keySet());
+        .forEach(part -> present.put(part.group("name"), part.group("content")));
+    var names = new TreeSet<>(present.keySet());
     names.addAll(contents.keySet());
     return names.stream()
-        .filter(name -> !Objects.equals(there.get(name), contents.get(name)))
+        .filter(name -> !Objects.equals(present.get(name), contents.get(name)))
         .toList();
   }
 }

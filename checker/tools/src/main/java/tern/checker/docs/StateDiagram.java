@@ -16,18 +16,18 @@ final class StateDiagram {
 
   /// The diagram of one role.
   static String of(Role role, Collection<Edge> edges) {
-    var ways =
+    var arrows =
         edges.stream()
             .filter(edge -> edge.role() == role)
             .sorted()
             .collect(
                 groupingBy(
-                    edge -> new Way(role, edge.from(), edge.to()),
+                    edge -> new Arrow(role, edge.from(), edge.to()),
                     TreeMap::new,
                     mapping(Edge::action, joining("<br/>"))));
     var text = new StringBuilder("```mermaid\nstateDiagram-v2\n");
-    ways.forEach((way, actions) ->
-        text.append("    %s --> %s: %s\n".formatted(name(way.from), name(way.to), actions)));
+    arrows.forEach((arrow, actions) ->
+        text.append("    %s --> %s: %s\n".formatted(name(arrow.from), name(arrow.to), actions)));
     return text.append("```\n").toString();
   }
 
@@ -36,9 +36,9 @@ final class StateDiagram {
   }
 
   /// From one phase to another, in the order of the phases.
-  private record Way(Role role, String from, String to) implements Comparable<Way> {
+  private record Arrow(Role role, String from, String to) implements Comparable<Arrow> {
     @Override
-    public int compareTo(Way other) {
+    public int compareTo(Arrow other) {
       return new Edge(role, from, to, "").compareTo(new Edge(other.role, other.from, other.to, ""));
     }
   }

@@ -30,13 +30,13 @@ public final class ReadmeCommand implements ToolCommand {
   public Integer call() {
     boolean holds = true;
     for (var document : Documents.of(Installation.home(), Coverages.exploreAll())) {
-      holds &= tell(document);
+      holds &= reportOrWrite(document);
     }
     return holds ? Main.HOLDS : Main.VIOLATED;
   }
 
   /// Whether nothing is stale, or is no more.
-  private boolean tell(Document document) {
+  private boolean reportOrWrite(Document document) {
     var name = document.file();
     var parts = String.join(", ", document.stale());
     if (parts.isEmpty()) {

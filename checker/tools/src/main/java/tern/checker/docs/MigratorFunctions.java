@@ -5,8 +5,8 @@ import java.util.List;
 import tern.checker.model.LocatedJson;
 
 /// The functions of the seed in the order of its file, and why some have no part in the model.
-final class SeedFunctions {
-  private SeedFunctions() {}
+final class MigratorFunctions {
+  private MigratorFunctions() {}
 
   /// What there is to say of a function that the kernel does not cite.
   enum Kind {
@@ -33,7 +33,7 @@ final class SeedFunctions {
   /// Reads the list; a [tern.tla.UserError] says `file:line:column:` what is wrong.
   static List<Function> read(Path file) {
     return LocatedJson.read(file).object("functions").get("functions").array().stream()
-        .map(SeedFunctions::function)
+        .map(MigratorFunctions::function)
         .toList();
   }
 

@@ -11,29 +11,29 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tern.checker.docs.KernelCitations.Citation;
-import tern.checker.docs.SeedFunctions.Function;
-import tern.checker.docs.SeedFunctions.Kind;
+import tern.checker.docs.MigratorFunctions.Function;
+import tern.checker.docs.MigratorFunctions.Kind;
 import tern.tla.UserError;
 
 /// Every function of the seed with what models it, or why nothing does.
-final class SeedTable {
+final class MigratorTable {
   private static final Pattern DEFINITION =
       Pattern.compile("(?m)^(?:LOCAL )?(?<name>\\w+)(?:\\([^)]*\\))? ==");
 
   private final Map<String, List<Citation>> kernel;
   private final Map<String, String> modules;
 
-  private SeedTable(Path home) {
+  private MigratorTable(Path home) {
     this.kernel = KernelCitations.read(home);
     this.modules = modules(home.resolve("spec"));
   }
 
   /// The table.
   static String of(Path home) {
-    var table = new SeedTable(home);
+    var table = new MigratorTable(home);
     var text =
         new StringBuilder(Tables.head(List.of("line", "function", "TLA+", "kernel", "or why not")));
-    SeedFunctions.read(home.resolve("spec/coverage/functions.json"))
+    MigratorFunctions.read(home.resolve("spec/coverage/functions.json"))
         .forEach(function -> text.append(Tables.row(table.row(function))));
     return text.toString();
   }
@@ -45,7 +45,7 @@ final class SeedTable {
         String.valueOf(function.line()),
         "`" + function.name() + "`",
         links(definitions.filter(modules::containsKey).map(this::definition)),
-        links(citations.stream().distinct().map(SeedTable::method)),
+        links(citations.stream().distinct().map(MigratorTable::method)),
         (function.kind() == Kind.OPEN ? "not yet: " : "") + function.why());
   }
 

@@ -14,10 +14,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
-import tern.checker.docs.SeedFunctions.Function;
-import tern.checker.docs.SeedFunctions.Kind;
+import tern.checker.docs.MigratorFunctions.Function;
+import tern.checker.docs.MigratorFunctions.Kind;
 
-final class SeedCoverageTest {
+final class MigratorCoverageTest {
   private static final Path SPEC = AllModels.HOME.resolve("spec");
   private static final Pattern DEFINITION = Pattern.compile("\\[`(\\w+)`]\\((\\w+\\.tla)\\)");
   private static final Pattern METHOD =
@@ -35,7 +35,7 @@ final class SeedCoverageTest {
           "is_ambiguous_import");
 
   private static List<Function> functions() {
-    return SeedFunctions.read(SPEC.resolve("coverage/functions.json"));
+    return MigratorFunctions.read(SPEC.resolve("coverage/functions.json"));
   }
 
   private static String table() throws IOException {
