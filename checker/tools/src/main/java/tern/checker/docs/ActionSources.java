@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// Where each action is written down: in the spec, in the kernel, in Ceph.
+/// An index of where each action is defined in the spec, in the kernel and in Ceph.
 public final class ActionSources {
   private final Map<String, SpecActions.Action> spec;
   private final Map<String, KernelMethods.Method> kernel;
@@ -15,25 +15,25 @@ public final class ActionSources {
     this.kernel = kernel;
   }
 
-  /// What there is of one action; empty where nothing is.
+  /// The places that define one action. A component is empty if there is no such place.
   ///
-  /// @param module of the spec
-  /// @param method of the kernel, as `Type.method`
-  /// @param ceph the functions of Ceph
+  /// @param module the name of the spec's module
+  /// @param method the kernel's method, as `Type.method`
+  /// @param ceph the names of Ceph's functions
   public record Source(String module, String method, List<String> ceph) {
     public Source {
       ceph = List.copyOf(ceph);
     }
   }
 
-  /// Reads the sources.
+  /// Builds the index from the sources of the spec and the kernel.
   ///
-  /// @param home the top of a clone
+  /// @param home the root directory of the repository
   public static ActionSources read(Path home) {
     return new ActionSources(SpecActions.read(home.resolve("spec")), KernelMethods.read(home));
   }
 
-  /// The sources of an action.
+  /// Returns the places that define the action with this name.
   public Source of(String action) {
     var inSpec = spec.get(action);
     var inKernel = kernel.get(action);

@@ -7,11 +7,12 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tools.jackson.core.JacksonException;
 
-/// The figures that `tern bench` has measured last.
+/// Generates the manual's block of benchmark results.
 final class BenchPart {
   private BenchPart() {}
 
-  /// As `tern bench` prints them, from `checker/tools/bench.json`; nothing if there are none.
+  /// Returns the results stored in `checker/tools/bench.json`, formatted as `tern bench` prints
+  /// them, or an empty string if that file is missing.
   static String of(Path home) {
     var file = home.resolve("checker/tools/bench.json");
     if (!Files.isRegularFile(file)) {

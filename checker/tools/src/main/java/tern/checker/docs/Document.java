@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 
-/// A text with generated parts.
+/// A Markdown file with generated parts.
 ///
-/// @param home the top of the repository
-/// @param file its path from there
-/// @param contents what its parts must be; given with links from the top of the repository, which
-///   become relative to the file
+/// @param home the root directory of the repository
+/// @param file the file's path relative to `home`
+/// @param contents the expected text of each part, by name. Links are given relative to `home`, and
+///   the constructor makes them relative to the file.
 public record Document(Path home, Path file, Map<String, String> contents) {
   private static final Pattern LINK = Pattern.compile("]\\((?<target>[\\w./-]+)\\)");
 
@@ -33,12 +33,12 @@ public record Document(Path home, Path file, Map<String, String> contents) {
         });
   }
 
-  /// The parts that are not what they must be.
+  /// Returns the names of the parts whose text in the file differs from the expected text.
   public List<String> stale() {
     return parts().stale(contents);
   }
 
-  /// Writes the parts anew.
+  /// Replaces every generated part in the file with its expected text.
   public void write() {
     var text = parts().with(contents);
     OutputFile.renew(home.resolve(file), text);

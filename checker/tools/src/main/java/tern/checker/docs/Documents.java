@@ -20,11 +20,11 @@ import tern.checker.rows.Reasons;
 import tern.checker.rows.RowReport;
 import tern.words.situation.Situation;
 
-/// Which generated part is in which file.
+/// Assigns each generated part of the manual to its file.
 public final class Documents {
   private Documents() {}
 
-  /// All files with generated parts.
+  /// Returns every file that has generated parts, with the expected text of those parts.
   public static List<Document> of(Path home, Coverage coverage) {
     var spec = home.resolve("spec");
     var models = spec.resolve("models");

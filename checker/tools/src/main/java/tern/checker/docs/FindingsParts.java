@@ -11,13 +11,13 @@ import tern.checker.findings.Likelihood;
 import tern.checker.findings.Today;
 import tern.checker.findings.Witness;
 
-/// The findings: a table of all, and a section for each.
+/// Generates the manual's tables of findings, and a section for each finding.
 final class FindingsParts {
   private static final String PAGE = "each-finding.md";
 
   private FindingsParts() {}
 
-  /// How likely a finding may be, and how many are.
+  /// Returns a table of the likelihood classes, with the number of findings in each.
   static String scale(Findings findings) {
     return Tables.head(List.of("in production", "what it takes", "findings"))
         + Arrays.stream(Likelihood.values())
@@ -31,7 +31,7 @@ final class FindingsParts {
         .count();
   }
 
-  /// A row for each, the likeliest first.
+  /// Returns a table with one row for each finding, the likeliest first.
   static String table(Findings findings) {
     return Tables.head(
             List.of("finding", "what an operator sees", "component", "in production", "today"))
@@ -54,13 +54,13 @@ final class FindingsParts {
             today == Today.THERE ? "" : today.toString()));
   }
 
-  /// With which of today's sources they were compared.
+  /// Returns a sentence that names the later Ceph sources with which the findings were compared.
   static String compared(Findings findings) {
     var sources = findings.compared();
     return Character.toUpperCase(sources.charAt(0)) + sources.substring(1) + ".\n";
   }
 
-  /// The components that have findings.
+  /// Returns a list of the Ceph components that have at least one finding.
   static String components(Findings findings) {
     return Arrays.stream(Component.values())
         .filter(it -> findings.all().stream().anyMatch(f -> f.source().component() == it))
@@ -68,7 +68,7 @@ final class FindingsParts {
         .collect(joining());
   }
 
-  /// A section for each, in the order of the file.
+  /// Returns a Markdown section for each finding, in the given order.
   static String sections(List<Witness> witnesses) {
     return witnesses.stream().map(FindingsParts::section).collect(joining("\n"));
   }

@@ -11,8 +11,8 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import tern.tla.UserError;
 
-/// What the Javadoc of the kernel cites: which functions of the migrator a method is, and which
-/// definitions of the spec.
+/// Reads the `Ceph:` and `TLA+:` citations in the kernel's Javadoc, which link a Java method to
+/// functions of Ceph's `Migrator` and to definitions of the spec.
 final class KernelCitations {
   private static final Path ROOT = Path.of("kernel/src/main/java/tern/kernel");
   private static final Pattern JAVADOC =
@@ -26,12 +26,12 @@ final class KernelCitations {
 
   private KernelCitations() {}
 
-  /// A method, or a type, whose Javadoc cites something.
+  /// A kernel method or type whose Javadoc has a citation.
   ///
-  /// @param type the file's type
-  /// @param method its name; empty for a type
-  /// @param file its path from the top of the repository
-  /// @param definitions of the spec that it cites
+  /// @param type the top-level type of the source file
+  /// @param method the method's name; empty if the Javadoc belongs to a type
+  /// @param file the source file's path relative to the repository's root
+  /// @param definitions the names of the TLA+ definitions that the Javadoc cites
   record Citation(String type, String method, String file, List<String> definitions) {
     Citation {
       definitions = List.copyOf(definitions);
@@ -43,7 +43,8 @@ final class KernelCitations {
     }
   }
 
-  /// Who cites each function of the migrator, in the order of the files' names.
+  /// Returns, for each cited function of `Migrator`, the methods and types that cite it, ordered by
+  /// file name.
   static SequencedMap<String, List<Citation>> read(Path home) {
     var cited = new LinkedHashMap<String, List<Citation>>();
     try (var files = Files.walk(home.resolve(ROOT))) {
@@ -87,7 +88,8 @@ final class KernelCitations {
         .toList();
   }
 
-  /// A function without a class is of the class of the one before it.
+  /// Returns the functions of `Migrator` that a Javadoc text cites. A function cited without a
+  /// class belongs to the class of the function before it.
   private static List<String> functions(String text) {
     var functions = new ArrayList<String>();
     CEPH.matcher(text)

@@ -10,7 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import tern.tla.UserError;
 
-/// Which method of the kernel an event is, read from the switches that hand events out.
+/// Finds the kernel method that handles each event, by parsing the source of the `switch`
+/// expressions that dispatch events.
 final class KernelMethods {
   private static final String ROOT = "kernel/src/main/java/tern/kernel/";
   private static final Pattern ARM =
@@ -22,10 +23,10 @@ final class KernelMethods {
 
   private KernelMethods() {}
 
-  /// A method and its file, as a path from the top of the repository.
+  /// A kernel method. `file` is the path of its source relative to the repository's root.
   record Method(String type, String name, String file) {}
 
-  /// The methods of all events.
+  /// Returns the method that handles each event, by the event's name.
   static Map<String, Method> read(Path home) {
     var methods = new HashMap<String, Method>();
     read(home, "Kernel", methods);
@@ -63,7 +64,7 @@ final class KernelMethods {
   }
 
   private static Method method(String body, String own, Map<String, String> files) {
-    // A condition comes before the method that acts.
+    // An arm may pass a guard and then the handler as method references, so take the last one.
     var references = REFERENCE.matcher(body).results().toList();
     var found = references.isEmpty() ? call(body) : references.getLast();
     var named = found.group("type");

@@ -11,13 +11,15 @@ import tern.checker.killpoints.Pair;
 import tern.checker.model.ModelFile;
 import tern.kernel.KillPoint;
 
-/// What `tern killpoints` prints, and where the points are.
+/// Generates the manual's tables of kill points, the places at which Ceph can be told to crash a
+/// rank.
 final class KillPointTables {
   private static final String MODEL = "killpoints";
 
   private KillPointTables() {}
 
-  /// Who owns the tree where ranks die at which points.
+  /// Explores every pair of an exporter's and an importer's kill point, and returns a table of
+  /// which rank owns the subtree after recovery.
   static String matrix(Path spec) {
     var model = ModelFile.find(spec.resolve("models"), MODEL).model(SEED);
     var matrix =
@@ -30,7 +32,7 @@ final class KillPointTables {
     return text.toString();
   }
 
-  /// Each point with its place.
+  /// Returns a table that locates each kill point in the spec and in Ceph.
   static String places() {
     var text =
         new StringBuilder(Tables.head(List.of("point", "place", "Ceph", "what has happened")));

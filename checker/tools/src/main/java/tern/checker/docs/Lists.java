@@ -13,17 +13,17 @@ import tern.checker.model.Manifest.Expected;
 import tern.checker.model.Seconds;
 import tern.kernel.Repair;
 
-/// The models and the repairs.
+/// Generates the manual's tables of models and of repairs.
 final class Lists {
-  /// A theme's small model, then the one with all its budgets.
+  /// Orders models by name, except that `NAME-all` directly follows `NAME`.
   private static final Comparator<Manifest.Entry> BY_THEME =
       Comparator.comparing((Manifest.Entry model) -> model.name().replaceFirst("-all$", ""))
           .thenComparing(Manifest.Entry::name);
 
   private Lists() {}
 
-  /// What each model is for, its size under `seed` and `sound`, what `seed` violates in how many
-  /// steps, and how long a check takes.
+  /// Returns a table of all models: purpose, number of states under `seed` and `sound`, violations
+  /// under `seed`, and the time of a check.
   static String models(Manifest manifest, Seconds seconds) {
     var text =
         new StringBuilder(
@@ -59,7 +59,8 @@ final class Lists {
         .collect(joining(", "));
   }
 
-  /// What each repair changes, where, and what comes back without it.
+  /// Returns a table of all repairs: the change, its place in Ceph, and the violation that returns
+  /// if only this repair is switched off.
   static String repairs(List<Need> needs) {
     var text =
         new StringBuilder(

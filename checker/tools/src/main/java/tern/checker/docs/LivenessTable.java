@@ -15,7 +15,7 @@ import tern.checker.liveness.Migrations;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 
-/// What comes about in time in each model.
+/// Generates the manual's table of liveness results, by checking each model under both protocols.
 final class LivenessTable {
   private static final LivenessRun RUN =
       new LivenessRun(
@@ -36,7 +36,8 @@ final class LivenessTable {
     return text.toString();
   }
 
-  /// What `seed` says, and where it is not the same, what `sound` says.
+  /// Returns one model's row. Each cell has the result under `seed`, followed by the result under
+  /// `sound` if that differs.
   private static String row(ModelFile file) {
     var seed = answers(file, SEED);
     var sound = answers(file, SOUND);

@@ -6,11 +6,13 @@ import tern.checker.coverage.Matrix;
 import tern.checker.phases.Cell;
 import tern.checker.phases.Machine;
 
-/// The matrix as collapsed tables, with the reasons below.
+/// Generates the tables of message coverage: which model delivers each type of message in each
+/// phase of its receiver.
 final class MatrixTables {
   private MatrixTables() {}
 
-  /// All tables.
+  /// Returns one collapsed table for each state machine, followed by the reasons why some cells are
+  /// not reached.
   static String of(Matrix matrix) {
     var text = new StringBuilder();
     for (var machine : Machine.all()) {

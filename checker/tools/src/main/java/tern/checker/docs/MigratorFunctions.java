@@ -4,17 +4,18 @@ import java.nio.file.Path;
 import java.util.List;
 import tern.checker.model.LocatedJson;
 
-/// The functions of the seed in the order of its file, and why some have no part in the model.
+/// Reads `spec/coverage/functions.json`, which lists the functions of Ceph Nautilus's `Migrator.cc`
+/// in source order and says why some are not modelled.
 final class MigratorFunctions {
   private MigratorFunctions() {}
 
-  /// What there is to say of a function that the kernel does not cite.
+  /// Whether a function is modelled.
   enum Kind {
-    /// It is in the model.
+    /// The spec and the kernel model the function.
     MODELLED(""),
-    /// The model needs nothing for it.
+    /// The function does nothing that the model needs.
     NONE("none"),
-    /// It is still to be modelled.
+    /// The function should be modelled, but is not yet.
     OPEN("open");
 
     private final String field;
@@ -24,13 +25,14 @@ final class MigratorFunctions {
     }
   }
 
-  /// A function.
+  /// A function of `Migrator.cc`.
   ///
-  /// @param line where it begins in the seed
-  /// @param why it is not in the model, as a sentence; empty if it is
+  /// @param line the line on which the function begins
+  /// @param why a sentence on why the function is not modelled; empty if it is modelled
   record Function(String name, int line, Kind kind, String why) {}
 
-  /// Reads the list; a [tern.tla.UserError] says `file:line:column:` what is wrong.
+  /// Reads the list from a file. Throws a [tern.tla.UserError] with file, line and column if the
+  /// file is malformed.
   static List<Function> read(Path file) {
     return LocatedJson.read(file).object("functions").get("functions").array().stream()
         .map(MigratorFunctions::function)

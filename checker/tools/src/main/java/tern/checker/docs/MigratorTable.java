@@ -15,7 +15,8 @@ import tern.checker.docs.MigratorFunctions.Function;
 import tern.checker.docs.MigratorFunctions.Kind;
 import tern.tla.UserError;
 
-/// Every function of the seed with what models it, or why nothing does.
+/// Generates the table in `spec/coverage/COVERAGE.md`: each function of Ceph's `Migrator.cc` with
+/// the TLA+ definitions and kernel methods that model it, or the reason why none does.
 final class MigratorTable {
   private static final Pattern DEFINITION =
       Pattern.compile("(?m)^(?:LOCAL )?(?<name>\\w+)(?:\\([^)]*\\))? ==");
@@ -28,7 +29,7 @@ final class MigratorTable {
     this.modules = modules(home.resolve("spec"));
   }
 
-  /// The table.
+  /// Returns the table for the repository at `home`.
   static String of(Path home) {
     var table = new MigratorTable(home);
     var text =
@@ -61,8 +62,8 @@ final class MigratorTable {
     return "[`%s`](%s)".formatted(citation, citation.file());
   }
 
-  /// Which module defines a name; one that Migration has comes before one of an abstract module,
-  /// which extends nothing.
+  /// Maps each TLA+ definition to the module that has it. If a name is also defined in an abstract
+  /// module (a module without `EXTENDS`), the concrete module wins.
   private static Map<String, String> modules(Path spec) {
     var modules = new HashMap<String, String>();
     var abstractModules = new HashMap<String, String>();

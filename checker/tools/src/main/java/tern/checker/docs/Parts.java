@@ -17,7 +17,8 @@ public record Parts(String name, String text) {
       Pattern.compile(
           "(?ms)^(<!-- generated: (?<name>[\\w-]+) -->)\n(?<content>.*?)^<!-- end -->$");
 
-  /// The text with these parts in place of those of the same names; the text must have just these.
+  /// Returns the text with each part replaced by the entry of the same name in `contents`. Throws a
+  /// [UserError] unless the parts and the entries have exactly the same names.
   public String with(Map<String, String> contents) {
     var names = new TreeSet<String>();
     var text =
@@ -37,7 +38,8 @@ public record Parts(String name, String text) {
     return text;
   }
 
-  /// The names of the parts that would change, and of those that have no place.
+  /// Returns the names of the parts that differ from their entry in `contents`, including names
+  /// that occur on only one side.
   public List<String> stale(Map<String, String> contents) {
     var present = new HashMap<String, String>();
     PART.matcher(text)

@@ -16,8 +16,9 @@ import tern.checker.phases.Machine;
 import tern.checker.phases.Role;
 import tern.words.story.Actions;
 
-/// Where each action is: the phases that it leads to, the spec, the kernel, Ceph. Every action is
-/// in it, those that lead to no phase at the end.
+/// Generates the manual's table that maps each action to its TLA+ module, kernel method and Ceph
+/// function. Actions are grouped by the phase that they lead to; actions that change no phase come
+/// last.
 final class PhaseTable {
   private static final String OTHERS = "no phase of its own";
 
@@ -29,7 +30,7 @@ final class PhaseTable {
     this.kernel = KernelMethods.read(home);
   }
 
-  /// The table.
+  /// Returns the table for the phase changes in `edges`.
   static String of(Path home, SortedSet<Edge> edges) {
     var table = new PhaseTable(home);
     var text =
@@ -44,7 +45,8 @@ final class PhaseTable {
     return text.toString();
   }
 
-  /// The actions that lead to each phase, the end of each machine last.
+  /// Returns the actions that lead to each phase, by the phase's title. Within each role, the
+  /// actions that end the export, import or recovery come last.
   private static SequencedMap<String, SequencedSet<String>> actionsByPhase(SortedSet<Edge> edges) {
     var all = new LinkedHashMap<String, SequencedSet<String>>();
     for (var role : Role.values()) {

@@ -7,11 +7,12 @@ import tern.checker.liveness.Migrations;
 import tern.checker.model.PropertySentence;
 import tern.kernel.invariant.Invariants;
 
-/// What each property means.
+/// Generates the manual's descriptions of properties and goals.
 final class PropertyTable {
   private PropertyTable() {}
 
-  /// Invariants and action properties, in the order of the spec, then the liveness properties.
+  /// Returns a table of the invariants and action properties in the spec's order, followed by the
+  /// liveness properties.
   static String mustHold() {
     var text =
         new StringBuilder(
@@ -27,7 +28,7 @@ final class PropertyTable {
     return Tables.row(List.of("`" + name + "`", sentence, withoutIt));
   }
 
-  /// The situations that some model must reach.
+  /// Returns a list of the goals: the situations that at least one model must reach.
   static String goals() {
     return Invariants.mustBeFound()
         .toJavaStream()

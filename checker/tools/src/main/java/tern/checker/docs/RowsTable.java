@@ -10,9 +10,10 @@ import tern.checker.rows.Reasons;
 import tern.checker.rows.RowReport;
 import tern.checker.rows.RowReport.Line;
 
-/// How many rows of each section the models take, and which they don't, with the reasons.
+/// Generates the report on recovery coverage. A row is one rule read from Ceph's source; the report
+/// shows which model exercises each row, or why none does.
 final class RowsTable {
-  /// What the sections are about.
+  /// The subject of each section of rows, by section number.
   private static final Map<String, String> ABOUT =
       Map.ofEntries(
           entry("1.8", "cancelling an export"),

@@ -10,8 +10,8 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import tern.tla.UserError;
 
-/// The headers of the spec's actions: which module an action is in, and which functions of Ceph it
-/// is.
+/// Parses the comment header above each action of the spec, to find the action's module and the
+/// Ceph functions that it models.
 final class SpecActions {
   private static final Pattern HEADER =
       Pattern.compile("^\\(\\* (?<names>\\w+(?:\\([^)]*\\))?(?:, \\w+(?:\\([^)]*\\))?)*) +WHO: ");
@@ -21,17 +21,17 @@ final class SpecActions {
 
   private SpecActions() {}
 
-  /// An action.
+  /// The location of one action.
   ///
-  /// @param module the spec's module that has it
-  /// @param ceph the functions of Ceph; none if the header names none
+  /// @param module the name of the TLA+ module that defines the action
+  /// @param ceph the Ceph functions that the header names; may be empty
   record Action(String module, List<String> ceph) {
     Action {
       ceph = List.copyOf(ceph);
     }
   }
 
-  /// All actions that have a header, by name.
+  /// Returns every action that has a header in the directory `spec`, by name.
   static SequencedMap<String, Action> read(Path spec) {
     var actions = new LinkedHashMap<String, Action>();
     try (var files = Files.list(spec)) {
@@ -54,7 +54,7 @@ final class SpecActions {
         var names = NAME.matcher(header.group("names")).results().map(n -> n.group(1)).toList();
         var functions =
             ceph.find() ? List.of(ceph.group("functions").split(", ")) : List.<String>of();
-        // Behind the function of a single action there may be a word about it.
+        // Take at most one function for each action: further words in the list are a remark.
         var action =
             new Action(module, functions.subList(0, Math.min(names.size(), functions.size())));
         names.forEach(name -> actions.put(name, action));

@@ -10,11 +10,12 @@ import tern.checker.phases.Edge;
 import tern.checker.phases.Machine;
 import tern.checker.phases.Role;
 
-/// One machine as a Mermaid state diagram, from the steps that the models take.
+/// Generates a Mermaid diagram of one role's phases from the phase changes that occur in the
+/// models.
 final class StateDiagram {
   private StateDiagram() {}
 
-  /// The diagram of one role.
+  /// Returns the diagram of `role` as a fenced Markdown block. Edges of other roles are ignored.
   static String of(Role role, Collection<Edge> edges) {
     var arrows =
         edges.stream()
@@ -35,7 +36,7 @@ final class StateDiagram {
     return phase.equals(Machine.NONE) ? "[*]" : phase;
   }
 
-  /// From one phase to another, in the order of the phases.
+  /// An arrow of the diagram, from one phase to another. Arrows sort in the order of the phases.
   private record Arrow(Role role, String from, String to) implements Comparable<Arrow> {
     @Override
     public int compareTo(Arrow other) {

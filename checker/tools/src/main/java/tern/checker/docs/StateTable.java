@@ -7,11 +7,13 @@ import tern.checker.mutation.Noticed;
 import tern.checker.mutation.StateReport;
 import tern.checker.mutation.Unnoticed;
 
-/// Which properties notice a wrong value of each component, and why none does.
+/// Generates the report on state coverage: which properties fail when one component of the state is
+/// given a wrong value, or why none does.
 final class StateTable {
   private StateTable() {}
 
-  /// From `spec/coverage/noticed.json` and `spec/coverage/unnoticed.json`.
+  /// Returns the report for the results stored in `spec/coverage/noticed.json` and
+  /// `spec/coverage/unnoticed.json`.
   static String of(Path spec) {
     var reasons = Unnoticed.read(spec.resolve("coverage/unnoticed.json"));
     var report = StateReport.of(Noticed.read(spec.resolve("coverage/noticed.json")), reasons);

@@ -2,7 +2,7 @@ package tern.checker.docs;
 
 import java.util.List;
 
-/// Tables in Markdown.
+/// Formats the rows of Markdown tables.
 final class Tables {
   private Tables() {}
 

@@ -1,6 +1,6 @@
-/// The generated parts of the manual in `docs` and of `spec/coverage/COVERAGE.md`: from what the
-/// models reach, the headers of the spec's actions, the kernel's table of contents and properties,
-/// the models' comments, and the manifest.
+/// Generates the tables of the manual in `docs`, the table in `spec/coverage/COVERAGE.md`, and the
+/// coverage reports. The inputs are the sources of the spec and the kernel, the manifest, the
+/// findings, and an exploration of the models. `tern readme` runs the generators.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

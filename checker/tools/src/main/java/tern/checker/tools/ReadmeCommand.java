@@ -10,7 +10,7 @@ import tern.checker.docs.Document;
 import tern.checker.docs.Documents;
 import tern.checker.model.Installation;
 
-/// `tern readme`.
+/// `tern readme`: checks or regenerates the generated parts of the manual.
 @Command(
     name = "readme",
     description = {
@@ -35,7 +35,8 @@ public final class ReadmeCommand implements ToolCommand {
     return holds ? Main.HOLDS : Main.VIOLATED;
   }
 
-  /// Whether nothing is stale, or is no more.
+  /// Prints which parts of a document are stale, and rewrites them if `--write` is given. Returns
+  /// whether the document is up to date afterwards.
   private boolean reportOrWrite(Document document) {
     var name = document.file();
     var parts = String.join(", ", document.stale());

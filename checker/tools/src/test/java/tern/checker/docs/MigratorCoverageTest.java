@@ -23,7 +23,8 @@ final class MigratorCoverageTest {
   private static final Pattern METHOD =
       Pattern.compile("\\[`([\\w.]+)`]\\((\\.\\./[^)]*\\.java)\\)");
 
-  /// What is defined in the migrator's header.
+  /// Names that the kernel may cite although they are defined in `Migrator.h`, not in
+  /// `Migrator.cc`.
   private static final Set<String> OF_THE_HEADER =
       Set.of(
           "export_freeze_inc_num_waiters",

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
 
-/// What a program may rely on: the Javadoc of a package and the page about the library agree.
+/// Checks that each package's Javadoc and the manual agree on which packages are stable.
 final class StabilityTest {
   private static final Pattern NAME = Pattern.compile("(?m)^package (tern\\.[\\w.]+);");
 
@@ -44,7 +44,7 @@ final class StabilityTest {
     assertEquals(stable, manual());
   }
 
-  /// The packages in the first table of the page.
+  /// Returns the packages that the manual's table of artifacts links to.
   private static SortedSet<String> manual() throws IOException {
     var page = Files.readString(AllModels.HOME.resolve("docs/library.md"));
     var table = page.substring(page.indexOf("|---|"), page.indexOf("\n## "));
