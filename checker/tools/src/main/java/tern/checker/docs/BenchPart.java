@@ -22,7 +22,8 @@ final class BenchPart {
       var results = ResultsText.read(TextFiles.read(file));
       return "```text\n" + String.join("\n", ResultsText.lines(results)) + "\n```\n";
     } catch (JacksonException e) {
-      throw new UserError(file + ": not written by tern bench: " + e.getOriginalMessage(), e);
+      throw new UserError(
+          file + " is not the JSON that tern bench writes: " + e.getOriginalMessage(), e);
     }
   }
 }

@@ -16,7 +16,8 @@ import tern.tla.TextFiles;
 /// @param contents the expected text of each part, by name. Links are given relative to `home`, and
 ///   the constructor makes them relative to the file.
 public record Document(Path home, Path file, Map<String, String> contents) {
-  private static final Pattern LINK = Pattern.compile("]\\((?<target>[\\w./-]+)\\)");
+  private static final Pattern LINK =
+      Pattern.compile("]\\((?<target>[\\w./-]+)(?<anchor>(?:#[\\w-]+)?)\\)");
 
   public Document {
     var folder = file.resolveSibling("");
@@ -29,7 +30,7 @@ public record Document(Path home, Path file, Map<String, String> contents) {
     return LINK.matcher(content)
         .replaceAll(link -> {
           var target = folder.relativize(Path.of(link.group("target")));
-          return Matcher.quoteReplacement("](" + target + ")");
+          return Matcher.quoteReplacement("](" + target + link.group("anchor") + ")");
         });
   }
 

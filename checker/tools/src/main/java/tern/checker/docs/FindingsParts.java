@@ -13,13 +13,13 @@ import tern.checker.findings.Witness;
 
 /// Generates the manual's tables of findings, and a section for each finding.
 final class FindingsParts {
-  private static final String PAGE = "each-finding.md";
+  private static final String PAGE = "docs/reference/findings.md";
 
   private FindingsParts() {}
 
   /// Returns a table of the likelihood classes, with the number of findings in each.
   static String scale(Findings findings) {
-    return Tables.head(List.of("in production", "what it takes", "findings"))
+    return Tables.head(List.of("likelihood", "what the trace needs", "findings"))
         + Arrays.stream(Likelihood.values())
             .map(it -> Tables.row(List.of(it.toString(), it.sentence(), "" + count(findings, it))))
             .collect(joining());
@@ -34,7 +34,7 @@ final class FindingsParts {
   /// Returns a table with one row for each finding, the likeliest first.
   static String table(Findings findings) {
     return Tables.head(
-            List.of("finding", "what an operator sees", "component", "in production", "today"))
+            List.of("finding", "what an operator sees", "component", "likelihood", "later Ceph"))
         + Arrays.stream(Likelihood.values())
             .flatMap(likelihood ->
                 findings.all().stream()
@@ -44,20 +44,27 @@ final class FindingsParts {
   }
 
   private static String row(Finding finding) {
-    var today = finding.source().today();
     return Tables.row(
         List.of(
             "[%s](%s#%s)".formatted(finding.name(), PAGE, finding.name()),
             finding.summary().replaceFirst("^abort: (.*)", "abort: `$1`"),
             finding.source().component().toString(),
             finding.production().likelihood().toString(),
-            today == Today.THERE ? "" : today.toString()));
+            status(finding.source().today())));
+  }
+
+  private static String status(Today today) {
+    return switch (today) {
+      case THERE -> "still present";
+      case MOVED -> "fails elsewhere";
+      case FIXED -> "fixed";
+      case UNREAD -> "not compared";
+    };
   }
 
   /// Returns a sentence that names the later Ceph sources with which the findings were compared.
   static String compared(Findings findings) {
-    var sources = findings.compared();
-    return Character.toUpperCase(sources.charAt(0)) + sources.substring(1) + ".\n";
+    return "The later sources are " + findings.compared() + ".\n";
   }
 
   /// Returns a list of the Ceph components that have at least one finding.
@@ -82,10 +89,12 @@ final class FindingsParts {
     %s
 
     - An operator sees: %s
-    - In production: *%s*. %s
-    - Component: %s. Nautilus: %s
-    - Today's Ceph: %s
-    - %s: [%d steps](spec/findings/%s.txt) of `%s`%s, with %s. `%s` %s in `%s`; %s. Repair: `%s`
+    - Likelihood (model-labelled): *%s*. %s
+    - Component: %s. Place in Nautilus: %s
+    - Later Ceph: %s
+    - %s: [%d steps](spec/findings/%s.ndjson) in the model `%s`%s, with %s. To see it, run `tern findings %s`.
+    - Violation: the %s `%s` fails in the action `%s`. Phases at that moment: %s.
+    - Repair: `%s`
     """
         .formatted(
             finding.name(),
@@ -96,14 +105,15 @@ final class FindingsParts {
             finding.source().component(),
             finding.seedLines(),
             finding.today(),
-            finding.changes().isEmpty() ? "Shortest trace" : "A trace",
+            finding.changes().isEmpty() ? "Shortest trace" : "Trace (not proven shortest)",
             witness.length(),
             finding.name(),
             finding.model(),
             conditions(finding),
             witness.takes(),
+            finding.name(),
+            finding.situation().endsWith("fails") ? "property" : "assertion",
             finding.property(),
-            finding.situation().endsWith("fails") ? "fails" : "is reached",
             witness.handler(),
             witness.phases(),
             finding.repair());
@@ -112,6 +122,6 @@ final class FindingsParts {
   private static String conditions(Finding finding) {
     var changes = finding.changes().stream().map(change -> ", `" + change + "`").toList();
     return String.join("", changes)
-        + (finding.head().repairs().isEmpty() ? "" : " and the other repairs");
+        + (finding.head().repairs().isEmpty() ? "" : " and all other repairs");
   }
 }

@@ -58,7 +58,7 @@ final class KernelMethods {
   private static MatchResult call(String body) {
     var call = CALL.matcher(body);
     if (!call.find()) {
-      throw new IllegalStateException("no method in " + body);
+      throw new IllegalStateException("found no method call in the switch arm " + body);
     }
     return call.toMatchResult();
   }

@@ -35,7 +35,8 @@ final class KillPointTables {
   /// Returns a table that locates each kill point in the spec and in Ceph.
   static String places() {
     var text =
-        new StringBuilder(Tables.head(List.of("point", "place", "Ceph", "what has happened")));
+        new StringBuilder(
+            Tables.head(List.of("kill point", "name", "Ceph function", "progress so far")));
     for (var point : KillPoint.values()) {
       text.append(
           Tables.row(

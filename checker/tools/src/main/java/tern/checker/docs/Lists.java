@@ -30,9 +30,10 @@ final class Lists {
             Tables.head(
                 List.of(
                     "model",
-                    "what it shows",
+                    "scenario",
+                    "set",
                     "states",
-                    "repaired",
+                    "states, repaired",
                     "depth",
                     "violations",
                     "seconds")));
@@ -44,6 +45,7 @@ final class Lists {
               List.of(
                   "[%s](spec/models/%s.cfg)".formatted(model.name(), model.name()),
                   model.purpose(),
+                  model.size().toString(),
                   "%,d".formatted(expected.distinct()),
                   repaired == null ? "" : "%,d".formatted(repaired.distinct()),
                   "" + expected.depth(),
@@ -55,7 +57,7 @@ final class Lists {
 
   private static String violations(Expected expected) {
     return expected.violations().stream()
-        .map(violation -> "`%s` %d".formatted(violation.property(), violation.steps()))
+        .map(violation -> "`%s` (%d steps)".formatted(violation.property(), violation.steps()))
         .collect(joining(", "));
   }
 
@@ -64,7 +66,8 @@ final class Lists {
   static String repairs(List<Need> needs) {
     var text =
         new StringBuilder(
-            Tables.head(List.of("repair", "what it changes", "in", "without it alone")));
+            Tables.head(
+                List.of("repair", "change", "place in Ceph", "violation without this repair")));
     for (var repair : Repair.values()) {
       text.append(
           Tables.row(

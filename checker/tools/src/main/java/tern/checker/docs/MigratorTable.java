@@ -33,7 +33,8 @@ final class MigratorTable {
   static String of(Path home) {
     var table = new MigratorTable(home);
     var text =
-        new StringBuilder(Tables.head(List.of("line", "function", "TLA+", "kernel", "or why not")));
+        new StringBuilder(
+            Tables.head(List.of("line", "function", "TLA+", "kernel", "why not modelled")));
     MigratorFunctions.read(home.resolve("spec/coverage/functions.json"))
         .forEach(function -> text.append(Tables.row(table.row(function))));
     return text.toString();

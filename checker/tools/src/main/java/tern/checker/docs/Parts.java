@@ -11,7 +11,7 @@ import tern.tla.UserError;
 
 /// A text with generated parts, each between `<!-- generated: NAME -->` and `<!-- end -->`.
 ///
-/// @param name what the text is called in errors
+/// @param name the name of the text in error messages
 public record Parts(String name, String text) {
   private static final Pattern PART =
       Pattern.compile(
@@ -26,14 +26,18 @@ public record Parts(String name, String text) {
             .replaceAll(part -> {
               var content = contents.get(part.group("name"));
               if (content == null || !names.add(part.group("name"))) {
-                throw new UserError(name + ": nothing generates " + part.group("name") + " here");
+                throw new UserError(
+                    "%s: the generated part %s is unknown or occurs twice; remove its markers"
+                        .formatted(name, part.group("name")));
               }
               return Matcher.quoteReplacement(part.group(1) + "\n" + content + "<!-- end -->");
             });
     if (!names.equals(contents.keySet())) {
       var missing = new TreeSet<>(contents.keySet());
       missing.removeAll(names);
-      throw new UserError(name + ": no place for " + String.join(", ", missing));
+      throw new UserError(
+          "%s: the markers <!-- generated: NAME --> and <!-- end --> are missing for %s; add them"
+              .formatted(name, String.join(", ", missing)));
     }
     return text;
   }

@@ -20,7 +20,7 @@ import tern.words.story.Actions;
 /// function. Actions are grouped by the phase that they lead to; actions that change no phase come
 /// last.
 final class PhaseTable {
-  private static final String OTHERS = "no phase of its own";
+  private static final String OTHERS = "no change of phase";
 
   private final SequencedMap<String, SpecActions.Action> spec;
   private final Map<String, KernelMethods.Method> kernel;
@@ -34,7 +34,8 @@ final class PhaseTable {
   static String of(Path home, SortedSet<Edge> edges) {
     var table = new PhaseTable(home);
     var text =
-        new StringBuilder(Tables.head(List.of("phase", "TLA+ action", "Java", "Ceph function")));
+        new StringBuilder(
+            Tables.head(List.of("leads to", "TLA+ action", "kernel method", "Ceph function")));
     var left = new LinkedHashSet<>(Actions.all().stream().map(Actions.Action::name).toList());
     actionsByPhase(edges)
         .forEach((phase, actions) -> {
@@ -87,7 +88,7 @@ final class PhaseTable {
   private String javaCell(String action) {
     var method = kernel.get(action);
     if (method == null) {
-      throw new IllegalStateException("no method of the kernel is " + action);
+      throw new IllegalStateException("found no kernel method that handles the action " + action);
     }
     return "[`%s.%s`](%s)".formatted(method.type(), method.name(), method.file());
   }
@@ -99,7 +100,7 @@ final class PhaseTable {
   private SpecActions.Action specAction(String action) {
     var found = spec.get(action);
     if (found == null) {
-      throw new IllegalStateException("no header in the spec is that of " + action);
+      throw new IllegalStateException("the spec has no comment header for the action " + action);
     }
     return found;
   }

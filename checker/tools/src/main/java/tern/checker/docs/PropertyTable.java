@@ -16,7 +16,7 @@ final class PropertyTable {
   static String mustHold() {
     var text =
         new StringBuilder(
-            Tables.head(List.of("property", "what it means", "what goes wrong without it")));
+            Tables.head(List.of("property", "meaning", "consequence of a violation")));
     Invariants.mustHold().forEach(it -> text.append(row(it.name(), it.sentence(), it.withoutIt())));
     for (var property : Migrations.Property.values()) {
       text.append(row(property.toString(), property.sentence(), property.withoutIt()));

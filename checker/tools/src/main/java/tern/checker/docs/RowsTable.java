@@ -38,7 +38,7 @@ final class RowsTable {
   }
 
   private static String counts(RowReport report) {
-    var heads = new ArrayList<>(List.of("section", "about", "rows", "taken"));
+    var heads = new ArrayList<>(List.of("section", "subject", "rows", "exercised"));
     for (var kind : Reasons.Kind.values()) {
       heads.add(kind.toString());
     }
@@ -66,8 +66,8 @@ final class RowsTable {
   private static String rows(RowReport report) {
     var text =
         new StringBuilder(
-            "<details>\n<summary>Every row, with the smallest model that takes it</summary>\n\n");
-    text.append(Tables.head(List.of("section", "row", "what happens", "taken by")));
+            "<details>\n<summary>Every row, with the smallest model that exercises it</summary>\n\n");
+    text.append(Tables.head(List.of("section", "row", "rule", "model")));
     for (var line : report.lines()) {
       line.taking()
           .ifPresent(taking ->
@@ -83,7 +83,7 @@ final class RowsTable {
   }
 
   private static String reasons(RowReport report) {
-    var text = new StringBuilder("What no model takes, and why:\n\n");
+    var text = new StringBuilder("Rows that no model exercises, and why:\n\n");
     for (var reason : report.reasons()) {
       text.append("- *")
           .append(reason.kind())

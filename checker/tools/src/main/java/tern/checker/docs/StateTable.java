@@ -19,8 +19,8 @@ final class StateTable {
     var report = StateReport.of(Noticed.read(spec.resolve("coverage/noticed.json")), reasons);
     var text =
         new StringBuilder(
-            "<details>\n<summary>Every component, with what notices a wrong value</summary>\n\n");
-    text.append(Tables.head(List.of("component", "noticed by")));
+            "<details>\n<summary>Every component, with the properties that detect a wrong value</summary>\n\n");
+    text.append(Tables.head(List.of("component", "detected by")));
     for (var line : report.lines()) {
       if (!line.noticedBy().isEmpty()) {
         text.append(
@@ -31,7 +31,8 @@ final class StateTable {
   }
 
   private static String reasons(Unnoticed reasons) {
-    var text = new StringBuilder("What no property notices, and why:\n\n");
+    var text =
+        new StringBuilder("Components in which no property detects a wrong value, and why:\n\n");
     for (var why : new TreeSet<>(reasons.why().values())) {
       var components =
           reasons.why().entrySet().stream()

@@ -1,11 +1,15 @@
 package tern.checker.tools;
 
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tern.checker.cli.Main;
 import tern.checker.cli.ToolCommand;
+import tern.checker.docs.CoverageReports;
 import tern.checker.docs.Document;
 import tern.checker.docs.Documents;
 import tern.checker.model.Installation;
@@ -14,24 +18,37 @@ import tern.checker.model.Installation;
 @Command(
     name = "readme",
     description = {
-      "Reports or regenerates stale generated parts of the manual.",
-      "They are in docs/*.md and spec/coverage/COVERAGE.md.",
-      "Exit code: 0 nothing is stale, 1 something is, 2 bad input.",
+      "Checks or regenerates the generated tables of the manual.",
+      "The tables are in docs/ and in spec/coverage/COVERAGE.md. The command explores every model"
+          + " that TLC can check, which takes several minutes.",
+      "Exit code: 0 all tables are up to date or were rewritten, 1 some are stale, 2 bad input.",
     },
-    footerHeading = "%nExample:%n",
-    footer = "  tern readme --write")
+    footerHeading = "%nExamples:%n",
+    footer = {"  tern readme --write", "  tern readme --reports checker/target"})
 public final class ReadmeCommand implements ToolCommand {
-  @Option(names = "--write", description = "Regenerate the stale parts.")
+  @Option(names = "--write", description = "Rewrite the stale tables (default: only list them).")
   private boolean write;
+
+  @Option(
+      names = "--reports",
+      paramLabel = "DIR",
+      description = "Also write the coverage reports to DIR/reports.md (default: no reports).")
+  private @Nullable Path reports;
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {
+    var report = Optional.ofNullable(reports).map(CoverageReports::prepare);
+    var coverage = Coverages.exploreAll();
     boolean holds = true;
-    for (var document : Documents.of(Installation.home(), Coverages.exploreAll())) {
+    for (var document : Documents.of(Installation.home(), coverage)) {
       holds &= reportOrWrite(document);
     }
+    report.ifPresent(file -> {
+      CoverageReports.write(file, Installation.home(), coverage);
+      spec.commandLine().getOut().println("wrote " + file);
+    });
     return holds ? Main.HOLDS : Main.VIOLATED;
   }
 
@@ -41,14 +58,14 @@ public final class ReadmeCommand implements ToolCommand {
     var name = document.file();
     var parts = String.join(", ", document.stale());
     if (parts.isEmpty()) {
-      spec.commandLine().getOut().println(name + ": nothing is stale");
+      spec.commandLine().getOut().println(name + ": up to date");
     } else if (write) {
       document.write();
-      spec.commandLine().getOut().println(name + ": wrote " + parts);
+      spec.commandLine().getOut().println(name + ": regenerated " + parts);
     } else {
       spec.commandLine()
           .getErr()
-          .println(name + ": stale: " + parts + " (tern readme --write regenerates them)");
+          .println(name + ": stale parts: " + parts + "; run tern readme --write");
     }
     return parts.isEmpty() || write;
   }

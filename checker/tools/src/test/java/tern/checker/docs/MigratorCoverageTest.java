@@ -18,8 +18,9 @@ import tern.checker.docs.MigratorFunctions.Function;
 import tern.checker.docs.MigratorFunctions.Kind;
 
 final class MigratorCoverageTest {
-  private static final Path SPEC = AllModels.HOME.resolve("spec");
-  private static final Pattern DEFINITION = Pattern.compile("\\[`(\\w+)`]\\((\\w+\\.tla)\\)");
+  private static final Path COVERAGE = AllModels.HOME.resolve("spec/coverage");
+  private static final Pattern DEFINITION =
+      Pattern.compile("\\[`(\\w+)`]\\((\\.\\./\\w+\\.tla)\\)");
   private static final Pattern METHOD =
       Pattern.compile("\\[`([\\w.]+)`]\\((\\.\\./[^)]*\\.java)\\)");
 
@@ -36,11 +37,11 @@ final class MigratorCoverageTest {
           "is_ambiguous_import");
 
   private static List<Function> functions() {
-    return MigratorFunctions.read(SPEC.resolve("coverage/functions.json"));
+    return MigratorFunctions.read(COVERAGE.resolve("functions.json"));
   }
 
   private static String table() throws IOException {
-    return Files.readString(SPEC.resolve("coverage/COVERAGE.md"));
+    return Files.readString(COVERAGE.resolve("COVERAGE.md"));
   }
 
   @Test
@@ -75,7 +76,7 @@ final class MigratorCoverageTest {
     var links = DEFINITION.matcher(table()).results().toList();
     assertFalse(links.isEmpty());
     for (var link : links) {
-      var module = Files.readString(SPEC.resolve(link.group(2)));
+      var module = Files.readString(COVERAGE.resolve(link.group(2)));
       assertTrue(
           Pattern.compile("(?m)^(LOCAL )?" + link.group(1) + "(\\([^)]*\\))? ==")
               .matcher(module)
@@ -89,7 +90,7 @@ final class MigratorCoverageTest {
     var links = METHOD.matcher(table()).results().toList();
     assertFalse(links.isEmpty());
     for (var link : links) {
-      var source = Files.readString(SPEC.resolve(link.group(2)));
+      var source = Files.readString(COVERAGE.resolve(link.group(2)));
       var name = link.group(1).substring(link.group(1).indexOf('.') + 1);
       assertTrue(
           Pattern.compile("(?m)^ *[\\w<>., ]+ " + name + "(\\(| )").matcher(source).find(),

@@ -46,7 +46,7 @@ final class StabilityTest {
 
   /// Returns the packages that the manual's table of artifacts links to.
   private static SortedSet<String> manual() throws IOException {
-    var page = Files.readString(AllModels.HOME.resolve("docs/library.md"));
+    var page = Files.readString(AllModels.HOME.resolve("docs/reference/library.md"));
     var table = page.substring(page.indexOf("|---|"), page.indexOf("\n## "));
     return Pattern.compile("\\[`(tern\\.[\\w.]+)`]")
         .matcher(table)
