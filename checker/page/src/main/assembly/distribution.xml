@@ -20,6 +20,15 @@
         <include>README.md</include>
         <include>docs/**</include>
         <include>spec/**</include>
+        <!-- The sources and samples that the manual links to or reads. ManualTest checks this list. -->
+        <include>kernel/src/main/java/**</include>
+        <include>checker/*/src/main/java/**</include>
+        <include>checker/examples/src/**</include>
+        <include>checker/page/src/main/lessons/**</include>
+        <include>checker/ceph/src/test/java/tern/checker/spec/**</include>
+        <include>checker/ceph/src/test/resources/traces/cancel-*.ndjson</include>
+        <include>checker/tools/bench.json</include>
+        <include>checker/tools/src/test/resources/surviving-mutants.json</include>
       </includes>
     </fileSet>
     <fileSet>

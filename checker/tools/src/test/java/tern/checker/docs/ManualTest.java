@@ -1,78 +1,120 @@
 package tern.checker.docs;
 
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.checker.coverage.AllModels.HOME;
 
-import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import tern.checker.coverage.AllModels;
+import tern.checker.cli.InProcess;
+import tern.tla.TextFiles;
 
-/// The README and the pages under `docs`.
+/// Checks the links and the tables of contents of the README and the manual.
 final class ManualTest {
-  private static final Path README = AllModels.HOME.resolve("README.md");
-  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```$");
   private static final Pattern LINK =
       Pattern.compile("]\\((?!\\w+:)(?<file>[^)#\\s]*)(?:#(?<anchor>[^)\\s]+))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (?<title>.*)$");
+  private static final Pattern INCLUDE = Pattern.compile("<include>(.*)</include>");
 
-  private static List<Path> pages() throws IOException {
-    try (var docs = Files.list(AllModels.HOME.resolve("docs"))) {
-      var pages = new ArrayList<>(docs.filter(page -> page.toString().endsWith(".md")).toList());
-      pages.add(README);
-      return pages;
-    }
+  /// A relative link.
+  ///
+  /// @param target the linked file, relative to the repository's root
+  /// @param anchor the linked heading; empty if there is none
+  private record Link(Page page, Path target, String anchor) {}
+
+  private static Stream<Link> links(Page page) {
+    return LINK.matcher(page.prose())
+        .results()
+        .map(link ->
+            new Link(
+                page,
+                link.group("file").isEmpty()
+                    ? page.file()
+                    : page.file().resolveSibling(link.group("file")).normalize(),
+                link.group("anchor") == null ? "" : link.group("anchor")));
   }
 
-  private static String text(Path page) throws IOException {
-    return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+  private static List<Link> links() {
+    return Page.all().stream().flatMap(ManualTest::links).toList();
   }
 
-  /// The anchors that GitHub gives to the headings of a page.
-  private static Set<String> anchors(Path page) throws IOException {
-    var anchors = new HashSet<String>();
-    HEADING
-        .matcher(text(page))
+  /// Returns the anchors that GitHub gives to the headings of a page.
+  private static Set<String> anchors(Path file) {
+    return HEADING
+        .matcher(Page.read(file).prose())
         .results()
         .map(heading -> heading.group("title").toLowerCase(Locale.ROOT))
         .map(title -> title.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'))
-        .forEach(anchors::add);
-    return anchors;
+        .collect(toSet());
   }
 
   @Test
-  void everyRelativeLinkLeadsToAFileAndAHeading() throws IOException {
-    int links = 0;
-    var broken = new ArrayList<String>();
-    for (var page : pages()) {
-      for (var link : LINK.matcher(text(page)).results().toList()) {
-        links++;
-        var file = link.group("file").isEmpty() ? page : page.resolveSibling(link.group("file"));
-        var anchor = link.group("anchor");
-        if (!Files.exists(file) || (anchor != null && !anchors(file).contains(anchor))) {
-          broken.add(page.getFileName() + ": " + link.group());
-        }
-      }
-    }
-    assertEquals(List.of(), broken);
-    assertTrue(links > 100, "only " + links + " links are recognised");
+  void everyRelativeLinkLeadsToAFileAndAHeading() {
+    var links = links();
+    assertEquals(
+        List.of(),
+        links.stream()
+            .filter(link ->
+                !Files.exists(HOME.resolve(link.target()))
+                    || !(link.anchor().isEmpty() || anchors(link.target()).contains(link.anchor())))
+            .toList());
+    assertTrue(links.size() > 100, "only " + links.size() + " links are recognised");
+  }
+
+  /// The distribution has the repository's layout, so a link works there if the assembly includes
+  /// its target. The same holds for the files that sample commands read.
+  @Test
+  void theDistributionHasEveryFileThatTheManualUses() {
+    var assembly = TextFiles.read(HOME.resolve("checker/page/src/main/assembly/distribution.xml"));
+    var includes =
+        INCLUDE
+            .matcher(assembly)
+            .results()
+            .map(include -> FileSystems.getDefault().getPathMatcher("glob:" + include.group(1)))
+            .toList();
+    var read =
+        Page.all().stream()
+            .flatMap(page -> ShownCommand.on(page).stream())
+            .flatMap(command -> command.arguments().stream())
+            .filter(word -> word.matches("(spec|checker)/.*\\.\\w+"))
+            .map(Path::of);
+    assertEquals(
+        List.of(),
+        Stream.concat(links().stream().map(Link::target), read)
+            .distinct()
+            .map(file -> Files.isDirectory(HOME.resolve(file)) ? file.resolve("any") : file)
+            .filter(file -> includes.stream().noneMatch(include -> include.matches(file)))
+            .toList());
   }
 
   @Test
-  void theReadmeIsShortAndListsEveryPage() throws IOException {
-    var readme = Files.readString(README);
-    assertTrue(readme.lines().count() <= 150, "the README is for a start, the pages for the rest");
-    for (var page : pages()) {
-      assertTrue(
-          page.equals(README) || readme.contains("(docs/" + page.getFileName() + ")"),
-          page + " is not in the README's table");
-    }
+  void theReadmeIsShortAndListsEveryPage() {
+    var readme = Page.read(Path.of("README.md"));
+    assertTrue(readme.text().lines().count() <= 125, "move details from the README to a page");
+    var listed = links(readme).map(Link::target).collect(toSet());
+    assertEquals(
+        List.of(),
+        Page.all().stream()
+            .map(Page::file)
+            .filter(file -> file.startsWith("docs") && !listed.contains(file))
+            .toList());
+  }
+
+  @Test
+  void theCommandLinePageListsEveryCommand() {
+    var page = Page.read(Path.of("docs/cli.md")).prose();
+    assertEquals(
+        List.of(),
+        InProcess.commandLine().getSubcommands().keySet().stream()
+            .filter(name -> !Pattern.compile("(?m)^\\|[^|]*`" + name + "[ `]").matcher(page).find())
+            .toList());
   }
 }
