@@ -378,7 +378,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `mvn -Pmutants -pl checker -am test` runs the mutation analysis of docs/mutants.md instead of the tests. -->
+    <!-- `mvn -Pmutants -pl checker/tools -am test` runs the mutation analysis of docs/performance.md instead of the tests. -->
     <profile>
       <id>mutants</id>
       <properties>
@@ -411,7 +411,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `mvn -Pkills -pl checker -am test` kills 1,000 real servers and leads every finding, instead of the tests. -->
+    <!-- `mvn -Pkills -pl checker/cli -am test` kills 1,000 real servers and reproduces every finding on them, instead of the tests. -->
     <profile>
       <id>kills</id>
       <properties>

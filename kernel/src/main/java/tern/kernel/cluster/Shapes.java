@@ -376,7 +376,7 @@ public final class Shapes {
         .get(name)
         .getOrElseThrow(() ->
             new IllegalArgumentException(
-                "no shape is named " + name + "; there are " + all().keySet().mkString(", ")));
+                "no shape is named " + name + "; valid names: " + all().keySet().mkString(", ")));
   }
 
   private static Shape one() {
