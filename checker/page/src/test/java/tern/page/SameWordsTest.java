@@ -14,6 +14,11 @@ import org.junit.jupiter.api.Test;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
 import tern.checker.model.Manifest;
+import tern.harness.Paper;
+import tern.words.format.Diagram;
+import tern.words.format.Legend;
+import tern.words.story.Story;
+import tern.words.why.Endings;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -80,11 +85,23 @@ final class SameWordsTest {
       assertEquals(witness.length(), at);
       assertTrue(
           ask("waits", at).isArray() && ask("whyNot", "r0", at / 2).isArray(), finding.name());
-      var terminal = bare(Files.readString(Witness.text(SPEC.resolve("findings"), finding)));
+      var terminal = bare(diagram(witness));
       for (var text : texts(ask("look", at))) {
         assertTrue(terminal.contains(bare(text.asString())), finding.name() + ": " + text);
       }
     }
+  }
+
+  /// Draws a finding as the terminal does.
+  private static String diagram(Witness witness) {
+    var behaviour = witness.behaviour();
+    var model = Witness.model(SPEC, witness.finding());
+    var ending = Endings.of(model, behaviour, Endings.Repairs.NONE, "");
+    return Diagram.of(
+        Story.of(behaviour),
+        Legend.of(witness.finding().head(), "", behaviour),
+        ending,
+        Paper.PLAIN);
   }
 
   private static List<JsonNode> texts(JsonNode look) {
