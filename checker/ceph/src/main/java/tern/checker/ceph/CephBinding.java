@@ -146,7 +146,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
       return new LivenessRun(
               unfair, deadline, threads, line -> progress.show(() -> name() + ": " + line.get()))
           .of(name(), protocol(), model)
-          .orElseThrow(() -> new UserError(name() + " ran out of time: give more with --time"));
+          .orElseThrow(
+              () -> new UserError(name() + " ran out of time; raise the limit with --time"));
     }
   }
 

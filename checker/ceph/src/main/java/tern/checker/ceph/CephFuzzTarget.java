@@ -113,7 +113,7 @@ final class CephFuzzTarget implements FuzzTarget {
     if (reach == null) {
       return target instanceof ClusterTarget && campaign.isSaturated()
           ? List.of(
-              "Walks have long found nothing novel: tern explore may complete, and miss nothing.")
+              "Recent walks found nothing new: tern explore may be able to check every state.")
           : List.of();
     }
     var coverage = json.putObject("coverage");
@@ -127,7 +127,7 @@ final class CephFuzzTarget implements FuzzTarget {
       lines.addAll(Paper.wrap("Reached " + reach.text(campaign) + ".", Paper.LEAST, 2));
     }
     var advice =
-        "This model has %,d states: tern %s does better, it misses none. Fuzzing is for larger bounds, such as --scale 3."
+        "This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3."
             .formatted(reach.searched().distinct(), seeksSituation ? "find" : "explore");
     lines.addAll(Paper.wrap(advice, Paper.LEAST, 0));
     return lines;

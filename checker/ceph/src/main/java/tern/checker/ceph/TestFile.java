@@ -26,19 +26,20 @@ public final class TestFile {
     var matcher = CLASS_FILE.matcher(OutputFile.name(file));
     if (!matcher.matches()) {
       throw new UserError(
-          file + " is no name for a Java class: a capital letter first, then .java");
+          file
+              + " is not a valid name for a Java class: start with a capital letter and end with .java");
     }
     this.file = file;
     this.name = matcher.group(1);
     this.home = home(file);
     if (!TestSource.isFree(name)) {
       throw new UserError(
-          "cannot write %s: the test needs another class %s; choose another name"
+          "cannot write %s: the test already uses a class named %s; choose another name"
               .formatted(file, name));
     }
     if (!home.isEmpty() && !SourceVersion.isName(home)) {
       throw new UserError(
-          "cannot write %s: its directory makes it a class of the package %s, which is no name in Java"
+          "cannot write %s: its directory implies the package %s, which is not a valid Java name"
               .formatted(file, home));
     }
     OutputFile.check(file);
@@ -51,7 +52,7 @@ public final class TestFile {
             .formatted(chosen.file().name(), chosen.protocol(), told.moves().size());
     if (!(chosen.config().constant("Shape") instanceof Str shape)) {
       throw new UserError(
-          "cannot write %s: a test names its topology, and that of %s is none of Shapes.tla"
+          "cannot write %s: a generated test needs a named topology from Shapes.tla, but %s defines its own"
               .formatted(file, chosen.file().path()));
     }
     cases.add(new TestSource.Case(title, shape.text(), chosen.model(), KernelMachine.path(told)));

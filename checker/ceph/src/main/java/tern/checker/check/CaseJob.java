@@ -57,7 +57,7 @@ final class CaseJob {
                 new Limits(Integer.MAX_VALUE, deadline.left()),
                 (states, waiting, _, _) ->
                     board.show(
-                        work, () -> "exploring %,d states, %,d to go".formatted(states, waiting)));
+                        work, () -> "exploring %,d states, %,d queued".formatted(states, waiting)));
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
         use instanceof TlcUse.Never ? withoutTlc(graph) : withTlc(graph, use, inputs),
@@ -136,7 +136,7 @@ final class CaseJob {
     if (work.properties().all().isEmpty()) {
       return NamedFindings.NONE;
     }
-    board.show(work, () -> "TLC checks " + work.properties().names());
+    board.show(work, () -> "TLC is checking " + work.properties().names());
     return NamedFindings.of(work, spec, graph.size());
   }
 

@@ -66,7 +66,8 @@ public final class CaseList {
                 .toList()
             : wanted.models();
     if (names.isEmpty()) {
-      throw new UserError(models().resolve("manifest.json") + ": there is no model to check in it");
+      throw new UserError(
+          models().resolve("manifest.json") + ": the manifest lists no model to check");
     }
     var cases = new ArrayList<Case>();
     var files = new LinkedHashMap<String, ModelFile>();

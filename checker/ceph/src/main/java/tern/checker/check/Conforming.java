@@ -54,7 +54,7 @@ public final class Conforming {
   private boolean holds() {
     if (!(outcome instanceof Outcome.Different
         || (outcome instanceof Outcome.Equal && named.complete()))) {
-      throw new UserError("it ran out of time: give more with --time");
+      throw new UserError("the comparison ran out of time; raise the limit with --time");
     }
     return outcome instanceof Outcome.Equal && named.violations().isEmpty();
   }
@@ -82,7 +82,7 @@ public final class Conforming {
       }
       case Outcome.Alone _ -> List.of(work + ": not compared");
       case Outcome.Unfinished(var states) ->
-          List.of("%s: %,d states are equal, then the time was over".formatted(work, states));
+          List.of("%s: out of time after %,d equal states".formatted(work, states));
     };
   }
 
@@ -103,7 +103,7 @@ public final class Conforming {
           number(certificate.kernelActions().getOrDefault(name, 0L)));
     }
     var lines = new ArrayList<String>();
-    lines.add(work + ": every state has the same steps and property values on both sides");
+    lines.add(work + ": spec and kernel have the same steps and property values in every state");
     lines.addAll(table.lines());
     lines.add("graph hash " + certificate.graphHash());
     lines.add("%.1f s".formatted(seconds));

@@ -55,7 +55,7 @@ public final class Exploring {
       claims.add(
           "  " + property.name(), property.kind(), outcome(property), number(property.states()));
     }
-    section(lines, "Properties, and in how many states they are true", claims.lines());
+    section(lines, "Properties, with the number of states in which each is true", claims.lines());
     var actions = new TextTable(0);
     graph.actionCounts().forEach((action, count) -> actions.add("  " + action, number(count)));
     section(lines, "Actions", actions.lines());
@@ -67,8 +67,8 @@ public final class Exploring {
 
   private String pace() {
     return graph.resumed() == 0
-        ? "%.1f s, %,.0f states a second".formatted(seconds, graph.size() / seconds)
-        : "%.1f s, %,d states read and %,d found"
+        ? "%.1f s, %,.0f states per second".formatted(seconds, graph.size() / seconds)
+        : "%.1f s, %,d states resumed from the checkpoint and %,d new"
             .formatted(seconds, graph.resumed(), graph.size() - graph.resumed());
   }
 
@@ -89,7 +89,7 @@ public final class Exploring {
   private String extent() {
     return graph.complete()
         ? "complete"
-        : "stopped: complete to depth %d, %,d states not looked at"
+        : "stopped: complete to depth %d, %,d states not expanded"
             .formatted(graph.completeDepth(), graph.size() - graph.expanded());
   }
 

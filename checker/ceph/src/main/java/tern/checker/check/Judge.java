@@ -64,7 +64,7 @@ final class Judge {
     if (finished) {
       work.reaches().stream()
           .filter(name -> !isReached(name))
-          .forEach(name -> differences.add(name + " is not reached, the manifest says it is"));
+          .forEach(name -> differences.add(name + " is not reached, but the manifest expects it"));
     }
     return new Report(
         work,
@@ -122,7 +122,7 @@ final class Judge {
         kernel.properties().stream().anyMatch(p -> p.name().equals(name) && !p.holds());
     if (!shared) {
       violations.add(new Violation(name, trace(behaviour)));
-      differences.add("TLC finds " + name + " violated, the kernel does not");
+      differences.add("TLC finds " + name + " violated, but the kernel does not");
     }
   }
 
@@ -155,7 +155,7 @@ final class Judge {
     expect("transitions", expected.transitions(), kernel.counts().transitions());
     expect("depth", expected.depth(), kernel.counts().depth());
     if (!hash.isEmpty()) {
-      expect("the graph's hash", expected.graphHash(), hash);
+      expect("graph hash", expected.graphHash(), hash);
     }
     var known =
         expected.violations().stream()
@@ -174,7 +174,7 @@ final class Judge {
         .values()
         .forEach(missing ->
             differences.add(
-                "%s is not violated; in %d steps it should be"
+                "%s is not violated, but the manifest expects a violation in %d steps"
                     .formatted(missing.property(), missing.steps())));
   }
 
@@ -186,7 +186,8 @@ final class Judge {
 
   private void expect(String what, Object expected, Object found) {
     if (!expected.equals(found)) {
-      differences.add("%s: %s, the manifest says %s".formatted(what, text(found), text(expected)));
+      differences.add(
+          "%s: %s, but the manifest expects %s".formatted(what, text(found), text(expected)));
     }
   }
 

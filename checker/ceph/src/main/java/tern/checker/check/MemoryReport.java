@@ -43,7 +43,7 @@ final class MemoryReport {
     }
     var lines = new ArrayList<>(table.lines());
     lines.add(
-        "  visited set, index and paths: %.1f bytes a state; heap in use: %s%s"
+        "  visited set, index and paths: %.1f bytes per state; heap in use: %s%s"
             .formatted(
                 eachState(),
                 Units.bytes(heap),

@@ -72,8 +72,8 @@ public record PropertyCase(String name, Outcome outcome, String message) {
       return passed(property.name(), "");
     }
     return report.work().reaches().contains(property.name())
-        ? failure(property.name(), "not found, and the manifest says that it is")
-        : skipped(property.name(), "not found in this model, and need not be");
+        ? failure(property.name(), "not reached, but the manifest expects it")
+        : skipped(property.name(), "not reached; the manifest does not require it in this model");
   }
 
   private static PropertyCase holding(Report report, PropertyReport property) {
@@ -81,7 +81,7 @@ public record PropertyCase(String name, Outcome outcome, String message) {
       return passed(property.name(), "");
     }
     if (property.name().equals(NO_ASSERTION)) {
-      return passed(NO_ASSERTION, "violated: see the assertions that were reached");
+      return passed(NO_ASSERTION, "violated: see the test cases of the assertions that failed");
     }
     return report.violations().stream()
         .filter(violation -> violation.property().equals(property.name()))
@@ -101,7 +101,8 @@ public record PropertyCase(String name, Outcome outcome, String message) {
   private static PropertyCase expected(Manifest.Violation known, Violation violation, String how) {
     return known.steps() == violation.steps()
         ? passed(violation.property(), how + ", as expected; repaired by " + known.repair())
-        : failure(violation.property(), how + ", the manifest says %d".formatted(known.steps()));
+        : failure(
+            violation.property(), how + ", but the manifest expects %d".formatted(known.steps()));
   }
 
   /// What the manifest expects to be violated and is not.
@@ -126,9 +127,12 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     return report.verdict() == Verdict.UNFINISHED
         ? skipped(
             known.property(),
-            "out of time; not violated so far, in %d steps it should be".formatted(known.steps()))
+            "out of time; not violated so far, but the manifest expects a violation in %d steps"
+                .formatted(known.steps()))
         : failure(
-            known.property(), "not violated; in %d steps it should be".formatted(known.steps()));
+            known.property(),
+            "not violated, but the manifest expects a violation in %d steps"
+                .formatted(known.steps()));
   }
 
   private static PropertyCase whole(Report report) {

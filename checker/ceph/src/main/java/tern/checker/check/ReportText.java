@@ -15,7 +15,7 @@ import tern.words.story.Actions;
 /// be, then a summary.
 public final class ReportText {
   private static final String NOT_COMPARED =
-      "Not compared with the manifest: unknown models, other bounds or repairs.";
+      "Not compared with the manifest: unlisted models, or changed bounds or repairs.";
 
   private final List<Report> reports;
   private final List<String> lines = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class ReportText {
         .map(ReportText::hint)
         .flatMap(Optional::stream)
         .findFirst()
-        .ifPresent(command -> lines.addAll(List.of("To see one:", command)));
+        .ifPresent(command -> lines.addAll(List.of("To see a counterexample:", command)));
     for (var report : reports) {
       report.violations().stream()
           .filter(violation -> report.work().properties().has(violation.property()))
@@ -92,8 +92,8 @@ public final class ReportText {
                 .formatted(
                     report.work(),
                     open == 0
-                        ? "spec and kernel are not compared to the end"
-                        : "%d of %d properties are not decided".formatted(open, all.size())));
+                        ? "the comparison of spec and kernel is incomplete"
+                        : "%d of %d properties are undecided".formatted(open, all.size())));
       }
     }
     section("Out of time", found);
@@ -110,7 +110,7 @@ public final class ReportText {
             .forEach(line -> found.add("    " + line));
       }
     }
-    section("Not as it should be", found);
+    section("Unexpected results", found);
     if (reports.stream().anyMatch(report -> report.work().expected() == null)) {
       section("", List.of(NOT_COMPARED));
     }

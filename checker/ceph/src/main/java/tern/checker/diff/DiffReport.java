@@ -85,10 +85,10 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     lines.addAll(actions());
     lines.add("");
     if (diff.changes().isEmpty()) {
-      lines.add("They begin in different states.");
+      lines.add("The initial states differ.");
       return lines;
     }
-    lines.add("Where it begins, in states that both have:");
+    lines.add("Actions that differ in states that both protocols reach:");
     var changes = new TextTable(0);
     for (var change : diff.changes()) {
       changes.add(

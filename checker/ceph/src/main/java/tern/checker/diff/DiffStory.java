@@ -38,7 +38,7 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
             model,
             behaviour(change),
             Endings.Repairs.NONE,
-            "That is step %d under %s.".formatted(step, under));
+            "The trace ends with step %d under %s.".formatted(step, under));
     return ending.with(otherwise(change));
   }
 
@@ -54,8 +54,9 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     var event = change.way().steps().getLast().event();
     return switch (before(change).last().apply(model, event)) {
       case Outcome.Disabled(var guard) ->
-          "Under %s it is not possible here: %s does not hold.".formatted(name, guard);
-      case Outcome.Happened _ -> throw new IllegalStateException(event + " is possible");
+          "Under %s this step is not enabled: %s does not hold.".formatted(name, guard);
+      case Outcome.Happened _ ->
+          throw new IllegalStateException(event + " is unexpectedly enabled");
     };
   }
 

@@ -7,11 +7,11 @@ import java.util.Optional;
 public enum Component {
   Migrator("exports and imports subtrees"),
   MDCache("a rank's cache; resolve and rejoin"),
-  MDSRank("a rank's state, and the maps that it receives", "MDSRankDispatcher"),
+  MDSRank("a rank's state and its handling of MDS maps", "MDSRankDispatcher"),
   MDSDaemon("a daemon's connections"),
-  Server("sessions and requests of clients"),
+  Server("client sessions and requests"),
   Locker("locks and caps"),
-  CDir("directory fragments, and how they freeze"),
+  CDir("dirfrags and their freezing"),
   Journal("replay of a rank's journal", "MDLog|EImportStart|EImportFinish|EExport|ESubtreeMap"),
   Client("the client"),
   MDSMonitor("the monitor's map of ranks");

@@ -99,7 +99,7 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
                 fields
                     .object()
                     .error(
-                        "%s is in none of %s"
+                        "%s belongs to no known component; valid names: %s"
                             .formatted(
                                 function,
                                 Stream.of(Component.values())
@@ -137,7 +137,9 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         .filter(violation -> violation.repair().equals(repair.toString()))
         .findFirst()
         .orElseThrow(() ->
-            json.error("the manifest has no %s of %s in %s".formatted(property, model, repair)));
+            json.error(
+                "the manifest lists no violation of %s in model %s with repair %s"
+                    .formatted(property, model, repair)));
   }
 
   private static Need need(LocatedJson json) {

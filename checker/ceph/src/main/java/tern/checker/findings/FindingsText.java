@@ -18,8 +18,8 @@ public final class FindingsText {
     var lines = new ArrayList<String>();
     lines.addAll(
         wrapped(
-            "What Nautilus (Ceph 14.2.9) does wrong when it migrates subtrees: the finding, the "
-                + "component of Ceph, and what an operator sees. Today's Ceph does the same, unless "
+            "Findings are results about Tern's model of subtree migration in Ceph Nautilus (14.2.9); Tern has not reproduced them on a Ceph cluster. They are grouped by likelihood in production, which is model-labelled. Each line gives the finding, the "
+                + "Ceph component, and the symptom that an operator would see. Today's Ceph source has the same flaw, unless "
                 + "the line ends with \"fixed\" or \"moved\"."));
     int name = longest(findings.stream().map(Finding::name));
     int component = longest(findings.stream().map(it -> it.source().component().toString()));
@@ -36,7 +36,7 @@ public final class FindingsText {
       }
     }
     lines.add("");
-    lines.addAll(wrapped("Today's Ceph: " + all.compared() + "."));
+    lines.addAll(wrapped("Today's Ceph means " + all.compared() + "."));
     return lines;
   }
 
@@ -69,10 +69,11 @@ public final class FindingsText {
     var source = finding.source();
     return List.of(
         "Finding %s: %s".formatted(finding.name(), finding.consequence()),
-        "An operator sees: " + finding.seen(),
-        "In production: %s. %s".formatted(production.likelihood(), production.circumstances()),
+        "An operator would see: " + finding.seen(),
+        "Likelihood in production (model-labelled): %s. %s"
+            .formatted(production.likelihood(), production.circumstances()),
         "Component: %s (%s)".formatted(source.component(), source.component().sentence()),
-        "Nautilus: " + finding.seedLines(),
+        "Nautilus source: " + finding.seedLines(),
         "Today's Ceph: " + finding.today());
   }
 

@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /// Whether a finding is in today's Ceph, too. [Findings#compared()] says which sources that is.
 public enum Today {
-  THERE("Still there."),
-  MOVED("It fails at another place."),
+  THERE("Still present."),
+  MOVED("Still fails, but in a different place."),
   FIXED("Fixed."),
   UNREAD("Not compared yet.");
 

@@ -54,7 +54,7 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
   public static Witness read(Path directory, Finding finding, Model model) {
     var file = trace(directory, finding);
     if (!Files.isRegularFile(file)) {
-      throw new UserError(file + " is missing: tern findings --write writes it");
+      throw new UserError(file + " is missing; generate it with tern findings --write");
     }
     try {
       return switch (Replay.run(TraceFile.read(file), new KernelMachine(model))) {
@@ -72,7 +72,8 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     var path = KernelMachine.path(behaviour);
     if (Breach.at(model, path).stream().noneMatch(b -> b.name().equals(finding.property()))) {
       throw new UserError(
-          "the trace of %s does not end with %s".formatted(finding.name(), finding.property()));
+          "the trace of %s does not end in a violation of %s"
+              .formatted(finding.name(), finding.property()));
     }
     return new Witness(finding, behaviour, path.steps());
   }

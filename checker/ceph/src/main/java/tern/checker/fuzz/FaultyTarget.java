@@ -37,7 +37,7 @@ import tern.words.story.Story;
 
 /// A model whose channels between ranks are [Unreliable].
 public final class FaultyTarget implements Target {
-  private static final String REASON = "A fault of the network.";
+  private static final String REASON = "A network fault.";
 
   private final Model model;
   private final ClusterOutline names = new ClusterOutline();
@@ -176,7 +176,7 @@ public final class FaultyTarget implements Target {
           case REORDER -> "is delayed: later messages may overtake it";
           case LOSS -> "is lost";
           case DUPLICATION -> "will arrive twice";
-          case RESET -> "is lost, with all else in flight between the two";
+          case RESET -> "is lost, with every other message in flight between the two ranks";
         };
     var change =
         "%s from %s to %s, sent in step %d, %s"

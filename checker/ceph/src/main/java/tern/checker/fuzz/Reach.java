@@ -33,9 +33,9 @@ public record Reach(Census census, Manifest.Expected searched, List<String> acti
     var never = never(campaign);
     var missed =
         never.size() == 1
-            ? ", this action never: "
-            : ", these " + never.size() + " actions never: ";
-    return "%s%d %% of its states, %d %% of its steps%s"
+            ? "; 1 action never taken: "
+            : "; " + never.size() + " actions never taken: ";
+    return "%s%d %% of the model's states, %d %% of its steps%s"
         .formatted(
             census.isClosed() ? "at least " : "",
             100L * census.states() / searched.distinct(),

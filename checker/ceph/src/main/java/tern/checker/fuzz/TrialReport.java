@@ -13,7 +13,7 @@ public record TrialReport(List<Trial> trials) {
 
   public static String head() {
     return ROW.formatted(
-        "events until found", "fewest", "median", "most", "walk", "reduced", "pinned");
+        "events until found", "fewest", "median", "most", "walk", "reduced", "stored");
   }
 
   /// The lengths are those of the median run.
@@ -50,7 +50,7 @@ public record TrialReport(List<Trial> trials) {
             .mapToLong(Trial.Run::millis)
             .max()
             .orElse(0);
-    return "%d of %d found by the median of the seeds %s.\n%d reduced to at most %d steps over the pinned trace; the slowest took %,d ms."
+    return "%d of %d found in the median run of the random seeds %s.\n%d reduced to within %d steps of the stored trace; the slowest reduction took %,d ms."
         .formatted(found(), trials.size(), Trial.SEEDS, near(), NEAR, slowest);
   }
 

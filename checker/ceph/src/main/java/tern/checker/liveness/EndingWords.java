@@ -19,10 +19,10 @@ import tern.words.why.Ending;
 
 /// The sentences of [TraceEnding].
 final class EndingWords {
-  static final String ALL_END = "no export, import, recovery or stop goes on in all of it.";
+  static final String ALL_END = "no export, import, recovery or stop stays in progress forever.";
 
   private static final String FAIR =
-      "That is fair: each source takes a step in the cycle, or is disabled somewhere in it.";
+      "The cycle is weakly fair: each fair source of steps either takes a step in it or is disabled in one of its states.";
 
   private final Model model;
   private final Set<FairSource> without;
@@ -44,9 +44,9 @@ final class EndingWords {
         return Optional.of(
             new Ending(
                 true,
-                "✗ Nothing is wrong at the end, but before: step %d violates %s."
+                "✗ The last state violates nothing, but step %d violates %s."
                     .formatted(step, names),
-                List.of("With --reduce the trace ends there."),
+                List.of("Use --reduce to end the trace at that step."),
                 List.of()));
       }
       before = next;
@@ -58,10 +58,10 @@ final class EndingWords {
   Ending stuck(Cluster last) {
     return new Ending(
         true,
-        "✗ " + Rest.PROPERTY + " does not hold: from here on, rest cannot be reached.",
+        "✗ " + Rest.PROPERTY + " does not hold: the cluster cannot come to rest from this state.",
         List.of(
-            "Rest: every export and import has ended, and no message is in flight; or a rank has"
-                + " failed for good and what has not ended waits for it.",
+            "At rest, either every export and import has ended and no message is in flight, or a rank has"
+                + " failed permanently and all unfinished work waits for it.",
             possible("Enabled here", last)),
         List.of(Rest.PROPERTY));
   }
@@ -95,7 +95,7 @@ final class EndingWords {
     }
     if (!without.isEmpty()) {
       lines.add(
-          "Not fair here: "
+          "Fairness is not assumed for: "
               + without.stream()
                   .sorted()
                   .map(FairSource::toString)
@@ -108,16 +108,18 @@ final class EndingWords {
   /// Why it violates nothing that these tasks never end.
   List<String> unfair(List<Task> endless, List<Event> denied) {
     return List.of(
-        "In it %s, but only because a fair action stays enabled and is never taken: %s."
+        "In this trace %s, but only because a fair action stays enabled and is never taken: %s."
             .formatted(neverEnd(endless), calls(denied)),
-        "With --without %s it violates %s."
+        "With --without %s the trace violates %s."
             .formatted(Repetition.kinds(denied), properties(endless)));
   }
 
   /// What is still to come after a trace that ends before everything has.
   String goingOn(List<Task> tasks, List<Event> owed) {
     var names = tasks.stream().map(Task::what).collect(Collectors.joining(", "));
-    return "Not over yet: " + names + (owed.isEmpty() ? "." : "; to come: " + calls(owed) + ".");
+    return "Still in progress: "
+        + names
+        + (owed.isEmpty() ? "." : "; enabled fair actions: " + calls(owed) + ".");
   }
 
   private String possible(String what, Cluster last) {
@@ -135,8 +137,8 @@ final class EndingWords {
   /// What is repeated at the end of so many steps, as a sentence.
   static String where(int length, int steps) {
     return steps == 0
-        ? "From here on nothing happens any more."
-        : "After step %d it is as %s: steps %d to %d are repeated for ever."
+        ? "No further step is taken."
+        : "The state after step %d equals the state %s, and these steps repeat forever: %d to %d."
             .formatted(length, after(length - steps), length - steps + 1, length);
   }
 

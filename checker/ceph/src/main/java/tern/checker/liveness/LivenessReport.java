@@ -100,14 +100,15 @@ public record LivenessReport(
 
   private String sentence(Rest<Cluster, Event> rest) {
     if (rest.answer() == Answer.HOLDS) {
-      return "Rest can be reached from every state" + waiting(rest) + ".";
+      return "The cluster can come to rest from every state" + waiting(rest) + ".";
     }
     var parts = new ArrayList<String>();
     parts.add(
-        "Rest can be reached from %,d of %,d states".formatted(rest.can(), liveness.states()));
+        "The cluster can come to rest from %,d of %,d states"
+            .formatted(rest.can(), liveness.states()));
     if (rest.failed() > 0) {
       parts.add(
-          "in %,d a rank has aborted, and %,d lead to nothing else"
+          "in %,d a rank has aborted, and %,d lead only to an abort"
               .formatted(rest.failed(), rest.doomed()));
     }
     if (rest.stuck() > 0) {
@@ -119,29 +120,31 @@ public record LivenessReport(
   private static String waiting(Rest<Cluster, Event> rest) {
     return rest.waiting() == 0
         ? ""
-        : "; in %,d that count as rest, a rank has failed for good".formatted(rest.waiting());
+        : "; in %,d states that count as rest, a rank has failed permanently"
+            .formatted(rest.waiting());
   }
 
   private static String sentence(Ends<Cluster, Event> ends) {
     var dead =
         ends.failed() == 0
             ? ""
-            : "In %,d states one goes on and a rank has aborted. ".formatted(ends.failed());
+            : "In %,d states one is still in progress after a rank has aborted. "
+                .formatted(ends.failed());
     return dead
         + ends.lasso()
             .map(LivenessReport::sentence)
-            .orElseGet(() -> "Each one ends" + (dead.isEmpty() ? "." : " otherwise."));
+            .orElseGet(() -> dead.isEmpty() ? "Each one ends." : "Otherwise each one ends.");
   }
 
   private static String sentence(Lasso<Cluster, Event> lasso) {
     int steps = lasso.stem().length();
-    return "After %d step%s %s goes on for ever, %s."
+    return "After %d step%s %s stays in progress forever, %s."
         .formatted(
             steps,
             steps == 1 ? "" : "s",
             lasso.task().what(),
             lasso.cycle().isEmpty()
-                ? "as no fair action is enabled"
+                ? "because no fair action is enabled"
                 : "in a cycle of %d steps".formatted(lasso.cycle().size()));
   }
 

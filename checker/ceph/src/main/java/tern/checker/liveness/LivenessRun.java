@@ -64,7 +64,7 @@ public record LivenessRun(
                 List.of(),
                 limits,
                 (states, waiting, _, _) ->
-                    progress.show(() -> "%,d states, %,d to go".formatted(states, waiting)));
+                    progress.show(() -> "%,d states, %,d queued".formatted(states, waiting)));
     return graph.complete() ? Optional.of(graph) : Optional.empty();
   }
 }

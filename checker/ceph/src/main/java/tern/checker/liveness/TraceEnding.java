@@ -45,7 +45,7 @@ public final class TraceEnding {
     return behaviour.repeated().isEmpty()
         ? "The trace ends here."
         : EndingWords.where(behaviour.moves().size(), behaviour.repeated().getAsInt())
-            + " What that violates depends on the model: add --model MODEL.";
+            + " To see which properties the trace violates, add --model MODEL.";
   }
 
   /// How a behaviour of the model ends in which every step changes something.
@@ -85,7 +85,8 @@ public final class TraceEnding {
       return wrong.with(
           endless.isEmpty()
               ? List.of()
-              : List.of("As nothing happens after that, " + EndingWords.neverEnd(endless) + "."));
+              : List.of(
+                  "Because no step follows the abort, " + EndingWords.neverEnd(endless) + "."));
     }
     if (!endless.isEmpty() && denied.isEmpty()) {
       return joined(wrong, words.violated(endless, path, steps));
@@ -96,7 +97,8 @@ public final class TraceEnding {
                 false, where + " That violates no liveness property: " + EndingWords.ALL_END)
             : new Ending(
                 false,
-                where + " That violates no liveness property, as it is not fair.",
+                where
+                    + " That violates no liveness property, because the trace is not weakly fair.",
                 words.unfair(endless, denied),
                 List.of());
     return wrong.bad() ? wrong.with(noted(harmless)) : harmless;
@@ -120,8 +122,8 @@ public final class TraceEnding {
             "The trace ends here. %s, %s: that violates %s."
                 .formatted(
                     steps == 0
-                        ? "No fair action is enabled, and if nothing happens"
-                        : "The state is that %s, and if the steps since then are repeated for ever"
+                        ? "No fair action is enabled, and if no other step is taken"
+                        : "The last state equals the state %s, and if the steps since then repeat forever"
                             .formatted(EndingWords.after(earlier)),
                     EndingWords.neverEnd(endless),
                     EndingWords.properties(endless)),
@@ -130,12 +132,12 @@ public final class TraceEnding {
       }
     }
     var goingOn = Migrations.tasks(model, path.last());
-    var again = earlier < 0 ? "" : ", in the state " + EndingWords.after(earlier);
+    var again = earlier < 0 ? "" : ", in the same state as " + EndingWords.after(earlier);
     return goingOn.isEmpty()
-        ? new Ending(false, "The trace ends here" + again + "; nothing is wrong.")
+        ? new Ending(false, "The trace ends here" + again + "; no property is violated.")
         : new Ending(
             false,
-            "The trace ends here%s; nothing is wrong so far.".formatted(again),
+            "The trace ends here%s; no property is violated so far.".formatted(again),
             List.of(words.goingOn(goingOn, Repetition.of(model, path, 0).denied(Set.of()))),
             List.of());
   }

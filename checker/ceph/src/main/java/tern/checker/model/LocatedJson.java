@@ -60,7 +60,7 @@ public record LocatedJson(String place, @Nullable Object content) {
       String inner = path.isEmpty() ? name : path + "." + name;
       LocatedJson value = read(parser, parser.nextToken(), file, inner);
       if (fields.put(name, value) != null) {
-        throw value.error("for the second time");
+        throw value.error("duplicate field");
       }
     }
     return fields;
@@ -86,7 +86,7 @@ public record LocatedJson(String place, @Nullable Object content) {
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       if (entry.getKey() instanceof String name && entry.getValue() instanceof LocatedJson value) {
         if (!known.contains(name)) {
-          throw value.error("unknown field; there are " + String.join(", ", known));
+          throw value.error("unknown field; valid names: " + String.join(", ", known));
         }
         fields.put(name, value);
       }

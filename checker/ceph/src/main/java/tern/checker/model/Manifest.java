@@ -44,7 +44,7 @@ public record Manifest(List<Entry> models) {
       return Arrays.stream(values())
           .filter(protocol -> protocol.name().equalsIgnoreCase(withoutAlias(word)))
           .findFirst()
-          .orElseThrow(() -> new UserError("no protocol " + word + "; there are seed, sound"));
+          .orElseThrow(() -> new UserError("no protocol " + word + "; valid names: seed, sound"));
     }
 
     /// As the manifest and the command line write it.
@@ -134,7 +134,7 @@ public record Manifest(List<Entry> models) {
   private static String unique(LocatedJson json, Set<String> before) {
     String name = json.string();
     if (!before.add(name)) {
-      throw json.error(name + " for the second time");
+      throw json.error(name + " is listed twice");
     }
     return name;
   }
@@ -156,7 +156,7 @@ public record Manifest(List<Entry> models) {
         fields.get("theme").string(),
         fields.get("purpose").string(),
         fields.get("set").oneOf(Size.values()),
-        fields.list("reaches", it -> known(it, REACHABLE, "action and no situation")),
+        fields.list("reaches", it -> known(it, REACHABLE, "action or property")),
         protocols);
   }
 
@@ -185,7 +185,7 @@ public record Manifest(List<Entry> models) {
   private static String known(LocatedJson json, Collection<String> names, String what) {
     String name = json.string();
     if (!names.contains(name)) {
-      throw json.error(name + " is no " + what + Nearest.suggestion(name, names));
+      throw json.error(name + " is not a known " + what + Nearest.suggestion(name, names));
     }
     return name;
   }

@@ -132,7 +132,7 @@ public record ModelFile(
     String what = constant + ": the constant is missing";
     return lines.isEmpty()
         ? path + ": " + what
-        : "%s:%d: %s; the last of the others is in this line"
+        : "%s:%d: %s; add it after this line"
             .formatted(path, Collections.max(lines.values()), what);
   }
 
@@ -194,7 +194,8 @@ public record ModelFile(
       return new UserError(there ? name + " is a directory" : "no such file: " + Excerpt.of(name));
     }
     if (!name.isEmpty() && name.indexOf('\0') < 0 && Files.isRegularFile(Path.of(name))) {
-      return new UserError("no model %s; the file of that name is ./%1$s".formatted(name));
+      return new UserError(
+          "no model %s; to use the file of that name, write ./%1$s".formatted(name));
     }
     List<String> names =
         files(directory).stream()

@@ -53,13 +53,15 @@ final class ModelNames {
   /// configuration can hold.
   Value value(ConfigToken name) {
     if (!own.exists()) {
-      throw error(name, "there is no %s that defines %s".formatted(own.file(), name.shown()));
+      throw error(
+          name,
+          "%s must be defined in %s, which does not exist".formatted(name.shown(), own.file()));
     }
     var definition = own.operator(name.text());
     if (definition == null) {
       throw error(
           name,
-          "%s defines no %s%s"
+          "%s does not define %s%s"
               .formatted(own.file(), name.shown(), Nearest.suggestion(name.text(), own.names())));
     }
     try {
@@ -104,7 +106,7 @@ final class ModelNames {
     if (other != null && !other.equals(definition)) {
       throw error(
           token,
-          "%s is defined in %s, and in another way in the spec: choose another name"
+          "%s has different definitions in %s and in the spec; choose another name"
               .formatted(token.text(), own.file()));
     }
   }
@@ -113,7 +115,7 @@ final class ModelNames {
   private String operator(ConfigToken token) {
     var operator = modules().operator(token.text());
     if (operator != null && operator.parameters()) {
-      throw error(token, token.text() + " has parameters: name an operator without");
+      throw error(token, token.text() + " has parameters: name an operator without parameters");
     }
     if (operator != null) {
       return token.text();
@@ -128,12 +130,15 @@ final class ModelNames {
       var names = near ? all : CHECKED;
       throw error(
           token,
-          "the spec defines no "
+          "the spec does not define "
               + token.shown()
-              + Nearest.hint(token.text(), names, spec.resolve("Properties.tla") + " has"));
+              + Nearest.hint(
+                  token.text(),
+                  names,
+                  "the modules " + spec.resolve("PropertiesOf") + "*.tla define"));
     }
     if (definition.parameters()) {
-      throw error(token, token.text() + " has parameters: name an operator without");
+      throw error(token, token.text() + " has parameters: name an operator without parameters");
     }
     return modules().names().contains(definition.body()) ? definition.body() : token.text();
   }
@@ -161,7 +166,7 @@ final class ModelNames {
     if (!same) {
       throw error(
           token,
-          "%s %s is not what the kernel does: a model has %1$s %s"
+          "%s %s differs from the behaviour that the kernel implements; use %1$s %s"
               .formatted(keyword, token.text(), own));
     }
     return name;

@@ -25,7 +25,7 @@ final class ModelText {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MOST_BYTES + 1);
       if (bytes.length > MOST_BYTES) {
-        throw new UserError(file + " is no model: it has more than 1 MiB");
+        throw new UserError(file + " is too large for a model: the limit is 1 MiB");
       }
       FilesInUse.reading(file);
       return TextFiles.decode(bytes);

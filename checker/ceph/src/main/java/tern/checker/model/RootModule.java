@@ -52,11 +52,12 @@ public record RootModule(Path file, List<Path> library) {
   private static void requireName(Path spec, Path beside) {
     String name = SpecModules.name(beside);
     if (!ModuleNames.isName(name)) {
-      throw new UserError(beside + " is no name for a TLA+ module: use letters, digits and _");
+      throw new UserError(
+          beside + " is not a valid name for a TLA+ module: use letters, digits and _");
     }
     if (ModuleNames.taken(spec).contains(name)) {
       throw new UserError(
-          "%s has the name of a module that the spec or TLC has; choose another name"
+          "%s has the same name as a module of the spec or of TLC; choose another name"
               .formatted(beside));
     }
   }

@@ -131,7 +131,7 @@ public record Faults(
             .filter(kind -> budget.left(kind) > 0)
             .map(kind -> count(budget.left(kind), kind))
             .collect(Collectors.joining(", "));
-    return needs.isEmpty() ? "nothing from outside" : needs;
+    return needs.isEmpty() ? "no external event" : needs;
   }
 
   private static String count(int number, Kind kind) {
@@ -142,7 +142,7 @@ public record Faults(
   private static String noun(Kind kind, boolean one) {
     return switch (kind) {
       case EXPORTS -> one ? "requested export" : "requested exports";
-      case PINS -> one ? "pin" : "pins";
+      case PINS -> one ? "auth pin" : "auth pins";
       case LOCKS -> one ? "lock taken" : "locks taken";
       case WAITERS -> one ? "remote waiter" : "remote waiters";
       case TRIMS -> one ? "trim" : "trims";
@@ -151,17 +151,17 @@ public record Faults(
       case EPOCHS -> one ? "map that changes nothing" : "maps that change nothing";
       case FAILURES -> one ? "failure" : "failures";
       case STANDBYS -> one ? "standby that takes over" : "standbys that take over";
-      case RESTARTS -> one ? "stopped rank that comes back" : "stopped ranks that come back";
-      case SEGMENTS -> one ? "journal segment begun" : "journal segments begun";
+      case RESTARTS -> one ? "restart of a stopped rank" : "restarts of stopped ranks";
+      case SEGMENTS -> one ? "new journal segment" : "new journal segments";
       case QUEUED -> one ? "export queued" : "exports queued";
       case CLEARS -> one ? "queue emptied" : "queues emptied";
       case RESIZES -> one ? "limit set" : "limits set";
       case EMPTIES -> one ? "directory emptied" : "directories emptied";
-      case ERRORS -> one ? "write that fails" : "writes that fail";
-      case REQUESTS -> one ? "request over two ranks" : "requests over two ranks";
-      case GONE -> one ? "client that goes away" : "clients that go away";
+      case ERRORS -> one ? "failed write" : "failed writes";
+      case REQUESTS -> one ? "request across two ranks" : "requests across two ranks";
+      case GONE -> one ? "client that disappears" : "clients that disappear";
       case RESETS -> one ? "broken connection" : "broken connections";
-      case GATHERS -> one ? "quota that changes" : "quotas that change";
+      case GATHERS -> one ? "quota change" : "quota changes";
       case UNMOUNTS -> one ? "unmount" : "unmounts";
       case BLACKLISTS -> one ? "blacklisted client" : "blacklisted clients";
       case SNAPSHOTS -> one ? "snapshot" : "snapshots";

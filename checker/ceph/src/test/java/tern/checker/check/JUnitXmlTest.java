@@ -51,7 +51,7 @@ final class JUnitXmlTest {
         <testsuites name="tern check" tests="4" failures="0" errors="0" time="3.500">
           <testsuite name="cancel under seed" tests="4" failures="0" errors="0" time="3.500" skipped="0">
             <testcase classname="cancel.seed" name="NoAssertionInv" time="0.000">
-              <system-out>violated: see the assertions that were reached</system-out>
+              <system-out>violated: see the test cases of the assertions that failed</system-out>
             </testcase>
             <testcase classname="cancel.seed" name="ReachHandover" time="0.000"></testcase>
             <testcase classname="cancel.seed" name="HandleExportCancelUnknown" time="0.000">
@@ -101,7 +101,7 @@ final class JUnitXmlTest {
         new PropertyCase(
             ReportTest.CANCEL,
             PropertyCase.Outcome.FAILURE,
-            "violated in 1 step, the manifest says 7"),
+            "violated in 1 step, but the manifest expects 7"),
         only(ReportTest.CANCEL, ReportTest.violating(expecting(known(ReportTest.CANCEL, 7)))));
   }
 
@@ -109,7 +109,9 @@ final class JUnitXmlTest {
   void aViolationThatIsExpectedAndMissingIsAFailure() {
     assertEquals(
         new PropertyCase(
-            "RestInv", PropertyCase.Outcome.FAILURE, "not violated; in 22 steps it should be"),
+            "RestInv",
+            PropertyCase.Outcome.FAILURE,
+            "not violated, but the manifest expects a violation in 22 steps"),
         only(
             "RestInv",
             ReportTest.violating(expecting(known(ReportTest.CANCEL, 1), known("RestInv", 22)))));
@@ -138,7 +140,7 @@ final class JUnitXmlTest {
             new PropertyCase(
                 "RestInv",
                 PropertyCase.Outcome.SKIPPED,
-                "out of time; not violated so far, in 22 steps it should be"),
+                "out of time; not violated so far, but the manifest expects a violation in 22 steps"),
             new PropertyCase("as the manifest says", PropertyCase.Outcome.ERROR, "out of time")),
         PropertyCase.of(report));
     var xml = JUnitXml.of(List.of(report));

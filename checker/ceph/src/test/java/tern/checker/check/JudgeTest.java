@@ -124,10 +124,10 @@ class JudgeTest {
   void everyNumberThatDriftsIsTold() {
     assertDifferent(
         judge(work(expected(11, "cd"), "AuthUnpin", "ReachNowhere"), tlc(), kernel(NONE, equal(0))),
-        "distinct states: 10, the manifest says 11",
-        "the graph's hash: ab, the manifest says cd",
-        "AuthUnpin is not reached, the manifest says it is",
-        "ReachNowhere is not reached, the manifest says it is");
+        "distinct states: 10, but the manifest expects 11",
+        "graph hash: ab, but the manifest expects cd",
+        "AuthUnpin is not reached, but the manifest expects it",
+        "ReachNowhere is not reached, but the manifest expects it");
   }
 
   @Test
@@ -137,10 +137,10 @@ class JudgeTest {
         "SomethingInv is violated in 2 steps, which is not expected");
     assertDifferent(
         judge(work(expected(10, "ab", known(2))), tlc(), kernel(NONE, equal(0))),
-        "SomethingInv is not violated; in 2 steps it should be");
+        "SomethingInv is not violated, but the manifest expects a violation in 2 steps");
     assertDifferent(
         judge(work(expected(10, "ab", known(3))), tlc(), kernel(ONE, equal(0))),
-        "steps to violate SomethingInv: 2, the manifest says 3");
+        "steps to violate SomethingInv: 2, but the manifest expects 3");
   }
 
   @Test
@@ -161,7 +161,7 @@ class JudgeTest {
             tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),
             kernel(NONE, new Outcome.Different(mismatch, 7))),
         "spec and kernel differ, after 7 equal states",
-        "distinct states: 10, the manifest says 11");
+        "distinct states: 10, but the manifest expects 11");
   }
 
   @Test
@@ -213,7 +213,7 @@ class JudgeTest {
             work(null),
             tlc(new tern.checker.tlc.Verdict.InvariantViolated(BUG, behaviour), 3, 4),
             kernel(NONE, equal(0)));
-    assertDifferent(report, "TLC finds SomethingInv violated, the kernel does not");
+    assertDifferent(report, "TLC finds SomethingInv violated, but the kernel does not");
     assertEquals(List.of(new Violation(BUG, List.of(PIN))), report.violations());
   }
 
@@ -224,7 +224,7 @@ class JudgeTest {
     assertNull(report.spec());
     assertDifferent(
         judge(work(expected(11, "")), null, kernel(NONE, new Outcome.Alone())),
-        "distinct states: 10, the manifest says 11");
+        "distinct states: 10, but the manifest expects 11");
   }
 
   @Test

@@ -142,7 +142,7 @@ class ReportTest {
         cancel seed       1,500   2,600     12           1.5  out of time
 
         Out of time
-          cancel seed: 3 of 4 properties are not decided
+          cancel seed: 3 of 4 properties are undecided
 
         1 out of time
         1 of 2 goals reached
@@ -211,15 +211,15 @@ class ReportTest {
         Violations
           cancel seed
             HandleExportCancelUnknown  1 step  repair IgnoreUnknownCancel
-        To see one:
+        To see a counterexample:
           checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
 
-        Not as it should be
+        Unexpected results
           cancel sound: spec and kernel differ, after 7 equal states
                1  ExportDir(r0, /a, r1)
             AuditInv is true in the spec and false in the kernel.
 
-        Not compared with the manifest: unknown models, other bounds or repairs.
+        Not compared with the manifest: unlisted models, or changed bounds or repairs.
 
         1 as expected (1 known violation), 1 different
         1 of 1 goal reached

@@ -154,7 +154,8 @@ final class FindingsTest {
     var late = find("late-answer");
     var model = Witness.model(SPEC, late);
     assertEquals(
-        directory.resolve("late-answer.ndjson") + " is missing: tern findings --write writes it",
+        directory.resolve("late-answer.ndjson")
+            + " is missing; generate it with tern findings --write",
         assertThrows(UserError.class, () -> Witness.read(directory, late, model)).getMessage());
   }
 

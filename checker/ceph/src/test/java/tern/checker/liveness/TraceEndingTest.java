@@ -93,13 +93,13 @@ final class TraceEndingTest {
     var ending = explained(model("client"), trace(tale.behaviour(), true), Set.of());
     assertFalse(ending.bad());
     assertEquals(
-        "From here on nothing happens any more. That violates no liveness property, as it is not fair.",
+        "No further step is taken. That violates no liveness property, because the trace is not weakly fair.",
         ending.headline());
     assertEquals(
         List.of(
-            "In it r0's export of /a to r1 (attempt 1) never ends, but only because a fair action"
+            "In this trace r0's export of /a to r1 (attempt 1) never ends, but only because a fair action"
                 + " stays enabled and is never taken: HandleExportDiscover(r1, r0).",
-            "With --without channels it violates ExportEndsProp."),
+            "With --without channels the trace violates ExportEndsProp."),
         ending.lines());
   }
 
@@ -113,10 +113,11 @@ final class TraceEndingTest {
   @Test
   void whereEverythingHasEndedNothingIsViolated() {
     assertEquals(
-        "From here on nothing happens any more. That violates no liveness property:"
-            + " no export, import, recovery or stop goes on in all of it.",
+        "No further step is taken. That violates no liveness property:"
+            + " no export, import, recovery or stop stays in progress forever.",
         still(OptionalInt.of(0)).headline());
-    assertEquals("The trace ends here; nothing is wrong.", still(OptionalInt.empty()).headline());
+    assertEquals(
+        "The trace ends here; no property is violated.", still(OptionalInt.empty()).headline());
   }
 
   @Test
@@ -129,7 +130,7 @@ final class TraceEndingTest {
         ending
             .headline()
             .startsWith(
-                "The trace ends here. No fair action is enabled, and if nothing happens, r0's export"),
+                "The trace ends here. No fair action is enabled, and if no other step is taken, r0's export"),
         ending.headline());
   }
 
@@ -151,7 +152,7 @@ final class TraceEndingTest {
             .orElseThrow();
     var ending = new TraceEnding(model, Set.of(), Endings.Repairs.NONE).of(next);
     assertEquals(
-        "✗ Nothing is wrong at the end, but before: step %d violates QueueMovesInv."
+        "✗ The last state violates nothing, but step %d violates QueueMovesInv."
             .formatted(found.moves().size()),
         ending.headline());
   }

@@ -165,7 +165,8 @@ final class ModelFileTest {
       assertTrue(refused(spec + name).startsWith("own.cfg:3: the spec defines no " + name));
     }
     assertEquals(
-        "own.cfg:3: Below has parameters: name an operator without", refused(spec + "Below"));
+        "own.cfg:3: Below has parameters: name an operator without parameters",
+        refused(spec + "Below"));
   }
 
   @Test
@@ -232,7 +233,7 @@ final class ModelFileTest {
   void aFileThatIsTooLargeIsRefused() throws IOException {
     var file = Files.write(directory.resolve("large.cfg"), new byte[ModelText.MOST_BYTES + 1]);
     assertEquals(
-        file + " is no model: it has more than 1 MiB",
+        file + " is too large for a model: the limit is 1 MiB",
         assertThrows(UserError.class, () -> ModelFile.read(file, spec())).getMessage());
   }
 }

@@ -41,7 +41,7 @@ final class SecondsTest {
   void aModelThatIsGoneIsAnError() {
     var error = assertThrows(UserError.class, () -> read("{\"one\": 3, \"two\": 4}"));
     assertEquals(
-        directory.resolve("seconds.json") + ":1:49: models.two: unknown field; there are one",
+        directory.resolve("seconds.json") + ":1:49: models.two: unknown field; valid names: one",
         error.getMessage());
   }
 }
