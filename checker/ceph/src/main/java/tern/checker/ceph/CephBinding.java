@@ -68,12 +68,12 @@ import tern.words.why.Ending;
 import tern.words.why.Endings;
 import tern.words.why.TraceClaims;
 
-/// One of Ceph's models, with a protocol and bounds.
+/// The [Binding] through which commands run on a model of Ceph, with a protocol and bounds.
 ///
-/// @param file where it is from
-/// @param config its configuration with all changes
-/// @param model the same for the kernel
-/// @param head how a trace of it begins
+/// @param file the model file
+/// @param config the file's TLC configuration, with all overrides applied
+/// @param model that configuration as the kernel takes it
+/// @param head the header for traces of this model
 public record CephBinding(ModelFile file, Config config, Model model, TraceHead head)
     implements Binding<Cluster, Member, Event> {
 
@@ -200,7 +200,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return expected().map(it -> new Size(it.distinct(), it.transitions(), it.depth()));
   }
 
-  /// Also requires that the trace ends in the violation that its header names.
+  /// Replays a trace on the kernel, and requires that it ends in the violation that its header
+  /// names.
   @Override
   public Replay.Outcome replay(Trace trace) {
     var outcome = Replay.run(trace, new KernelMachine(model));
@@ -225,12 +226,13 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return view(behaviour(path), headline, List.of());
   }
 
-  /// Explains a behaviour. It concludes with its violation, or else with `headline`; then `notes`.
+  /// Explains a behaviour. The explanation ends with its violation, or with `headline` if there is
+  /// none, followed by `notes`.
   public CephTrace view(Behaviour behaviour, String headline, List<String> notes) {
     return view(behaviour, Endings.of(model, behaviour, repairs(), headline).with(notes));
   }
 
-  /// Explains a behaviour whose conclusion is known.
+  /// Explains a behaviour, ending with the given conclusion.
   public CephTrace view(Behaviour behaviour, Ending ending) {
     var told = told();
     var legend = Legend.of(told, file.purpose().replace('\n', ' '), behaviour);
@@ -263,7 +265,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new KernelMachine(model).behaviour(path);
   }
 
-  /// What a trace of it says of itself, with the repairs in force that the file sets, too.
+  /// Returns the header for an explained trace. It lists every repair in force, including those
+  /// that the model file sets.
   private TraceHead told() {
     var inForce = InForce.of(model.repairs());
     var protocol = inForce.isAll() ? Protocol.SOUND : Protocol.SEED;
@@ -274,8 +277,9 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new TraceHead(head.model(), protocol.toString(), repairs, head.set(), head.violates());
   }
 
-  /// Requires that a behaviour ends with what its trace is said to violate; that is said of the
-  /// model that the trace names, not of one that the command line has changed.
+  /// Requires that a behaviour ends in the violation that the trace's header names. The check is
+  /// skipped if the command line changed the model, since the header's claim does not cover that
+  /// model.
   private void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
     boolean same =
@@ -296,7 +300,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     }
   }
 
-  /// What the manifest pins for it, if it is as the manifest knows it.
+  /// Returns the results that the manifest expects, or empty if the model is not listed or was
+  /// changed.
   public Optional<Manifest.Expected> expected() {
     boolean changed = !head.set().isEmpty() || !head.repairs().isEmpty();
     return changed || !file.path().startsWith(Installation.models())
@@ -329,7 +334,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new CephBinding(file, changed, file.model(changed), header);
   }
 
-  /// Whether the protocol `sound` was asked for.
+  /// Whether the user selected the protocol `sound`.
   public boolean isSound() {
     return Protocol.SOUND.toString().equals(head.protocol());
   }
@@ -341,8 +346,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         : new Manifest(List.of());
   }
 
-  /// The repairs that the manifest names for what the model violates; or for what another model
-  /// does, if that is one repair and it is not in force here.
+  /// Returns a lookup from a violation to its repair. It uses the manifest's entry for this model,
+  /// or else all entries, and answers only if they name exactly one repair that is not in force.
   public Endings.Repairs repairs() {
     var manifest = manifest();
     return violated ->

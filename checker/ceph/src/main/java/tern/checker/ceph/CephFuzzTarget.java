@@ -34,7 +34,7 @@ import tern.words.why.Ending;
 import tern.words.why.Endings;
 import tools.jackson.databind.node.ObjectNode;
 
-/// One of Ceph's models, prepared for the fuzzer.
+/// Adapts a model of Ceph to `tern fuzz`.
 final class CephFuzzTarget implements FuzzTarget {
   private final CephBinding ceph;
   private final boolean seeksSituation;

@@ -12,7 +12,7 @@ import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.words.story.KernelMachine;
 
-/// A file with a JUnit test, in the making.
+/// Builds and writes a JUnit source file with one test for each added trace.
 public final class TestFile {
   private static final Pattern CLASS_FILE = Pattern.compile("([A-Z]\\w*)\\.java");
   private static final Pattern SOURCES = Pattern.compile("(?s).*/src/(?:test|main)/java/(.+)");
@@ -62,7 +62,8 @@ public final class TestFile {
     OutputFile.write(file, TestSource.of(home, name, cases));
   }
 
-  /// The package: the directories below the root of the sources, if there is one.
+  /// Returns the Java package of `file`: its directories below `src/test/java` or `src/main/java`,
+  /// or an empty string if it is elsewhere.
   private static String home(Path file) {
     var directory = OutputFile.directory(file).normalize().toString().replace('\\', '/');
     var matcher = SOURCES.matcher(directory);

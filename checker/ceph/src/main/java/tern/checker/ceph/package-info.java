@@ -1,4 +1,4 @@
-/// Ceph's models as the commands see them: [tern.checker.ceph.CephBinding].
+/// Connects the commands to Ceph's models, through [tern.checker.ceph.CephBinding].
 ///
 /// Internal: this package may change with any release.
 @NullMarked

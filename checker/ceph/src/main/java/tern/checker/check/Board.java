@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import tern.tla.Progress;
 
-/// What every job is at, as one line: how many cases are done, how long the rest will take, and
-/// what is running.
+/// The progress line of a check: the number of finished cases, the estimated time left, and the
+/// activity of each running case.
 final class Board {
   private final Progress progress;
   private final long all;
@@ -17,20 +17,20 @@ final class Board {
   private int finished;
   private double lastFinish;
 
-  /// A board for some cases, of which `all` is the sum of what they weigh.
+  /// Creates a progress line for `cases` cases whose costs add up to `all`.
   Board(Progress progress, int cases, long all) {
     this.progress = progress;
     this.cases = cases;
     this.all = all;
   }
 
-  /// Says what a case is at.
+  /// Sets the current activity of a case.
   synchronized void show(Case work, Supplier<String> what) {
     running.put(work.toString(), what);
     progress.show(this::line);
   }
 
-  /// Takes a case off.
+  /// Removes a finished case from the line and counts its cost, `weight`, as done.
   synchronized void finish(Case work, long weight) {
     running.remove(work.toString());
     done += weight;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.tlc.TlcSpec;
 
-/// The place of one case in the cache.
+/// Reads and writes the entry of one case in the [TlcCache].
 final class CacheSlot {
   private final TlcUse.Cached use;
   private final TlcInputs inputs;
@@ -18,7 +18,7 @@ final class CacheSlot {
     this.key = key;
   }
 
-  /// The slot for these runs of TLC, or empty if they cannot be cached.
+  /// Returns the slot for these runs of TLC, or empty if they cannot be cached.
   static Optional<CacheSlot> of(TlcUse use, TlcInputs inputs, List<TlcSpec> runs) {
     return use instanceof TlcUse.Cached cached
         ? inputs.key(runs).map(key -> new CacheSlot(cached, inputs, runs, key))

@@ -8,19 +8,20 @@ import tern.checker.model.SpecProperties;
 import tern.kernel.cluster.Model;
 import tern.tla.config.Config;
 
-/// One model under one protocol: what is to be checked.
+/// The unit of work of `tern check`: one model under one protocol.
 ///
-/// @param model its name
-/// @param protocol `seed`, `sound`, or the seed with some repairs
-/// @param words the words of a command line that choose it
-/// @param sound whether everything is supposed to hold
+/// @param model the model's name
+/// @param protocol `seed`, `sound`, or `seed` with some repairs
+/// @param words the command-line arguments that select this case
+/// @param sound whether every property is expected to hold
 /// @param spec the directory of the spec
-/// @param config the model for the spec
-/// @param kernel the model for the kernel
-/// @param reaches the actions that must be taken and the situations that must be found
-/// @param large whether it is too large for the spec, so that the kernel alone is explored
-/// @param properties what the model names that only TLC can check
-/// @param expected what the manifest says of it; null if it says nothing or the bounds are others
+/// @param config the model as a TLC configuration
+/// @param kernel the model as the kernel takes it
+/// @param reaches the actions that must be taken and the reachability goals that must be reached
+/// @param large whether the model is too large for TLC, so that only the kernel is explored
+/// @param properties the properties that the model file names and only TLC can check
+/// @param expected the results that the manifest expects; null if it has none, or if the bounds or
+///   repairs were changed
 public record Case(
     String model,
     String protocol,
@@ -33,13 +34,14 @@ public record Case(
     boolean large,
     SpecProperties properties,
     @Nullable Expected expected) {
-  /// The assumed size of a model that the manifest does not know.
+  /// The assumed number of states of a model that is not in the manifest.
   private static final long USUAL_STATES = 5_000;
 
   /// TLC's start and parsing cost about as much as comparing this many states.
   private static final long START_STATES = 500;
 
-  /// About how many times faster the kernel is explored than compared with the spec.
+  /// The approximate factor by which exploring the kernel is faster than comparing it with the
+  /// spec.
   private static final long FASTER_ALONE = 300;
 
   public Case {

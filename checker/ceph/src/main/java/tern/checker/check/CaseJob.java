@@ -34,7 +34,7 @@ final class CaseJob {
   private final Board board;
   private final EventCodec events = new EventCodec();
 
-  /// What both sides found.
+  /// The results of the spec and of the kernel for one case.
   record Found(SpecFindings spec, KernelFindings kernel) {}
 
   private record Compared(TlcResult tlc, Outcome outcome, GraphDigest digest) {}
@@ -131,7 +131,8 @@ final class CaseJob {
     return SpecFindings.of(compared.tlc(), outcome, named);
   }
 
-  /// What the model names for TLC, if there is any time left.
+  /// Runs TLC on the properties that the model file names and only TLC can check, until the
+  /// deadline.
   private NamedFindings checkNamed(StateGraph<Cluster, Event> graph) {
     if (work.properties().all().isEmpty()) {
       return NamedFindings.NONE;
@@ -146,7 +147,7 @@ final class CaseJob {
       if (!isCutShort(first)) {
         return first;
       }
-      // A violation ends TLC, but says nothing of the states that it has not come to.
+      // TLC stops at a violation, so compare the remaining states in a run without properties.
       var second = compare(graph, spec.withoutProperties());
       return new Compared(first.tlc(), second.outcome(), second.digest());
     } catch (TlcException e) {
@@ -176,7 +177,7 @@ final class CaseJob {
     return (System.nanoTime() - nanos) / 1e9;
   }
 
-  /// Clusters and events as the spec writes them.
+  /// Translates the kernel's states and events to the spec's values and actions.
   private static final class AsInSpec implements Translation<Cluster, Event> {
     private final ClusterCodec clusters = ClusterCodec.remembering();
     private final EventCodec events;

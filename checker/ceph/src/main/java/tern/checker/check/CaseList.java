@@ -21,19 +21,19 @@ import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 import tern.words.format.InForce;
 
-/// Makes cases from what the user asks for and what the manifest knows.
+/// Builds the list of cases to check from the user's selection and the manifest.
 public final class CaseList {
   private final Path spec;
   private final Manifest manifest;
   private final Wanted wanted;
 
-  /// What the user asks for.
+  /// The user's selection of cases.
   ///
-  /// @param models by name or as files; none for those of the manifest
-  /// @param all whether the manifest's large models, too
-  /// @param protocol null for all that the manifest has
-  /// @param repairs repairs beyond the protocol's
-  /// @param set other values for constants, `NAME=VALUE`
+  /// @param models model names or files; empty to select the manifest's models
+  /// @param all whether to select all of the manifest's models instead of its default set
+  /// @param protocol the protocol; null for every protocol that the manifest lists for a model
+  /// @param repairs the repairs to add to the protocol
+  /// @param set overrides of constants, each as `NAME=VALUE`
   public record Wanted(
       List<String> models,
       boolean all,
@@ -47,9 +47,9 @@ public final class CaseList {
     this.wanted = wanted;
   }
 
-  /// The cases, in the order of the manifest or of the names given.
+  /// Returns the selected cases, in the order of the given names, or else of the manifest.
   public static List<Case> of(Path spec, Wanted wanted) {
-    FilesInUse.reading(spec, ".tla"); // TLC does, in a process of its own
+    FilesInUse.reading(spec, ".tla"); // TLC reads them in its own process
     return new CaseList(spec, wanted).cases();
   }
 
@@ -96,7 +96,10 @@ public final class CaseList {
         .toList();
   }
 
-  /// @param label what the model is called: as it was named where two files are called alike
+  /// Creates the case of a model under a protocol.
+  ///
+  /// @param label the model's name in reports; the name as typed if two selected files have the
+  ///   same name
   private Case make(
       String name, String label, ModelFile file, @Nullable Entry entry, Protocol protocol) {
     var repairs = wanted.repairs().stream().map(Repair::toString).toList();

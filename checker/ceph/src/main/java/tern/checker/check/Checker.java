@@ -14,7 +14,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.tla.Progress;
 
-/// Checks cases, as many jobs at a time as there are cores.
+/// Checks cases in parallel, one for each core.
 public final class Checker {
   private final TlcJar tlc;
   private final TlcUse use;
@@ -30,15 +30,15 @@ public final class Checker {
     this.progress = progress;
   }
 
-  /// What both sides of a case have found.
+  /// The results of a finished case.
   ///
-  /// @param number of the case, from 0
+  /// @param number the index of the case, from 0
   private record Done(int number, CaseJob.Found found) {}
 
-  /// Checks all cases.
+  /// Checks all cases and returns their reports in the same order.
   ///
-  /// @param first gets each report as soon as it is there
-  /// @param inOrder gets each as soon as it and those of all cases before it are there
+  /// @param first receives each report as soon as it is ready
+  /// @param inOrder receives the reports in the order of `cases`, each as early as possible
   public List<Report> check(List<Case> cases, Consumer<Report> first, Consumer<Report> inOrder) {
     var board = new Board(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
     var waiting = new HashMap<Integer, Report>();
@@ -89,7 +89,7 @@ public final class Checker {
     return jobs;
   }
 
-  /// The cores that are left to one of the last `jobs` jobs.
+  /// Returns the number of threads that a job may use when `jobs` jobs are unfinished.
   private int threads(int jobs) {
     return Math.max(1, cores / Math.max(1, Math.min(cores, jobs)));
   }

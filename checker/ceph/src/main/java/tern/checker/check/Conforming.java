@@ -18,7 +18,7 @@ import tern.words.story.Actions;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The comparison of both sides of one case alone, for a reader.
+/// Runs `tern conform` on one case: compares the kernel with the spec and formats the result.
 public final class Conforming {
 
   private final Case work;
@@ -59,7 +59,8 @@ public final class Conforming {
     return outcome instanceof Outcome.Equal && named.violations().isEmpty();
   }
 
-  /// The certificate, or the story of the difference, line by line; then what is violated.
+  /// Returns the report: the counts of the equal graphs or an explanation of their first
+  /// difference, then the results of the properties that only TLC checks.
   private List<String> lines() {
     var lines = new ArrayList<>(compared());
     for (var property : named.properties()) {
@@ -110,7 +111,7 @@ public final class Conforming {
     return lines;
   }
 
-  /// The result as one line of JSON.
+  /// Returns the result as a JSON object.
   private ObjectNode json() {
     var json = JsonNodeFactory.instance.objectNode();
     json.put("model", work.model()).put("protocol", work.protocol());

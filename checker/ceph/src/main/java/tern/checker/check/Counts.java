@@ -1,14 +1,14 @@
 package tern.checker.check;
 
-/// How large a graph is.
+/// The size of a state graph.
 ///
-/// @param distinct its states
-/// @param transitions its steps: (state, action, parameters, successor)
-/// @param depth states on the longest shortest path
-/// @param seconds how long it took to find out
+/// @param distinct the number of distinct states
+/// @param transitions the number of distinct tuples (state, action, parameters, successor)
+/// @param depth the number of states on the longest shortest path from the initial state
+/// @param seconds the duration of the exploration
 public record Counts(long distinct, long transitions, int depth, double seconds) {
 
-  /// Whether both count the same.
+  /// Whether both graphs have the same number of states, number of transitions and depth.
   boolean sameSize(Counts other) {
     return distinct == other.distinct && transitions == other.transitions && depth == other.depth;
   }

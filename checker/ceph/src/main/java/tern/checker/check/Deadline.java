@@ -2,7 +2,7 @@ package tern.checker.check;
 
 import java.time.Duration;
 
-/// A moment at which everything must be over.
+/// The time by which a command must finish.
 public final class Deadline {
   private final long end;
 
@@ -18,12 +18,12 @@ public final class Deadline {
     return System.nanoTime() - end >= 0;
   }
 
-  /// How long it is until then; nothing if it is over.
+  /// Returns the time until the deadline, or zero if it has passed.
   public Duration left() {
     return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
   }
 
-  /// Starts a thread that runs `action` at the deadline, unless it is interrupted before.
+  /// Starts a thread that runs `action` at the deadline, unless the thread is interrupted first.
   Thread watch(Runnable action) {
     return Thread.ofPlatform()
         .daemon()
@@ -33,7 +33,7 @@ public final class Deadline {
             Thread.sleep(left());
             action.run();
           } catch (InterruptedException _) {
-            // The watched work has ended in time.
+            // The watched work finished in time.
           }
         });
   }

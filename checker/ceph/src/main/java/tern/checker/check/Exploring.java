@@ -13,7 +13,7 @@ import tern.kernel.cluster.Cluster;
 import tern.words.codec.EventCodec;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The exploration of one model, for a reader.
+/// The report of `tern explore` on one model, as text and as JSON.
 public final class Exploring {
 
   private final StateGraph<Cluster, Event> graph;
@@ -40,7 +40,7 @@ public final class Exploring {
     return violations.stream().findFirst().map(it -> Findings.paths(graph).get(it.property()));
   }
 
-  /// The result, line by line; `name` says of what.
+  /// Returns the lines of the report, which begins with `name`.
   public List<String> lines(String name) {
     var lines = new ArrayList<String>();
     lines.add(

@@ -13,9 +13,10 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.words.codec.EventCodec;
 
-/// What a graph of the kernel says about the properties.
+/// Extracts property results and counterexamples from the kernel's state graph.
 final class Findings {
-  /// What this one says is told assertion by assertion.
+  /// The invariant that no assertion fails. Its violations are reported under the names of the
+  /// assertions.
   private static final String NO_ASSERTION = "NoAssertionInv";
 
   private Findings() {}
@@ -49,7 +50,7 @@ final class Findings {
     return paths;
   }
 
-  /// The violations, the one with the shortest trace first.
+  /// Returns the violations, shortest trace first.
   static List<Violation> violations(StateGraph<Cluster, Event> graph, EventCodec events) {
     return paths(graph).entrySet().stream()
         .map(it ->

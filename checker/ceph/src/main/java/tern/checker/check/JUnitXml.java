@@ -9,10 +9,10 @@ import javax.xml.stream.XMLStreamWriter;
 import tern.checker.check.PropertyCase.Outcome;
 import tern.harness.Plain;
 
-/// Reports as a JUnit XML report, which build servers read: a suite for each model under a
-/// protocol, a test case for each of its properties, and one for what else the manifest says.
+/// Writes reports as JUnit XML for build servers. Each model and protocol is a suite, with one test
+/// case for each property and a last one for the manifest's other expectations.
 ///
-/// The properties are checked together: their time is that of the last case.
+/// The properties are checked together, so the last test case carries the time of the whole suite.
 public final class JUnitXml {
   private final XMLStreamWriter xml;
 
@@ -87,7 +87,8 @@ public final class JUnitXml {
     attribute("time", String.format(Locale.ROOT, "%.3f", seconds));
   }
 
-  /// An attribute of characters that XML has, whatever a model is called.
+  /// Writes an attribute, replacing characters that XML does not allow, such as those in an odd
+  /// model name.
   private void attribute(String name, String value) throws XMLStreamException {
     xml.writeAttribute(name, Plain.of(value));
   }

@@ -4,11 +4,11 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/// Work on other threads.
+/// Waits for the results of jobs on other threads.
 public final class Jobs {
   private Jobs() {}
 
-  /// Waits for what the job finds that is done next; what it throws is thrown here.
+  /// Waits for the next job to finish and returns its result, or rethrows its exception.
   static <T> T await(CompletionService<T> jobs) {
     try {
       return await(jobs.take());
@@ -17,7 +17,7 @@ public final class Jobs {
     }
   }
 
-  /// Waits for what a job finds; what it throws is thrown here.
+  /// Waits for a job to finish and returns its result, or rethrows its exception.
   public static <T> T await(Future<T> job) {
     try {
       return job.get();

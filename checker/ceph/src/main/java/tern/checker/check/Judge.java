@@ -13,7 +13,8 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 
-/// Puts together what both sides found of a case and compares it with what is expected.
+/// Builds the [Report] of a case: combines the results of the spec and the kernel, and compares
+/// them with the manifest.
 final class Judge {
   private final Case work;
   private final SpecFindings compared;
@@ -47,7 +48,7 @@ final class Judge {
       case Outcome.Different(var found, var states) -> {
         differences.add("spec and kernel differ, after %,d equal states".formatted(states));
         mismatch = found;
-        // TLC was ended there; what the kernel found is there all the same.
+        // TLC was stopped at the mismatch, but the kernel's results are complete.
         finished = true;
       }
       case Outcome.Alone _ -> {}
@@ -92,7 +93,7 @@ final class Judge {
     }
   }
 
-  /// Adds what only TLC can find; whether it has finished.
+  /// Adds the violations that only TLC found, and returns whether TLC finished before the deadline.
   private boolean addTlc(TlcResult tlc) {
     switch (tlc.verdict()) {
       case tern.checker.tlc.Verdict.InvariantViolated(var name, var behaviour) ->
@@ -111,7 +112,7 @@ final class Judge {
     return true;
   }
 
-  /// Whether TLC has gone to the end, and not only to a violation.
+  /// Whether TLC explored the whole graph instead of stopping at a violation.
   private static boolean counted(TlcResult tlc) {
     return tlc.verdict() instanceof tern.checker.tlc.Verdict.Holds
         || tlc.verdict() instanceof tern.checker.tlc.Verdict.TemporalViolated;
@@ -126,7 +127,7 @@ final class Judge {
     }
   }
 
-  /// The steps of a behaviour, with the one that goes back to where it is repeated from.
+  /// Returns the actions of a behaviour, including the action that closes its loop, if it has one.
   static List<ActionCall> trace(Behaviour behaviour) {
     var steps = new ArrayList<ActionCall>();
     behaviour.steps().stream().skip(1).forEach(step -> steps.add(step.action()));
@@ -178,7 +179,8 @@ final class Judge {
                     .formatted(missing.property(), missing.steps())));
   }
 
-  /// Whether an action is taken or a situation found.
+  /// Whether the action with this name was taken, or the property with this name is true in some
+  /// state.
   private boolean isReached(String name) {
     return kernel.actions().getOrDefault(name, 0L) > 0
         || kernel.properties().stream().anyMatch(p -> p.name().equals(name) && p.states() > 0);

@@ -3,9 +3,9 @@ package tern.checker.check;
 import java.util.List;
 import java.util.SortedMap;
 
-/// What the kernel's side found.
+/// The results of exploring the kernel on one case.
 ///
-/// @param complete whether every state was found
+/// @param complete whether every reachable state was explored
 record KernelFindings(
     Counts counts,
     boolean complete,

@@ -7,10 +7,11 @@ import tern.checker.engine.StateGraph;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// What an exploration takes of memory.
+/// The memory usage of an exploration, as text and as JSON.
 final class MemoryReport {
 
-  /// The parts that grow with each state: visited set, index, paths.
+  /// The number of leading entries of `parts` that grow with each state: visited set, index and
+  /// paths.
   private static final int OF_STATES = 3;
 
   private final List<Footprint> parts;
@@ -18,7 +19,7 @@ final class MemoryReport {
   private final long heap;
   private final long peak;
 
-  /// Measures, which takes a garbage collection.
+  /// Measures the memory in use. Triggers a garbage collection.
   MemoryReport(StateGraph<?, ?> graph) {
     this.parts = graph.footprints();
     this.states = graph.size();

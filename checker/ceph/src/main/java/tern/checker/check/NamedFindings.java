@@ -10,12 +10,12 @@ import tern.checker.tlc.wire.Fault;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
 
-/// What became of the properties that a model names and only TLC can check.
+/// The results of the properties that a model file names and only TLC can check.
 ///
-/// @param complete whether each has a verdict
+/// @param complete false if TLC ran out of time
 record NamedFindings(
     List<PropertyReport> properties, List<Violation> violations, boolean complete) {
-  /// TLC repeats whole states in what it says.
+  /// The maximum length of a quoted TLC error, which may contain whole states.
   private static final int LONGEST = 250;
 
   static final NamedFindings NONE = new NamedFindings(List.of(), List.of(), true);
@@ -25,11 +25,12 @@ record NamedFindings(
     violations = List.copyOf(violations);
   }
 
-  /// Has TLC check all of them at once. It ends with the first violation, and of several temporal
-  /// properties it does not tell which is violated: then it is asked again about the others, or
-  /// about each alone. A [UserError] says where one is named that has no value.
+  /// Checks all the named properties in one run of TLC, and in more runs if one is violated. TLC
+  /// stops at the first violation, so it is run again on the other properties. It does not report
+  /// which of several temporal properties is violated, so each is then checked alone. Throws a
+  /// [UserError] with the position in the model file if TLC cannot evaluate a property.
   ///
-  /// @param states how many the model has
+  /// @param states the number of states of the model
   static NamedFindings of(Case work, SpecJob spec, long states) {
     var reports = new ArrayList<PropertyReport>();
     var violations = new ArrayList<Violation>();
@@ -60,13 +61,13 @@ record NamedFindings(
     return new NamedFindings(reports, violations, true);
   }
 
-  /// The findings for a case whose properties all held in an earlier run of TLC.
+  /// Returns the results for a case whose properties all held in an earlier run of TLC.
   static NamedFindings holding(Case work, long states) {
     var reports = work.properties().all().stream().map(named -> report(named, true, states));
     return new NamedFindings(reports.toList(), List.of(), true);
   }
 
-  /// The findings for a case that is checked without TLC: no property is decided.
+  /// Returns the results for a case that is checked without TLC: no property is decided.
   static NamedFindings skipped(Case work) {
     var reports =
         work.properties().all().stream()
@@ -80,7 +81,8 @@ record NamedFindings(
     }
   }
 
-  /// Whether a violation is known to be that of a property; alone it has to be.
+  /// Whether `verdict` is known to concern `named`: it names that property, or no other was
+  /// checked.
   private static boolean isAbout(Verdict verdict, Named named, List<Named> asked) {
     return asked.size() == 1
         || switch (verdict) {

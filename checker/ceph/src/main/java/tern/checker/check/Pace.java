@@ -3,7 +3,7 @@ package tern.checker.check;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// How fast something is counted of late.
+/// Measures the recent rate at which a counter grows.
 public final class Pace {
   private static final double SECONDS = 10;
 
@@ -12,14 +12,17 @@ public final class Pace {
 
   private record Mark(long count, double at) {}
 
-  /// @param count where counting begins
-  /// @param now in nanoseconds, of [System#nanoTime]
+  /// Starts measuring.
+  ///
+  /// @param count the counter's initial value
+  /// @param now the current [System#nanoTime]
   public Pace(long count, long now) {
     this.begin = now;
     marks.add(new Mark(count, 0));
   }
 
-  /// How many a second there were in the last seconds; 0 while nobody can tell.
+  /// Records `count` and returns its growth per second over about the last ten seconds, or 0 if no
+  /// time has passed.
   public double rate(long count, long now) {
     double at = seconds(now);
     while (marks.size() > 1 && at - marks.getFirst().at > SECONDS) {
@@ -30,7 +33,7 @@ public final class Pace {
     return at > first.at ? (count - first.count) / (at - first.at) : 0;
   }
 
-  /// How long it goes on.
+  /// Returns the seconds since measuring started.
   public double seconds(long now) {
     return (now - begin) / 1e9;
   }

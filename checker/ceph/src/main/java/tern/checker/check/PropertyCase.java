@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.checker.model.Manifest;
 
-/// What is said of one property of a case: whether it is as it should be, a violation that the
-/// manifest expects included.
+/// A test case of the JUnit report: the result of one property in one model. A violation that the
+/// manifest expects counts as passed.
 ///
-/// @param name the property's or the assertion's
-/// @param message why it is so; may be empty if it has passed
+/// @param name the name of the property or assertion
+/// @param message the reason for the outcome; may be empty if the test case passed
 public record PropertyCase(String name, Outcome outcome, String message) {
-  /// What is said of everything that is no single property.
+  /// The name of the test case that covers everything other than single properties.
   private static final String WHOLE = "as the manifest says";
 
   private static final String NO_ASSERTION = "NoAssertionInv";
 
-  /// How it went.
+  /// The outcome of a test case, as JUnit XML distinguishes them.
   public enum Outcome {
     PASSED,
     FAILURE,
@@ -23,8 +23,8 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     SKIPPED
   }
 
-  /// Every property of a report, then the assertions that were reached or should have been, then
-  /// the whole.
+  /// Returns the test cases of a report: one for each property, one for each assertion that failed
+  /// or was expected to fail, and one for the report as a whole.
   static List<PropertyCase> of(Report report) {
     var cases = new ArrayList<PropertyCase>();
     for (var property : report.properties()) {
@@ -66,7 +66,8 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     };
   }
 
-  /// A situation need not be found, unless the manifest says so.
+  /// Returns the test case of a reachability goal. An unreached goal fails only if the manifest
+  /// requires it.
   private static PropertyCase reach(Report report, PropertyReport property) {
     if (property.holds()) {
       return passed(property.name(), "");
@@ -105,7 +106,7 @@ public record PropertyCase(String name, Outcome outcome, String message) {
             violation.property(), how + ", but the manifest expects %d".formatted(known.steps()));
   }
 
-  /// What the manifest expects to be violated and is not.
+  /// Returns a test case for each violation that the manifest expects but the check did not find.
   private static List<PropertyCase> missing(Report report) {
     var expected = report.work().expected();
     if (expected == null) {

@@ -1,18 +1,19 @@
 package tern.checker.check;
 
-/// What became of a property.
+/// The result of checking one property.
 ///
 /// @param kind `invariant`, `step`, `reach` or `temporal`
-/// @param holds whether it is true where it should be: everywhere, or somewhere of a `reach`; of
-///   one that is not decided, as far as was looked
-/// @param states in how many states it is true; of a `step`, in how many it is true of all steps;
-///   of a `temporal` that holds, all states
-/// @param decided whether `holds` is final: all was looked at, or what was is enough
+/// @param holds whether the property is true everywhere or, for a `reach`, in some state; if
+///   undecided, this covers only the explored states
+/// @param states the number of states in which the property is true; for a `step`, in which it is
+///   true of every outgoing step; for a `temporal` that holds, all states
+/// @param decided whether `holds` is final, because the exploration was complete or found a
+///   deciding state
 public record PropertyReport(
     String name, String kind, boolean holds, long states, boolean decided) {
   static final String REACH = "reach";
 
-  /// One that is decided.
+  /// Creates a decided result.
   public PropertyReport(String name, String kind, boolean holds, long states) {
     this(name, kind, holds, states, true);
   }

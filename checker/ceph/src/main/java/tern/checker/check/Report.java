@@ -9,18 +9,19 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.Mismatch;
 import tern.checker.model.Manifest;
 
-/// What was found of a case.
+/// The result of checking one case.
 ///
-/// @param spec what TLC counts; null if it did not run
-/// @param kernel what the explorer counts
-/// @param equal whether every state has the same steps and property values on both sides
-/// @param cached whether the result of TLC comes from the cache
-/// @param actions how many steps are instances of each action
-/// @param graphHash of the graph, if it is equal on both sides or only the kernel was asked for;
-///   else empty
-/// @param differences what is not as it should be, a sentence each
-/// @param seconds how long it took, both sides together
-/// @param mismatch where spec and kernel differ; null if they don't, or were not compared
+/// @param spec the size of TLC's graph; null if TLC did not run
+/// @param kernel the size of the kernel's graph
+/// @param equal whether spec and kernel have the same steps and property values in every state
+/// @param cached whether TLC's result comes from the cache
+/// @param actions the number of transitions of each action
+/// @param graphHash the hash of the graph, if spec and kernel are equal or only the kernel was
+///   requested; otherwise empty
+/// @param differences the unexpected results, one sentence each
+/// @param seconds the time taken by TLC and the kernel together
+/// @param mismatch the first difference between spec and kernel; null if they are equal or were not
+///   compared
 public record Report(
     Case work,
     @Nullable Counts spec,
@@ -47,7 +48,7 @@ public record Report(
     return spec == null && !graphHash.isEmpty();
   }
 
-  /// What the manifest knows of a violation.
+  /// Returns the manifest's entry for a violation, or empty if the manifest does not expect it.
   public Optional<Manifest.Violation> known(Violation violation) {
     var expected = work.expected();
     return expected == null
@@ -57,7 +58,7 @@ public record Report(
             .findFirst();
   }
 
-  /// What removes a violation, empty if that is not known.
+  /// Returns the name of the repair that removes a violation, or an empty string if none is known.
   public String repair(Violation violation) {
     return known(violation).map(Manifest.Violation::repair).orElse("");
   }

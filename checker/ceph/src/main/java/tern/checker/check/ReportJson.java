@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A report as one line of JSON.
+/// Formats a [Report] as one line of JSON.
 public final class ReportJson {
   private static final EventCodec EVENTS = new EventCodec();
 
@@ -75,7 +75,7 @@ public final class ReportJson {
     return json;
   }
 
-  /// A step as in a trace file.
+  /// Writes a step in the format of a trace file.
   private static void step(ObjectNode step, ActionCall call) {
     step.put("action", call.name());
     var parameters = step.putObject("params");

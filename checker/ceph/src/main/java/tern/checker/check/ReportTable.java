@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.model.Manifest.Expected;
 import tern.harness.Plain;
 
-/// Reports as the rows of a table, each of which can be printed as soon as it is there: the columns
-/// are as wide as the cases need if all is as expected.
+/// Formats reports as the rows of a table. Column widths come from the manifest's expected counts,
+/// so each row can be printed as soon as its report is ready.
 public final class ReportTable {
   private static final String MODEL = "model, protocol";
   private static final String LARGEST = "999,999";
@@ -34,7 +34,7 @@ public final class ReportTable {
     return expected == null ? LARGEST : Units.number(count.applyAsLong(expected));
   }
 
-  /// The row of a report; above the first one, the heads of the columns.
+  /// Returns the row of a report, preceded by the header if it is the first row.
   public List<String> next(Report report) {
     var row = row(report);
     if (begun) {
@@ -74,8 +74,8 @@ public final class ReportTable {
     return Plain.of(work.toString());
   }
 
-  /// Whether spec and kernel have the same steps and property values in every state; nothing if
-  /// that is not looked at.
+  /// Returns the cell that shows whether spec and kernel are equal: `yes`, `no`, `?` if the
+  /// comparison is incomplete, or empty if they were not compared.
   private static String equal(Report report) {
     if (report.spec() == null) {
       return "";

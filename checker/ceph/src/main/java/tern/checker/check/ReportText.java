@@ -11,8 +11,7 @@ import tern.checker.model.Installation;
 import tern.harness.Plain;
 import tern.words.story.Actions;
 
-/// What is said of all reports below their table: what is violated, then what is not as it should
-/// be, then a summary.
+/// Formats the text below the table of `tern check`: violations, unexpected results and a summary.
 public final class ReportText {
   private static final String NOT_COMPARED =
       "Not compared with the manifest: unlisted models, or changed bounds or repairs.";
@@ -24,7 +23,7 @@ public final class ReportText {
     this.reports = reports;
   }
 
-  /// The text, line by line.
+  /// Returns the lines of the text.
   public static List<String> of(List<Report> reports) {
     var text = new ReportText(reports);
     text.violations();
@@ -71,7 +70,8 @@ public final class ReportText {
     return table.lines();
   }
 
-  /// How to see the first violation that the kernel knows.
+  /// Returns the `tern find` command that shows the first violation of a property that the kernel
+  /// checks.
   private static Optional<String> hint(Report report) {
     return report.violations().stream()
         .filter(violation -> !report.work().properties().has(violation.property()))
@@ -80,7 +80,7 @@ public final class ReportText {
         .map(it -> "  %s find %s '%s'".formatted(Installation.COMMAND, report.work().words(), it));
   }
 
-  /// What there was no time for.
+  /// Adds the section that lists the cases that ran out of time.
   private void undecided() {
     var found = new ArrayList<String>();
     for (var report : reports) {
@@ -137,7 +137,7 @@ public final class ReportText {
     withoutTlc();
   }
 
-  /// Says for which cases TLC did not run although it could have.
+  /// Adds a note if TLC was skipped, because of the cache or because only the kernel was requested.
   private void withoutTlc() {
     long cached = reports.stream().filter(Report::cached).count();
     if (cached > 0) {
@@ -150,7 +150,8 @@ public final class ReportText {
     }
   }
 
-  /// The violations that the manifest expects, if that is why all is as expected.
+  /// Returns a suffix with the number of known violations for the verdict "as expected"; otherwise
+  /// an empty string.
   private String known(Verdict verdict) {
     int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
     return verdict == Verdict.AS_EXPECTED && known > 0
@@ -158,7 +159,7 @@ public final class ReportText {
         : "";
   }
 
-  /// How many of the situations are found that some model must reach.
+  /// Adds the number of reachability goals that at least one case reached.
   private void goals() {
     var goals =
         reports.stream()

@@ -5,19 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/// How much memory this process takes, where the system tells.
+/// Reads the resident set size of this process, on systems that have `/proc`.
 public final class ResidentSet {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final int UNIT = 1024;
 
   private ResidentSet() {}
 
-  /// What it takes now, in bytes.
+  /// Returns the current size in bytes.
   public static OptionalLong now() {
     return value("VmRSS:");
   }
 
-  /// The most that it ever took, in bytes.
+  /// Returns the peak size in bytes.
   public static OptionalLong peak() {
     return value("VmHWM:");
   }

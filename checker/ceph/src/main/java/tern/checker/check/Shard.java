@@ -18,7 +18,7 @@ public record Shard(int index, int count) {
     }
   }
 
-  /// Reads `K/N`.
+  /// Parses `K/N`.
   public static Shard parse(String text) {
     var numbers = FORM.matcher(text);
     if (!numbers.matches()) {
@@ -32,8 +32,8 @@ public record Shard(int index, int count) {
         "--shard %s: expected K/N with K from 1 to N, such as 3/16".formatted(text));
   }
 
-  /// The cases of this part, in their order. The most expensive case that is left always goes to
-  /// the part with the least work.
+  /// Returns the cases of this shard, in their original order. Cases are assigned by descending
+  /// cost, each to the shard with the least work so far.
   public List<Case> of(List<Case> cases) {
     if (count > cases.size()) {
       throw new UserError(

@@ -17,13 +17,13 @@ record SpecFindings(
     String graphHash,
     NamedFindings named) {
 
-  /// The findings of a run of TLC.
+  /// Returns the results of a run of TLC.
   static SpecFindings of(@Nullable TlcResult tlc, Outcome outcome, NamedFindings named) {
     var hash = outcome instanceof Outcome.Equal(var certificate) ? certificate.graphHash() : "";
     return new SpecFindings(tlc, false, outcome, hash, named);
   }
 
-  /// The findings of a case whose graph was not compared with the spec.
+  /// Returns the results of a case whose graph was not compared with the spec.
   static SpecFindings none(Outcome outcome, String graphHash, NamedFindings named) {
     return new SpecFindings(null, false, outcome, graphHash, named);
   }

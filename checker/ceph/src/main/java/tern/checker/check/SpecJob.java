@@ -18,10 +18,10 @@ import tern.kernel.invariant.Property.Kind;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
 
-/// Runs TLC on the spec: to count, to tell the graph, and where everything is supposed to hold, to
-/// check it.
+/// Runs TLC on the spec for one case. TLC counts the states, streams its graph to a listener, and
+/// checks the properties that are expected to hold.
 final class SpecJob {
-  /// The behaviours that the temporal properties are about.
+  /// The specification with fairness, against which temporal properties are checked.
   private static final Specification FAIR = new Specification("FairSpec");
 
   private final Case work;
@@ -38,25 +38,25 @@ final class SpecJob {
     this.config = config;
   }
 
-  /// The JVMs for some cases, of which `parallel` run at a time.
+  /// Creates the pool of TLC processes for `cases`, of which `parallel` run at a time.
   static TlcPool pool(TlcJar jar, List<Case> cases, int parallel) {
     long states = cases.stream().filter(work -> !work.large()).mapToLong(Case::cost).sum();
     boolean known = cases.stream().allMatch(work -> work.expected() != null);
     return known ? new TlcPool(jar, states / Math.min(parallel, cases.size())) : new TlcPool(jar);
   }
 
-  /// A job that checks what is supposed to hold.
+  /// Creates a job that checks the properties that are expected to hold.
   static SpecJob checking(Case work, TlcPool tlc, Deadline deadline) {
     var root = RootModule.of(work.spec(), work.properties().module(), work.config().definitions());
     return new SpecJob(work, tlc, deadline, root, checked(work));
   }
 
-  /// The same job, which checks nothing.
+  /// Returns a copy of this job that checks no properties.
   SpecJob withoutProperties() {
     return new SpecJob(work, tlc, deadline, root, work.config().checking(List.of(), List.of()));
   }
 
-  /// The runs of TLC that the case needs if every property holds.
+  /// Returns the runs of TLC that the case needs if every property holds.
   List<TlcSpec> runs() {
     var named = work.properties().all();
     return named.isEmpty()
@@ -68,7 +68,7 @@ final class SpecJob {
     return root.with(work.properties().only(properties, work.config()).text());
   }
 
-  /// Runs TLC on nothing but some of the properties that the model names, as [#run].
+  /// Runs TLC on only the given properties of the model file, with one worker like [#run].
   TlcResult check(List<Named> properties, long states) {
     return await(tlc.startSized(only(properties), states, null));
   }
@@ -100,7 +100,7 @@ final class SpecJob {
     return temporal.isEmpty() ? config : config.over(FAIR);
   }
 
-  /// The properties that the manifest lists and only TLC can check.
+  /// Returns the properties that the manifest lists and only TLC can check.
   static List<String> temporal(Case work) {
     var expected = work.expected();
     var ours = Invariants.all().map(Property::name).toJavaSet();
@@ -109,7 +109,8 @@ final class SpecJob {
         : expected.properties().stream().filter(name -> !ours.contains(name)).toList();
   }
 
-  /// What should hold, but for what is known not to: TLC would end there.
+  /// Returns the properties of a kind that must hold, except those with a known violation, at which
+  /// TLC would stop.
   private static List<String> supposed(Case work, Kind kind) {
     var violated = new HashSet<String>();
     var expected = work.expected();

@@ -6,9 +6,9 @@ import java.util.List;
 import tern.harness.Paper;
 import tern.harness.Plain;
 
-/// Cells in columns: those with nothing but numbers or nothing below their head to the right, all
-/// others to the left. Text in the last column continues on the next line where a row would be
-/// wider than a terminal.
+/// A text table with aligned columns. A column whose cells below the header are all numbers or
+/// empty is right-aligned; the others are left-aligned. Text in the last column wraps if a row
+/// would be wider than a terminal.
 public final class TextTable {
   private static final int COLUMNS = Paper.LEAST;
   private static final int LEAST_TEXT = 20;
@@ -16,17 +16,17 @@ public final class TextTable {
   private final int heads;
   private final List<List<String>> rows = new ArrayList<>();
 
-  /// A table of which the first rows are the columns' heads.
+  /// Creates a table whose first `heads` rows are headers.
   public TextTable(int heads) {
     this.heads = heads;
   }
 
-  /// A row; all have as many cells as the first.
+  /// Adds a row. Every row must have as many cells as the first.
   public void add(String... cells) {
     rows.add(Arrays.stream(cells).map(Plain::of).toList());
   }
 
-  /// The rows, line by line, without blanks at their ends.
+  /// Returns the lines of the table, without trailing spaces.
   public List<String> lines() {
     var lines = new ArrayList<String>();
     for (var row : rows) {

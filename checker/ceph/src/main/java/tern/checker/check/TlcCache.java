@@ -28,7 +28,7 @@ import tern.tla.TextFiles;
 /// that cannot be read or fails its checksum is a miss. Files are replaced atomically, so several
 /// processes can share the directory without a lock.
 public final class TlcCache {
-  /// The most files that are kept: 16 MB on a file system with blocks of 4 KB.
+  /// The maximum number of files: 16 MB on a file system with blocks of 4 KB.
   static final int CAPACITY = 4096;
 
   private static final int LONGEST_ENTRY = 512;
@@ -36,7 +36,7 @@ public final class TlcCache {
       Pattern.compile(
           "((\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,9}) (\\d{1,18}) (\\w+) (\\w+)) (\\w+)\n");
 
-  /// Entries, and the temporary files that a killed process may have left.
+  /// Matches the names of entries, and of temporary files that a killed process may have left.
   private static final Pattern OWN_FILE =
       Pattern.compile("\\p{XDigit}{64}(-\\d+\\.tmp)?|\\.tern-[\\p{XDigit}-]{36}");
 
@@ -71,7 +71,7 @@ public final class TlcCache {
     this.capacity = capacity;
   }
 
-  /// Why the last failed write failed; empty if none did.
+  /// Returns the error of the last failed write, or empty if no write failed.
   public Optional<String> problem() {
     return Optional.ofNullable(problem);
   }

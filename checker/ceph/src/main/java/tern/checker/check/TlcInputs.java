@@ -30,7 +30,7 @@ final class TlcInputs {
     this.code = List.copyOf(code);
   }
 
-  /// The inputs of a TLC process that runs this jar and Tern's artifact `tla`.
+  /// Returns the inputs of a TLC process that runs this jar and Tern's artifact `tla`.
   static TlcInputs of(TlcJar jar) {
     var own = TlcSpec.class.getProtectionDomain().getCodeSource().getLocation();
     try {
@@ -40,7 +40,7 @@ final class TlcInputs {
     }
   }
 
-  /// The key of these runs of TLC, or empty if one of their files cannot be read.
+  /// Returns the cache key of these runs of TLC, or empty if one of their files cannot be read.
   Optional<String> key(List<TlcSpec> runs) {
     var sha = Sha256.create();
     try {

@@ -1,6 +1,6 @@
 package tern.checker.check;
 
-/// Where a check gets the spec's side of a case from.
+/// The policy of a check for running TLC and caching its results.
 public sealed interface TlcUse {
 
   /// Runs TLC for every case, without a cache.

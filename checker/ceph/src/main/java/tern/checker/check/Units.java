@@ -2,14 +2,14 @@ package tern.checker.check;
 
 import tern.tla.UserError;
 
-/// Quantities as a person reads them.
+/// Formats numbers, sizes and durations for display.
 public final class Units {
   private static final int STEP = 1024;
   private static final String[] SIZES = {"B", "KiB", "MiB", "GiB", "TiB"};
 
   private Units() {}
 
-  /// `1.4 GiB`.
+  /// Formats a size, such as `1.4 GiB`.
   public static String bytes(long bytes) {
     double rest = bytes;
     int size = 0;
@@ -20,7 +20,7 @@ public final class Units {
     return (size == 0 ? "%.0f %s" : "%.1f %s").formatted(rest, SIZES[size]);
   }
 
-  /// `0:42`, `1:02:03`.
+  /// Formats a duration, such as `0:42` or `1:02:03`.
   public static String time(double seconds) {
     long whole = Math.round(seconds);
     return whole < 3600

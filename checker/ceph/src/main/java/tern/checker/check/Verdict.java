@@ -1,16 +1,16 @@
 package tern.checker.check;
 
-/// What is said of a case in the end.
+/// The overall result of checking a case.
 public enum Verdict {
-  /// Everything is as the manifest says, expected violations included.
+  /// All results match the manifest, including the expected violations.
   AS_EXPECTED("as expected"),
-  /// The manifest says nothing; spec and kernel are equal, and nothing is violated.
+  /// The case is not in the manifest; spec and kernel are equal, and no property is violated.
   HOLDS("holds"),
-  /// The manifest says nothing; spec and kernel are equal, and something is violated.
+  /// The case is not in the manifest; spec and kernel are equal, and a property is violated.
   VIOLATED("violated"),
   /// Spec and kernel differ, or they differ from the manifest.
   DIFFERENT("different"),
-  /// There was too little time.
+  /// The check ran out of time.
   UNFINISHED("out of time");
 
   private final String words;

@@ -11,21 +11,22 @@ import tern.kernel.invariant.Property;
 import tern.tla.trace.TraceHead;
 import tern.words.story.Actions;
 
-/// Something that should hold and does not.
+/// A violated property or a failed assertion, with its counterexample.
 ///
-/// @param property its name; of a reached assertion, the assertion's
-/// @param trace the actions on a shortest way there
+/// @param property the name of the property or assertion
+/// @param trace the actions of a shortest counterexample
 public record Violation(String property, List<ActionCall> trace) {
   public Violation {
     trace = List.copyOf(trace);
   }
 
-  /// How many steps the way has.
+  /// Returns the length of the counterexample.
   public int steps() {
     return trace.size();
   }
 
-  /// The same in the language of `tern find`, which knows assertions and the kernel's invariants.
+  /// Returns the `tern find` situation that matches this violation. Empty unless it concerns an
+  /// assertion or one of the kernel's invariants.
   public Optional<String> situation() {
     if (Arrays.stream(Assertion.values()).anyMatch(it -> it.toString().equals(property))) {
       return Optional.of("any aborted on " + property);
@@ -52,7 +53,7 @@ public record Violation(String property, List<ActionCall> trace) {
         .orElse("page %s --steps %s".formatted(model, TraceHead.quoted(String.join(";", steps))));
   }
 
-  /// Its name and its steps, a line each.
+  /// Returns a heading with the property's name, followed by one line for each step.
   List<String> lines() {
     var lines = new ArrayList<String>();
     lines.add(property + ", in " + Units.count(steps(), "step"));

@@ -1,5 +1,5 @@
-/// The main job: for each model under each protocol the explorer on the kernel, TLC on the spec and
-/// its graph against the kernel's, and all of it against the manifest.
+/// Implements `tern check`. For each model and protocol, it explores the kernel, runs TLC on the
+/// spec, compares the two state graphs, and compares the results with the manifest.
 ///
 /// ```text
 /// Case  -> CaseJob (SpecJob) -> Judge -> Report -> ReportTable, ReportText | ReportJson

@@ -21,11 +21,12 @@ import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// How a model differs under two protocols, for a reader.
+/// The report of `tern diff`: the differences between the state graphs of a model under two
+/// protocols.
 ///
-/// @param model its name
-/// @param left the name of the protocol that is there before
-/// @param right the name of the one that is there after
+/// @param model the model's name
+/// @param left the name of the protocol before the change
+/// @param right the name of the protocol after the change
 public record DiffReport<S, E>(String model, String left, String right, GraphDiff<S, E> diff) {
 
   /// Returns a row of the table: a label, then numbers.
@@ -34,8 +35,8 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
         .toArray(String[]::new);
   }
 
-  /// A table with the numbers of states for each report, and the actions that differ in the same
-  /// state.
+  /// Returns a table with one row for each report: its state counts, and the actions that behave
+  /// differently in a state that both protocols reach.
   public static List<String> table(List<? extends DiffReport<?, ?>> reports) {
     var first = reports.getFirst();
     var table = new TextTable(1);
@@ -63,7 +64,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     return diff.changes().stream().map(Change::action).distinct().collect(Collectors.joining(", "));
   }
 
-  /// This report alone, its witnesses left out.
+  /// Returns the detailed text of this report, without example traces.
   public List<String> lines() {
     var lines = new ArrayList<String>();
     var l = diff.left();
@@ -127,14 +128,14 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     };
   }
 
-  /// What a change is, in a line.
+  /// Returns the one-line heading of a change's example trace.
   public String title(Change<S, E> change) {
     return change.action() + " " + words(change.kind()) + ":";
   }
 
-  /// The same as one line of JSON.
+  /// Returns this report as one line of JSON.
   ///
-  /// @param behaviour a path as a trace has it
+  /// @param behaviour converts a path to the spec's states and actions
   public String json(Function<Path<S, E>, Behaviour> behaviour) {
     var json =
         JsonNodeFactory.instance.objectNode().put("model", this.model).put("equal", diff.equal());

@@ -15,20 +15,21 @@ import tern.words.story.Story;
 import tern.words.why.Ending;
 import tern.words.why.Endings;
 
-/// Tells the witness of a change.
+/// Explains the example trace of a difference between two protocols.
 ///
-/// @param left the model under the protocol before
-/// @param right the model under the protocol after
-/// @param leftName that protocol's name
-/// @param rightName the other's
+/// @param left the model under the protocol before the change
+/// @param right the model under the protocol after the change
+/// @param leftName the name of the protocol before the change
+/// @param rightName the name of the protocol after the change
 public record DiffStory(Model left, Model right, String leftName, String rightName) {
 
-  /// The way, and how it ends under the protocol that it is taken under.
+  /// Returns the trace that ends with the differing step.
   public Behaviour behaviour(Change<Cluster, Event> change) {
     return new KernelMachine(left).behaviour(change.way());
   }
 
-  /// What is wrong at the end, if anything is, and what the other protocol does.
+  /// Returns the conclusion of the trace: its violation, if any, and the effect of the last step
+  /// under the other protocol.
   public Ending ending(Change<Cluster, Event> change) {
     int step = change.way().length();
     var under = change.kind() == Change.Kind.NEW ? rightName : leftName;
@@ -65,7 +66,7 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     return new Path<>(change.way().initial(), steps.subList(0, steps.size() - 1));
   }
 
-  /// What the same step does under the protocol after.
+  /// Describes the effect of the differing step under the protocol after the change.
   private List<String> instead(Change<Cluster, Event> change) {
     var steps = new ArrayList<Step<Cluster, Event>>(before(change).steps());
     steps.add(change.instead().orElseThrow());

@@ -1,4 +1,4 @@
-/// What a change of the protocol changes, for a reader.
+/// Formats the differences between two protocols for `tern diff`.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -3,7 +3,7 @@ package tern.checker.findings;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The parts of Ceph that findings are in, under the names of their classes.
+/// The component of Ceph in which a finding lies, named after its C++ class.
 public enum Component {
   Migrator("exports and imports subtrees"),
   MDCache("a rank's cache; resolve and rejoin"),
@@ -23,18 +23,18 @@ public enum Component {
     this(sentence, "");
   }
 
-  /// @param classes other names of its classes, as a regular expression
+  /// @param classes a regular expression for the component's other C++ classes
   Component(String sentence, String classes) {
     this.sentence = sentence;
     this.classes = classes;
   }
 
-  /// What it does.
+  /// Returns a short description of the component.
   public String sentence() {
     return sentence;
   }
 
-  /// The component that has a function, which is given as `Class::function`.
+  /// Returns the component that contains a function, which is given as `Class::function`.
   static Optional<Component> of(String function) {
     var name = function.replaceFirst("::.*", "");
     return Arrays.stream(values())

@@ -2,7 +2,7 @@ package tern.checker.findings;
 
 import java.util.Locale;
 
-/// What the operator of a cluster sees of a finding.
+/// The symptom of a finding that the operator of a cluster would see.
 public enum Effect {
   ABORT("a rank aborts", "A rank aborts, and a standby takes over."),
   CLIENT_ABORT(
@@ -58,12 +58,12 @@ public enum Effect {
     this.sentence = sentence;
   }
 
-  /// In a few words, for a list.
+  /// Returns the symptom in a few words, for a list.
   public String summary() {
     return summary;
   }
 
-  /// What there is to see, in whole sentences.
+  /// Returns the symptom in full sentences.
   public String sentence() {
     return sentence;
   }

@@ -13,19 +13,19 @@ import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.tla.trace.TraceHead;
 
-/// Something that goes wrong, as somebody has written it down.
+/// A documented violation in the model of Ceph: one entry of `spec/findings.json`.
 ///
-/// @param name of its files
-/// @param consequence what happens, as a sentence
-/// @param property the assertion or the invariant that tells it
-/// @param repair what removes it
-/// @param model where its shortest trace is
-/// @param protocol `seed`; or `sound`, with all repairs but its own, where it shows only then
-/// @param changes bounds that differ from the model's, as `NAME=VALUE`: nobody can explore that, so
-///   the trace is one that was looked for by hand
-/// @param seedLines where the seed does it
-/// @param source the function that errs, and whether it still does
-/// @param production how likely it is, and what an operator sees
+/// @param name the finding's name, which is also the base name of its files
+/// @param consequence a sentence that describes the failure
+/// @param property the assertion or invariant that detects it
+/// @param repair the repair that removes it
+/// @param model the model that contains its shortest trace
+/// @param protocol `seed`; or `sound` if the finding appears only with all other repairs in force
+/// @param changes overrides of the model's bounds, as `NAME=VALUE`; such a model is too large to
+///   explore, so its trace was found by hand
+/// @param seedLines the responsible lines in the source of Ceph Nautilus
+/// @param source the faulty function, and its status in today's Ceph
+/// @param production the likelihood (model-labelled) and the symptom in production
 public record Finding(
     String name,
     String consequence,
@@ -41,7 +41,7 @@ public record Finding(
     changes = List.copyOf(changes);
   }
 
-  /// The situation to look for, in the words of `tern find`.
+  /// Returns the `tern find` situation that matches this finding's violation.
   public String situation() {
     return situation(property);
   }
@@ -50,13 +50,13 @@ public record Finding(
     return assertion(property).isPresent() ? "any aborted on " + property : property + " fails";
   }
 
-  /// The assertion of a name; an invariant is none.
+  /// Returns the assertion with this name, or empty if the name is that of an invariant.
   static Optional<Assertion> assertion(String property) {
     return Arrays.stream(Assertion.values()).filter(a -> a.toString().equals(property)).findFirst();
   }
 
-  /// What an operator sees, in a few words; of a rank that aborts, the function that it names in
-  /// its log.
+  /// Returns the symptom in a few words. For a rank that aborts, it names the function that appears
+  /// in the rank's log.
   public String summary() {
     return assertion(property)
         .filter(_ -> production.effect() == Effect.ABORT)
@@ -64,7 +64,7 @@ public record Finding(
         .orElse(production.effect().summary());
   }
 
-  /// What an operator sees, in whole sentences.
+  /// Returns the symptom that an operator would see, in full sentences.
   public String seen() {
     var place = assertion(property).map(it -> "The assertion is in %s.".formatted(it.ceph()));
     return Stream.of(production.effect().sentence(), place.orElse(""), production.remark())
@@ -72,12 +72,12 @@ public record Finding(
         .collect(joining(" "));
   }
 
-  /// Whether today's Ceph has it, with what its developers say.
+  /// Returns the finding's status in today's Ceph, followed by any upstream report or fix.
   public String today() {
     return (source.today().sentence() + " " + source.upstream()).strip();
   }
 
-  /// What a trace of it says of itself.
+  /// Returns the header of this finding's trace.
   public TraceHead head() {
     var repairs = protocol == Protocol.SEED ? List.<String>of() : allBut(repair);
     var set = new TreeMap<String, String>();
@@ -85,7 +85,7 @@ public record Finding(
     return new TraceHead(model, "seed", repairs, set, property);
   }
 
-  /// The names of all repairs but one.
+  /// Returns the names of all repairs except `one`.
   public static List<String> allBut(Repair one) {
     return Repairs.NAMES.stream().filter(name -> !name.equals(one.toString())).toList();
   }

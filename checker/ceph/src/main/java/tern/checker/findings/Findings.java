@@ -14,35 +14,36 @@ import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
 
-/// All findings, as `spec/findings.json` has them, and why each repair is needed.
+/// The contents of `spec/findings.json`: all findings, and the evidence that each repair is needed.
 ///
-/// @param compared which of today's sources of Ceph they were compared with
+/// @param compared the recent Ceph sources with which the findings were compared
 public record Findings(List<Finding> all, List<Need> needs, String compared) {
   public Findings {
     all = List.copyOf(all);
     needs = List.copyOf(needs);
   }
 
-  /// What comes back when all repairs are in force but one.
+  /// Evidence that a repair is needed: the violation that appears when only that repair is left
+  /// out.
   ///
-  /// @param repair the one that is not
-  /// @param model where to look
-  /// @param property what is violated then
-  /// @param steps on a shortest way there
+  /// @param repair the repair that is left out
+  /// @param model the model in which the violation appears
+  /// @param property the violated property
+  /// @param steps the length of a shortest counterexample
   public record Need(Repair repair, String model, String property, int steps) {
-    /// The situation to look for, in the words of `tern find`.
+    /// Returns the `tern find` situation that matches this violation.
     public String situation() {
       return Finding.situation(property);
     }
   }
 
-  /// Those of the spec in a directory.
+  /// Reads the findings of the spec in the directory `spec`.
   public static Findings of(Path spec) {
     return read(spec.resolve("findings.json"), Manifest.read(spec.resolve("models/manifest.json")));
   }
 
-  /// Reads the file; a [tern.tla.UserError] says `file:line:column:` what is wrong, a violation
-  /// that the manifest does not know included.
+  /// Reads a findings file. Throws a [tern.tla.UserError] with `file:line:column:` if it is
+  /// malformed or names a violation that is not in the manifest.
   public static Findings read(Path file, Manifest manifest) {
     var fields = LocatedJson.read(file).object("compared", "findings", "needs");
     return new Findings(
@@ -88,7 +89,8 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         production(fields, property));
   }
 
-  /// Ceph errs where it asserts, else where the repair is, unless the file names a function.
+  /// Locates the faulty function: the one that the file names, or else that of the assertion, or
+  /// else that of the repair.
   private static Source source(LocatedJson.Fields fields, String property, Repair repair) {
     var place = Finding.assertion(property).map(Assertion::ceph).orElse(repair.ceph());
     var function = fields.has("function") ? fields.get("function").string() : first(place);
@@ -109,7 +111,8 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         optional(fields, "upstream"));
   }
 
-  /// A repair may name several functions, and those of the migrator without their class.
+  /// Returns the first function of a comma-separated list. A name without a class belongs to
+  /// `Migrator`.
   private static String first(String place) {
     var function = place.replaceFirst(",.*", "");
     return function.contains("::") ? function : Component.Migrator + "::" + function;

@@ -7,12 +7,12 @@ import tern.harness.Paper;
 import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// The findings for a reader and for a machine.
+/// Formats findings as text and as JSON.
 public final class FindingsText {
 
   private FindingsText() {}
 
-  /// A line for each, the likeliest first.
+  /// Returns a list with one line for each finding, grouped by likelihood, the most likely first.
   public static List<String> list(Findings all) {
     var findings = all.all();
     var lines = new ArrayList<String>();
@@ -63,7 +63,7 @@ public final class FindingsText {
     return word + " ".repeat(width - word.length());
   }
 
-  /// What there is to say of one beside its trace.
+  /// Returns the notes that are printed with a finding's trace.
   public static List<String> notes(Finding finding) {
     var production = finding.production();
     var source = finding.source();
@@ -77,7 +77,7 @@ public final class FindingsText {
         "Today's Ceph: " + finding.today());
   }
 
-  /// One as a line of JSON.
+  /// Returns a finding and its trace as one line of JSON.
   public static String json(Witness witness) {
     var finding = witness.finding();
     var json =

@@ -2,7 +2,8 @@ package tern.checker.findings;
 
 import java.util.Locale;
 
-/// How likely a finding is in production, judged by what its trace needs; the likeliest first.
+/// The likelihood of a finding in production, the most likely first. It is model-labelled, from the
+/// conditions that the finding's trace needs.
 public enum Likelihood {
   EVERYDAY("Needs only messages that cross during normal operation."),
   OCCASIONAL("A rank fails or stops, or a client leaves, within a window of seconds or longer."),
@@ -17,7 +18,7 @@ public enum Likelihood {
     this.sentence = sentence;
   }
 
-  /// What it takes, as a sentence.
+  /// Returns a sentence with the conditions that define this level.
   public String sentence() {
     return sentence;
   }

@@ -1,10 +1,10 @@
 package tern.checker.findings;
 
-/// What a finding means to whoever runs a cluster.
+/// The expected impact of a finding on a production cluster.
 ///
-/// @param likelihood on a fixed scale
-/// @param circumstances what it takes, as a sentence
-/// @param effect what an operator sees
-/// @param remark what else there is to see, or empty
+/// @param likelihood the likelihood on a fixed scale (model-labelled)
+/// @param circumstances a sentence with the conditions that trigger the finding
+/// @param effect the symptom that an operator would see
+/// @param remark further symptoms, or empty
 public record Production(
     Likelihood likelihood, String circumstances, Effect effect, String remark) {}

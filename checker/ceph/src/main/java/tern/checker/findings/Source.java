@@ -1,9 +1,9 @@
 package tern.checker.findings;
 
-/// Where Ceph errs.
+/// The location of a finding in Ceph's source.
 ///
-/// @param function that asserts, or that does the wrong thing, as `Class::function`
-/// @param component whose function it is
-/// @param today whether it still does
-/// @param upstream what Ceph's developers have said or done about it, or empty
+/// @param function the function that asserts or misbehaves, as `Class::function`
+/// @param component the component that contains the function
+/// @param today the finding's status in today's Ceph
+/// @param upstream any report or fix by Ceph's developers, or empty
 public record Source(String function, Component component, Today today, String upstream) {}

@@ -2,7 +2,7 @@ package tern.checker.findings;
 
 import java.util.Locale;
 
-/// Whether a finding is in today's Ceph, too. [Findings#compared()] says which sources that is.
+/// The status of a finding in today's Ceph, meaning the sources that [Findings#compared()] names.
 public enum Today {
   THERE("Still present."),
   MOVED("Still fails, but in a different place."),
@@ -15,7 +15,7 @@ public enum Today {
     this.sentence = sentence;
   }
 
-  /// The same as a sentence.
+  /// Returns the status as a sentence.
   public String sentence() {
     return sentence;
   }

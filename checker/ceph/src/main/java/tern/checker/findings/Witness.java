@@ -20,37 +20,37 @@ import tern.words.causality.Breach;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
 
-/// A finding with the trace that shows it, replayed on the kernel.
+/// A finding with its counterexample, replayed on the kernel.
 public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, Event>> steps) {
   public Witness {
     steps = List.copyOf(steps);
   }
 
-  /// All findings of a spec, each with its trace.
+  /// Reads and replays the trace of every finding.
   public static List<Witness> all(Path spec, Findings findings) {
     return findings.all().stream()
         .map(finding -> read(spec.resolve("findings"), finding, model(spec, finding)))
         .toList();
   }
 
-  /// The model of a finding, under its protocol.
+  /// Returns the model of a finding, with the finding's bounds and protocol.
   public static Model model(Path spec, Finding finding) {
     var file = ModelFile.find(spec.resolve("models"), finding.model());
     return file.model(file.changed(finding.changes(), finding.head().repairs()));
   }
 
-  /// The file of a finding's trace.
+  /// Returns the file that holds a finding's trace.
   public static Path trace(Path directory, Finding finding) {
     return directory.resolve(finding.name() + ".ndjson");
   }
 
-  /// The file in which the same is told as a sequence diagram.
+  /// Returns the file that holds a finding's sequence diagram.
   public static Path text(Path directory, Finding finding) {
     return directory.resolve(finding.name() + ".txt");
   }
 
-  /// Replays the trace of a finding; a [UserError] says where it is not a trace of the kernel, or
-  /// that it shows something else.
+  /// Replays the trace of a finding. Throws a [UserError] if the kernel does not allow one of its
+  /// steps, or if it does not end in the finding's violation.
   public static Witness read(Path directory, Finding finding, Model model) {
     var file = trace(directory, finding);
     if (!Files.isRegularFile(file)) {
@@ -67,7 +67,8 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     }
   }
 
-  /// A behaviour that shows a finding.
+  /// Pairs a finding with a behaviour; throws a [UserError] unless the behaviour ends in the
+  /// finding's violation.
   public static Witness of(Finding finding, Behaviour behaviour, Model model) {
     var path = KernelMachine.path(behaviour);
     if (Breach.at(model, path).stream().noneMatch(b -> b.name().equals(finding.property()))) {
@@ -78,8 +79,8 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     return new Witness(finding, behaviour, path.steps());
   }
 
-  /// Whether it shows that its repair is needed: all others are in force here, and no search is to
-  /// say how long a shortest trace is.
+  /// Whether this trace is the evidence for `need`: it has all other repairs in force, and bounds
+  /// too large to search for a shortest trace.
   public boolean shows(Findings.Need need) {
     return need.repair() == finding.repair()
         && need.property().equals(finding.property())
@@ -88,17 +89,17 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
         && !finding.changes().isEmpty();
   }
 
-  /// How many steps it takes.
+  /// Returns the number of steps of the trace.
   public int length() {
     return steps.size();
   }
 
-  /// The action that does it.
+  /// Returns the name of the last action, which causes the violation.
   public String handler() {
     return steps.getLast().event().getClass().getSimpleName();
   }
 
-  /// Where each rank stands when it does, with the migrations that it has.
+  /// Returns the phase of each rank's migrations in the last state.
   public String phases() {
     var phases = new ArrayList<String>();
     for (var mds : steps.getLast().next().mds().values()) {
@@ -109,7 +110,7 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     return phases.isEmpty() ? "no migration" : String.join(", ", phases);
   }
 
-  /// What the environment has to do for it.
+  /// Returns the faults and external events that the trace needs, as text.
   public String takes() {
     return Faults.needs(steps.stream().map(Step::event).toList());
   }

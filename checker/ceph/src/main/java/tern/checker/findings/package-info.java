@@ -1,4 +1,4 @@
-/// What the seed's protocol violates, each with its shortest trace, and what repairs it.
+/// The violations found in the model of Ceph Nautilus, each with its shortest trace and its repair.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

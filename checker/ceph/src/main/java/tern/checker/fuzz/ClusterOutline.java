@@ -12,8 +12,8 @@ import tern.tla.trace.Call;
 import tern.words.codec.EventCodec;
 import tern.words.story.KernelMachine;
 
-/// What makes a state of a cluster novel: the state of each rank, the phase of each export and
-/// import, and the types of the messages in flight. Thread-safe.
+/// The features by which the fuzzer decides that a cluster state is new: the state of each rank,
+/// the phase of each export and import, and the types of the messages in flight. Thread-safe.
 final class ClusterOutline {
   private final EventCodec codec = new EventCodec();
   private final Map<String, Event> events = new ConcurrentHashMap<>();
@@ -26,12 +26,12 @@ final class ClusterOutline {
         event -> call(event).toString());
   }
 
-  /// The events that were given these names.
+  /// Returns the events that [#call] registered under these names, skipping unknown names.
   List<Event> events(List<String> schedule) {
     return schedule.stream().flatMap(name -> Stream.ofNullable(events.get(name))).toList();
   }
 
-  /// An event as a trace has it; its text is the event's name.
+  /// Encodes an event as an action call, and registers the event under the call's text.
   synchronized Call call(Event event) {
     var call = KernelMachine.call(codec, event);
     events.put(call.toString(), event);
@@ -49,7 +49,8 @@ final class ClusterOutline {
     return text.toString();
   }
 
-  /// What a rank believes and what it waits for.
+  /// Summarises a rank in more detail: its view of each dirfrag's authority, its waiters and its
+  /// recovery.
   private static String detail(Member member) {
     if (!(member instanceof Member.AtRank(var m, _, _, _))) {
       return "";

@@ -20,7 +20,7 @@ import tern.tla.trace.Behaviour;
 import tern.words.format.InForce;
 import tern.words.story.KernelMachine;
 
-/// A model as the spec has it.
+/// A fuzzing target with reliable channels, as in the spec.
 public final class ClusterTarget implements Target {
   private final Model model;
   private final ClusterOutline names = new ClusterOutline();
@@ -33,13 +33,14 @@ public final class ClusterTarget implements Target {
         new Walker<>(ClusterSystem.withinBounds(model), questions, names.outline(), census);
   }
 
-  /// One that checks no property but that with this name.
+  /// Creates a target that checks only the property with this name.
   public static ClusterTarget seeking(Model model, String name) {
     return new ClusterTarget(
         model, properties(model).stream().filter(it -> it.name().equals(name)).toList(), null);
   }
 
-  /// All that must hold. Assertions are reported by their own names.
+  /// Returns the properties that must hold, except `NoAssertionInv`: assertion failures are
+  /// reported under their own names.
   public static List<Question<Cluster, Member>> properties(Model model) {
     return ClusterQuestions.all(model).stream()
         .filter(it -> it.kind() != Question.Kind.REACH && !it.name().equals("NoAssertionInv"))
@@ -56,7 +57,7 @@ public final class ClusterTarget implements Target {
     return walker;
   }
 
-  /// Tells violations apart by the repairs that are not in force.
+  /// Classifies each violation by the missing repair that removes it.
   @Override
   public Causes causes(List<Finding> findings) {
     return InForce.of(model.repairs()).isAll()

@@ -10,7 +10,7 @@ import tern.kernel.Repair;
 import tern.words.codec.ModelCodec;
 import tern.words.format.InForce;
 
-/// The constants of a model as each release of Tern has listed them.
+/// Lists the constants of a model in each form that a release of Tern has used.
 ///
 /// A corpus directory is named after a hash of its model's constants. That hash changes when a
 /// release adds a bound, or adds a repair to `sound`, so an older corpus has another name.

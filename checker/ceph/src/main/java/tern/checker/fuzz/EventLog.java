@@ -11,7 +11,7 @@ import tern.tla.trace.TraceHead;
 import tern.words.codec.EventCodec;
 import tern.words.story.KernelMachine;
 
-/// Events as a trace in Tern's own format, without their states.
+/// Writes events as an NDJSON trace without states.
 public final class EventLog {
   private EventLog() {}
 
@@ -19,7 +19,7 @@ public final class EventLog {
     return NdjsonTrace.write(head, stateless(events), false);
   }
 
-  /// A behaviour that is good for nothing but writing its actions.
+  /// Returns a behaviour with placeholder states, suitable only for writing its actions.
   public static Behaviour stateless(List<Event> events) {
     var codec = new EventCodec();
     var calls = new HashMap<Event, Call>();

@@ -35,7 +35,7 @@ import tern.words.story.Node;
 import tern.words.story.Scene;
 import tern.words.story.Story;
 
-/// A model whose channels between ranks are [Unreliable].
+/// A fuzzing target whose channels between ranks are [Unreliable].
 public final class FaultyTarget implements Target {
   private static final String REASON = "A network fault.";
 
@@ -43,7 +43,7 @@ public final class FaultyTarget implements Target {
   private final ClusterOutline names = new ClusterOutline();
   private final Walker<Cluster, Host<Member, Input>, Input, Act<Event>> walker;
 
-  /// One with at most so many faults in a trace.
+  /// Creates a target that injects at most `times` network faults into a trace.
   public FaultyTarget(
       Model model, List<Question<Cluster, Member>> questions, List<Fault> faults, int times) {
     this.model = model;
@@ -89,14 +89,16 @@ public final class FaultyTarget implements Target {
     return 200_000;
   }
 
-  /// The first fault of a schedule.
+  /// Returns the first network fault of a schedule.
   public static Optional<Fault> fault(List<String> schedule) {
     return schedule.stream()
         .flatMap(step -> Stream.of(Fault.values()).filter(it -> step.startsWith(it.action() + "(")))
         .findFirst();
   }
 
-  /// A reduced schedule needs each of its faults, so a network without the first removes it.
+  /// Attributes a violation to the first network fault of its schedule, or to a repair if there is
+  /// no fault. A reduced schedule needs each of its faults, so ruling out the first removes the
+  /// violation.
   @Override
   public Causes causes(List<Finding> findings) {
     var repairs = new RepairCauses(model, findings, names::events);
@@ -126,12 +128,12 @@ public final class FaultyTarget implements Target {
             .toList());
   }
 
-  /// What is wrong at the end of a schedule.
+  /// Returns the violations at the end of a schedule.
   public List<Breach> breaches(List<String> schedule) {
     return Breach.at(model, walker.path(schedule));
   }
 
-  /// A schedule as scenes, one for each fault among them.
+  /// Explains a schedule step by step, with a scene for each network fault too.
   public Story story(List<String> schedule) {
     var behaviour = behaviour(schedule);
     var commentary = new Commentary(behaviour.initial());

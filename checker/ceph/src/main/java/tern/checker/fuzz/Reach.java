@@ -7,28 +7,29 @@ import tern.checker.engine.fuzz.Campaign;
 import tern.checker.model.Manifest;
 import tern.words.codec.EventCodec;
 
-/// How much a campaign has reached of a model that was searched exhaustively.
+/// The coverage of a fuzzing campaign, measured against an exhaustive search of the same model.
 ///
-/// @param actions those that the search has taken
+/// @param actions the actions that the exhaustive search took
 public record Reach(Census census, Manifest.Expected searched, List<String> actions) {
-  /// Nothing yet of what the manifest says.
+  /// Creates an empty coverage record for a model of the manifest.
   public static Reach of(Manifest.Entry entry, Manifest.Expected searched) {
     Map<String, Integer> names = new EventCodec().names();
     return new Reach(
         new Census(), searched, entry.reaches().stream().filter(names::containsKey).toList());
   }
 
-  /// Whether every step was taken.
+  /// Whether the campaign has taken every transition of the model.
   public boolean isAll() {
     return census.steps() >= searched.transitions();
   }
 
-  /// The actions that no walk has taken.
+  /// Returns the actions that no walk has taken.
   public List<String> never(Campaign campaign) {
     return actions.stream().filter(action -> !campaign.hasTaken(action)).toList();
   }
 
-  /// `41 % of its states, 63 % of its steps, these 2 actions never: ...`
+  /// Returns the coverage as text, such as `41 % of the model's states, 63 % of its steps`,
+  /// followed by the actions never taken.
   public String text(Campaign campaign) {
     var never = never(campaign);
     var missed =

@@ -15,9 +15,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.words.causality.Breach;
 
-/// Finds the repair that removes a violation, by taking its events again with the repair in force.
-/// A repair may add or disable steps, so an event that is not enabled is passed over, and fair
-/// steps are taken at the end.
+/// Finds the repair that removes a violation, by replaying its events with the repair in force. A
+/// repair may add or disable steps, so the replay skips disabled events and takes fair steps at the
+/// end.
 final class RepairCauses implements Causes {
   private static final int MOST_FAIR_STEPS = 60;
 
@@ -34,8 +34,8 @@ final class RepairCauses implements Causes {
     this.events = events;
   }
 
-  /// Of several repairs that remove it, one that a finding names for the property; of these, the
-  /// one that interferes last.
+  /// Returns the repair that removes a violation. If several do, prefers those that a finding names
+  /// for the property, and then the repair that changes the trace latest.
   @Override
   public String of(String name, List<String> schedule) {
     return last(true, name, schedule)
@@ -55,7 +55,7 @@ final class RepairCauses implements Causes {
     return findings.stream().anyMatch(it -> it.repair() == repair && it.property().equals(name));
   }
 
-  /// For how many steps a repair changes nothing.
+  /// Returns the number of leading steps of a schedule that a repair leaves unchanged.
   private int agreement(Repair repair, List<String> schedule) {
     var cluster = initial;
     int steps = 0;

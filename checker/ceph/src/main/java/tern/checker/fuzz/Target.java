@@ -6,16 +6,16 @@ import tern.checker.engine.fuzz.Causes;
 import tern.checker.findings.Finding;
 import tern.tla.trace.Behaviour;
 
-/// A model of the kernel, ready to be fuzzed.
+/// A model of Ceph, prepared for the fuzzer.
 public sealed interface Target permits ClusterTarget, FaultyTarget {
   Subject subject();
 
-  /// Tells its violations apart; a repair that a finding names is preferred.
+  /// Returns a classifier of violations by cause, which prefers the repairs that `findings` name.
   Causes causes(List<Finding> findings);
 
-  /// How many states a search for a shorter trace may visit.
+  /// Returns the maximum number of states that a search for a shorter trace may visit.
   int searchLimit();
 
-  /// The states and actions of a schedule.
+  /// Returns the states and actions of a schedule.
   Behaviour behaviour(List<String> schedule);
 }

@@ -14,19 +14,19 @@ import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Witness;
 
-/// The fuzzer on one known finding, with each of the fixed seeds. A walk counts if it violates the
-/// finding's property and the finding's repair removes that.
+/// A benchmark of the fuzzer on one known finding, with one run for each fixed random seed. A walk
+/// counts if it violates the finding's property and the finding's repair removes the violation.
 ///
-/// @param pinned the length of the finding's trace
-/// @param runs sorted by their events; seeds that found nothing are missing
+/// @param pinned the length of the finding's stored trace
+/// @param runs the successful runs, sorted by their number of events
 public record Trial(String finding, int pinned, List<Run> runs) {
   public static final List<Long> SEEDS = List.of(1L, 2L, 3L);
   public static final long EVENTS = 10_000_000;
 
-  /// A run that has found it.
+  /// A run that rediscovered the finding.
   ///
   /// @param walked the length of the walk
-  /// @param reduced its length after reduction
+  /// @param reduced the length of the walk after reduction
   /// @param millis the processor time of the reduction
   public record Run(long seed, long events, int walked, int reduced, long millis) {}
 
@@ -68,7 +68,7 @@ public record Trial(String finding, int pinned, List<Run> runs) {
             plan.seed(), hit.events(), hit.schedule().size(), shrinker.schedule().size(), millis));
   }
 
-  /// The run with the median number of events, if that has found it.
+  /// Returns the run with the median number of events, or empty if most seeds found nothing.
   public Optional<Run> median() {
     return runs.stream().skip(SEEDS.size() / 2).findFirst();
   }

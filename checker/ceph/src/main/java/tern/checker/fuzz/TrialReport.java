@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.function.IntFunction;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The trials of several findings, for a reader and for a program.
+/// Formats the [Trial]s of several findings as text and as JSON.
 public record TrialReport(List<Trial> trials) {
-  /// A reduced trace is near the shortest if it has at most so many steps more.
+  /// The number of steps by which a reduced trace may exceed the stored trace and still count as
+  /// close.
   private static final int NEAR = 3;
 
   private static final String ROW = "%-26s %10s %10s %10s %5s %7s %6s";
@@ -16,7 +17,7 @@ public record TrialReport(List<Trial> trials) {
         "events until found", "fewest", "median", "most", "walk", "reduced", "stored");
   }
 
-  /// The lengths are those of the median run.
+  /// Returns the table row of a trial. The trace lengths are those of the median run.
   public static String row(Trial trial) {
     IntFunction<String> events =
         run -> run < trial.runs().size() ? "%,d".formatted(trial.runs().get(run).events()) : "-";
@@ -31,12 +32,13 @@ public record TrialReport(List<Trial> trials) {
         trial.pinned());
   }
 
-  /// How many are found by the median.
+  /// Returns the number of findings that the median run rediscovered.
   public long found() {
     return trials.stream().filter(it -> it.median().isPresent()).count();
   }
 
-  /// How many of these are reduced to near their pinned trace.
+  /// Returns the number of findings whose median run was reduced to nearly the length of the stored
+  /// trace.
   public long near() {
     return trials.stream()
         .filter(it -> it.median().filter(run -> run.reduced() <= it.pinned() + NEAR).isPresent())

@@ -1,5 +1,5 @@
-/// Fuzzing of Ceph's protocol: what a novel state is, which repair removes a violation, and the
-/// benchmark on the known findings.
+/// Fuzzing of Ceph's protocol: the features that make a state new, the attribution of violations to
+/// repairs, and the benchmark on the known findings.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

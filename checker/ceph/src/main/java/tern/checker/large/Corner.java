@@ -13,8 +13,9 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 
-/// One project of a generated cluster with the ranks around it, small enough for the engine. All
-/// projects are alike, so what goes wrong in any mostly does here, too, and in few steps.
+/// Reproduces a violation of a generated cluster in a small model: one project (see [Size]) and a
+/// few ranks. All projects have the same structure, so most violations also occur there, in few
+/// steps.
 final class Corner {
   private static final long EVENTS = 150_000;
   private static final int RANKS = 4;
@@ -22,9 +23,10 @@ final class Corner {
 
   private Corner() {}
 
-  /// A reduced trace to a violation there, if a short campaign finds one.
+  /// Fuzzes the small model briefly, and returns a reduced trace to the violation `name` if it
+  /// finds one.
   ///
-  /// @param nested whether the project migrates, and not only the directory in it
+  /// @param nested whether the project itself may migrate, as well as the directory inside it
   static Optional<List<Event>> find(Model large, String name, boolean nested) {
     var target = ClusterTarget.seeking(model(large, nested), name);
     return new Campaign(target.subject(), Plan.of(0, EVENTS, Strategy.GUIDED), null)
@@ -50,7 +52,7 @@ final class Corner {
           budget.with(
               kind, Math.min(large.bounds().left(kind), kind == Budget.Kind.EXPORTS ? EXPORTS : 1));
     }
-    // Without the other projects, to which the budgets would go.
+    // Drop the other projects, which would use up the budgets.
     var dirs =
         all.parent().filterKeys(d -> d.equals(Dir.ROOT) || Slice.home(d).equals(Size.home(1)));
     var shape =

@@ -15,8 +15,9 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.QuietInvariants;
 
-/// Checks the kernel's properties on [Slice]s of a large cluster. What fails on a slice is checked
-/// again uncut before it counts, so cutting raises no false alarm. Each property is reported once.
+/// Checks the kernel's properties on [Slice]s of a large cluster. A property that fails on a slice
+/// is checked again on the whole cluster, so slicing causes no false alarm. Each property is
+/// reported once.
 final class Inspector {
   private final Model model;
   private final List<Property> open = Invariants.mustHold().toJavaList();
@@ -27,7 +28,8 @@ final class Inspector {
     this.violated = violated;
   }
 
-  /// Checks what has changed at a rank since it had another value, and its last step.
+  /// Checks the directories that changed at a rank since its state `since`, and the rank's last
+  /// step.
   void changes(Mds since, Cluster before, Cluster after) {
     var tree = model.rules().tree();
     var m = after.mds().get(since.rank()).get();
@@ -52,7 +54,8 @@ final class Inspector {
         });
   }
 
-  /// Checks every property of a state. Those that compare ranks take one home at a time.
+  /// Checks every property of a state. Properties that compare ranks are checked on one top-level
+  /// directory at a time.
   void whole(Cluster cluster) {
     var tree = model.rules().tree();
     boolean quiet = QuietInvariants.isQuiet(cluster);
@@ -72,7 +75,7 @@ final class Inspector {
             || property.holds(model, cluster));
   }
 
-  /// Checks that a cluster in which nothing happens any more has nothing in progress.
+  /// Checks that a cluster with no further steps has no work in progress.
   void rest(Cluster cluster) {
     check(
         property -> !(property.check() instanceof Check.AtRest) || property.holds(model, cluster));
@@ -91,7 +94,8 @@ final class Inspector {
     }
   }
 
-  /// A property may ask for a directory that was cut off: then the slice does not decide it.
+  /// Runs a test on a slice. Returns false if it looks up a directory outside the slice, so that
+  /// the caller checks the whole cluster.
   private static boolean passes(BooleanSupplier test) {
     try {
       return test.getAsBoolean();
@@ -100,7 +104,7 @@ final class Inspector {
     }
   }
 
-  /// These ranks, with nothing in flight.
+  /// Returns a cluster with only these ranks, no clients and no messages in flight.
   private static Cluster with(Cluster cluster, TreeMap<Rank, Mds> ranks) {
     return new Cluster(
         ranks,

@@ -14,12 +14,13 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Walks of a large cluster. Each runs under load for the plan's steps, then comes to rest.
+/// Runs random walks of a large cluster. Each walk runs under load for the planned number of steps,
+/// then continues without load until the cluster is at rest.
 public final class LargeFuzz {
-  /// The default for the steps of a walk.
+  /// The default number of steps of a walk.
   public static final int STEPS = 250_000;
 
-  /// The default for how many steps a rank takes between two checks of what it has changed.
+  /// The default number of steps that a rank takes between two checks of its changes.
   public static final int CHECK_EVERY = 500;
 
   private static final long WHOLE_EVERY = 5_000_000;
@@ -37,7 +38,7 @@ public final class LargeFuzz {
   private long events;
   private int walks;
 
-  /// One that has not begun; with `checkEvery` 0 it checks nothing but assertions.
+  /// Creates a fuzzer. If `checkEvery` is 0, it checks only assertions.
   public LargeFuzz(Model model, Cluster initial, Plan plan, int checkEvery) {
     this.model = model;
     this.initial = initial;
@@ -47,7 +48,7 @@ public final class LargeFuzz {
     this.inspector = new Inspector(model, name -> violations.put(name, List.copyOf(walk)));
   }
 
-  /// Walks to the end of the plan, or until `enough`, which is asked now and then.
+  /// Runs walks until the plan is complete or `enough`, which is polled periodically, returns true.
   public void run(BooleanSupplier enough) {
     var random = new SplittableRandom(plan.seed());
     var workload = new Workload(model);
@@ -70,7 +71,7 @@ public final class LargeFuzz {
     }
   }
 
-  /// Returns whether there is to be another walk.
+  /// Runs one walk, and returns whether another should follow.
   private boolean walk(Runner runner, BooleanSupplier enough) {
     walks++;
     walk = new ArrayList<>();
@@ -78,7 +79,7 @@ public final class LargeFuzz {
     var checked = initial.mds().values().toJavaList();
     var steps = new int[checked.size()];
     boolean over = false;
-    // A walk that does not come to rest, as a rank retries for ever, ends all the same.
+    // Limit the length, since a rank that retries forever keeps the walk from coming to rest.
     while (events < plan.events() && walk.size() < (long) plan.steps() + STEPS) {
       over = over || (events % BATCH == 0 && enough.getAsBoolean());
       var event = runner.step(!over && walk.size() < plan.steps());
@@ -107,7 +108,7 @@ public final class LargeFuzz {
         assertion.toString(), _ -> Stream.concat(walk.stream(), Stream.of(event)).toList());
   }
 
-  /// The first walk to each assertion and property, in the order in which they were found.
+  /// Returns the first walk that violated each assertion or property, in order of discovery.
   public Map<String, List<Event>> violations() {
     return Collections.unmodifiableMap(violations);
   }

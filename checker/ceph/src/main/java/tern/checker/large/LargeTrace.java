@@ -23,12 +23,12 @@ import tern.words.story.KernelMachine;
 import tern.words.story.Story;
 import tern.words.why.Endings;
 
-/// A walk of a large cluster that ends in a violation, and its reduction.
+/// A walk of a large cluster that ends in a violation. It can be reduced and drawn as a diagram.
 public final class LargeTrace {
-  /// How many steps a reduction may try in all.
+  /// The maximum number of steps that a reduction may replay in total.
   private static final long WORK = 300_000;
 
-  /// What one look at an invariant counts as, for each directory of the cluster.
+  /// The cost of evaluating an invariant, in steps for each directory of the cluster.
   private static final double LOOK = 0.1;
 
   private static final int LONGEST_STORY = 1_000;
@@ -50,8 +50,8 @@ public final class LargeTrace {
     return events;
   }
 
-  /// Tries the trace of a [Corner]; ever longer ends of the walk, since load moves on; and then
-  /// drops ever shorter runs of steps.
+  /// Shortens the trace. Tries a trace from [Corner], then increasingly long suffixes of the walk
+  /// (the load moves, so early steps rarely matter), then removes increasingly short runs of steps.
   public void reduce() {
     int walked = events.size();
     for (boolean nested : List.of(false, true)) {
@@ -86,7 +86,8 @@ public final class LargeTrace {
     }
   }
 
-  /// Takes those events that are enabled; returns whether they end in the violation.
+  /// Applies the enabled events, skipping the others, and returns whether they end in the
+  /// violation.
   private boolean shows(Model rules, List<Event> some, Consumer<Step<Cluster, Event>> taken) {
     var before = initial;
     var cluster = initial;
@@ -103,7 +104,7 @@ public final class LargeTrace {
     return breach.isIn(rules, before, cluster);
   }
 
-  /// The repair of a known finding that removes it.
+  /// Returns the repair of a known finding that removes this violation, if there is one.
   public Optional<String> repair(List<Finding> findings) {
     return findings.stream()
         .filter(it -> it.property().equals(breach.name()))
@@ -120,7 +121,7 @@ public final class LargeTrace {
         .map(Repair::toString);
   }
 
-  /// A diagram of the nodes that act and the directories that change.
+  /// Draws a sequence diagram, limited to the nodes that act and the directories that change.
   public String diagram(Endings.Repairs repairs, Paper paper) {
     if (events.size() > LONGEST_STORY) {
       return "%s: %,d steps are too many for a diagram.\n".formatted(breach.name(), events.size());

@@ -21,13 +21,14 @@ import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// One walk of a large cluster: draws a source, then tries its events. A source without an enabled
-/// event sleeps until its node changes, so no step looks at the whole cluster. Not thread-safe.
+/// Runs one random walk of a large cluster: picks a [Source], then tries its events. A source
+/// without an enabled event is set aside until its node changes, so no step scans the whole
+/// cluster. Not thread-safe.
 final class Runner {
-  /// One source in so many is slow for the whole walk, and by this factor.
+  /// One in `SLOW` sources is slowed down by the factor `SLOW` for the whole walk.
   private static final int SLOW = 16;
 
-  /// How much more often a source is drawn than the workload.
+  /// The factor by which each source is picked more often than the workload.
   private static final int HASTE = 2;
 
   private static final int VAIN_DRAWS = 10_000;
@@ -40,12 +41,14 @@ final class Runner {
   private final List<Source> awake = new ArrayList<>();
   private final Set<Source> listed = new HashSet<>();
 
-  /// By rank; under [Rank#NONE] those of clients, which wait for the monitor.
+  /// The sources without an enabled event, by rank. Sources that do not run at a rank are under
+  /// [Rank#NONE].
   private final Map<Rank, Set<Source>> asleep = new HashMap<>();
 
   private Cluster cluster;
 
-  /// One at the start; `aborts` is told of each step that aborts, which is not taken.
+  /// Creates a walk at `initial`. A step that fails an assertion is reported to `aborts` and not
+  /// taken.
   Runner(
       Model model,
       Workload workload,
@@ -64,9 +67,9 @@ final class Runner {
     return cluster;
   }
 
-  /// Takes a step; null if none is found.
+  /// Takes a random step and returns its event, or null if none is found.
   ///
-  /// @param load whether it may be a fault or an external event
+  /// @param load whether the step may be a fault or an external event
   @Nullable Event step(boolean load) {
     var event = draw(load);
     if (event == null) {
@@ -134,7 +137,7 @@ final class Runner {
     cluster = next;
     if (event instanceof Event.Listening at && isGone(before, at) == isGone(next, at)) {
       wake(new Source.Up(at.c(), at.r()));
-      if (at instanceof Event.ClientHandleCaps) { // it may speak to the other rank of a migration
+      if (at instanceof Event.ClientHandleCaps) { // it may send to the migration's other rank
         next.clients()
             .get(at.c())
             .get()

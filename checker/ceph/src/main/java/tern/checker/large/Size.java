@@ -15,9 +15,9 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Shape;
 import tern.kernel.session.Client;
 
-/// A generated cluster. Each rank owns a home `/hN` that is full of projects `/hN/pM` of ten
-/// directories. The first projects of a home, and one directory in each, migrate among its rank and
-/// the next two; each client holds a cap in one of them.
+/// The dimensions of a generated cluster. Each rank owns a home directory `/hN`, filled with
+/// projects `/hN/pM` of ten directories each. The first projects of a home, and one directory in
+/// each, migrate among its rank and the next two. Each client holds a cap in one of those projects.
 public record Size(int ranks, int directories, int clients) {
   private static final int PROJECT = 10;
   private static final int BUSY = 8;
@@ -29,7 +29,7 @@ public record Size(int ranks, int directories, int clients) {
     Units.within("--clients", clients, 0, 10_000);
   }
 
-  /// The one that a trace names as its model, if it names such a one.
+  /// Parses a model name such as `cluster-5-97-6`; returns empty for any other kind of name.
   public static Optional<Size> named(String model) {
     var name = NAME.matcher(model);
     return name.matches()
@@ -41,13 +41,14 @@ public record Size(int ranks, int directories, int clients) {
         : Optional.empty();
   }
 
-  /// Its name as a model.
+  /// Returns the model name, `cluster-RANKS-DIRECTORIES-CLIENTS`.
   @Override
   public String toString() {
     return "cluster-%d-%d-%d".formatted(ranks, directories, clients);
   }
 
-  /// The budgets that are as good as endless unless they are set; the others are 0.
+  /// Returns the default budgets: practically unlimited for the frequent events, and 0 for the
+  /// others.
   public static Budget budgets() {
     var budget = Budget.NONE;
     for (var kind : Workload.FREQUENT) {

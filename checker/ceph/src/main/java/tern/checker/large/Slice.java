@@ -13,8 +13,8 @@ import tern.kernel.cache.Tree;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Some directories with all that contain them. A model and its ranks, cut down to these, are small
-/// enough for the kernel's own invariants.
+/// A set of directories with all their ancestors. A model and its ranks, restricted to a slice, are
+/// small enough to check the kernel's invariants quickly.
 record Slice(TreeSet<Dir> dirs) {
   static Slice of(Tree tree, Iterable<Dir> some) {
     var dirs = TreeSet.of(Dir.ROOT);
@@ -26,7 +26,7 @@ record Slice(TreeSet<Dir> dirs) {
     return new Slice(dirs);
   }
 
-  /// The directories of which a rank has something else than before.
+  /// Returns the directories whose entries differ between two states of a rank.
   static Set<Dir> changed(Mds before, Mds after) {
     var dirs = new HashSet<Dir>();
     addChanged(before.cache(), after.cache(), dirs);
@@ -35,7 +35,8 @@ record Slice(TreeSet<Dir> dirs) {
     return dirs;
   }
 
-  /// Persistent maps share the entries that no step has touched, so identity is enough.
+  /// Adds the keys whose entries differ. Persistent maps share untouched entries, so comparing
+  /// identities is enough.
   @SuppressWarnings("ReferenceEquality")
   private static <V> void addChanged(TreeMap<Dir, V> before, TreeMap<Dir, V> after, Set<Dir> dirs) {
     if (before == after) {
@@ -62,7 +63,7 @@ record Slice(TreeSet<Dir> dirs) {
     }
   }
 
-  /// The subtrees that migrate from or to a rank.
+  /// Returns all directories of the subtrees that a rank is exporting or importing.
   static List<Dir> migrating(Tree tree, Mds m) {
     var dirs = m.exports().keysIterator().concat(m.imports().keysIterator()).toJavaList();
     for (int i = 0; i < dirs.size(); i++) {
@@ -92,7 +93,8 @@ record Slice(TreeSet<Dir> dirs) {
         TreeMap.empty(), (some, d) -> all.get(d).map(it -> some.put(d, it)).getOrElse(some));
   }
 
-  /// The ranks that have something of it, and the owner of the root.
+  /// Returns the ranks that matter to this slice: those that hold part of it, the root's rank, and
+  /// any that has restarted or is not active.
   TreeMap<Rank, Mds> holders(Cluster cluster) {
     var homes = dirs.filter(d -> !d.equals(Dir.ROOT) && home(d).equals(d)).toJavaList();
     return cluster
@@ -115,7 +117,7 @@ record Slice(TreeSet<Dir> dirs) {
     return false;
   }
 
-  /// The directory in the root that contains another.
+  /// Returns the top-level directory that contains `d`.
   static Dir home(Dir d) {
     int end = d.path().indexOf('/', 1);
     return end < 0 ? d : new Dir(d.path().substring(0, end));

@@ -11,17 +11,17 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Network;
 import tern.kernel.session.Client;
 
-/// Where the next step of the protocol may come from.
+/// A source of protocol steps, such as a channel or a rank's local tasks.
 sealed interface Source {
-  /// A few events that include each one that is enabled here.
+  /// Returns a few candidate events, which include every enabled event of this source.
   Vector<? extends Event> events(Cluster cluster);
 
-  /// One whose steps happen at a rank.
+  /// A source whose steps happen at a rank.
   sealed interface AtRank extends Source {
     Rank r();
   }
 
-  /// What a rank does of itself, and the maps before it.
+  /// A rank's local tasks and its pending MDS maps.
   record Own(Rank r) implements AtRank {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {
@@ -34,7 +34,7 @@ sealed interface Source {
     }
   }
 
-  /// The timeouts of a rank's sessions, which are many and seldom enabled.
+  /// The timeouts of a rank's sessions, which are numerous and rarely enabled.
   record Timeouts(Rank r) implements Source {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {
@@ -42,7 +42,7 @@ sealed interface Source {
     }
   }
 
-  /// What a rank has yet to learn of blacklisted clients.
+  /// The client blacklistings that a rank has not yet applied.
   record Blacklist(Rank r) implements AtRank {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {
@@ -59,7 +59,7 @@ sealed interface Source {
     }
   }
 
-  /// What a client says to a rank.
+  /// The channel from a client to a rank.
   record Up(Client c, Rank r) implements AtRank {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {
@@ -68,7 +68,7 @@ sealed interface Source {
     }
   }
 
-  /// What a rank says to a client.
+  /// The channel from a rank to a client.
   record Down(Client c, Rank r) implements Source {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {
@@ -78,7 +78,7 @@ sealed interface Source {
     }
   }
 
-  /// What the monitor owes.
+  /// The monitor's weakly fair actions.
   record OfMonitor() implements Source {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {

@@ -15,10 +15,11 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 
-/// Draws faults and external events without listing them; many are not enabled. Load that is spread
-/// evenly would make no races, so nearly all of it is on a hot spot of a few projects, which moves.
+/// Picks random faults and external events without enumerating them, so many are not enabled.
+/// Evenly spread load would cause no races, so nearly all of it goes to a moving hot spot of a few
+/// projects.
 final class Workload {
-  /// What happens all the time, each as often as it stands here.
+  /// The frequent kinds of event. The number of times that a kind is listed is its weight.
   static final List<Kind> FREQUENT =
       List.of(
           Kind.EXPORTS,
@@ -33,15 +34,16 @@ final class Workload {
           Kind.TRIMS,
           Kind.TRIMS);
 
-  /// One draw in so many is of what else the budgets allow, such as a failure.
+  /// One in `RARE` draws picks another kind of event that the budgets allow, such as a failure.
   private static final int RARE = 1_000;
 
-  /// The hot spot: how many neighbouring wishes it has, and for how many draws it stays.
+  /// The number of adjacent candidate exports in the hot spot. It moves once in `STAY` draws on
+  /// average.
   private static final int HOT = 24;
 
   private static final int STAY = 2_000;
 
-  /// One draw in so many is anywhere.
+  /// One in `COLD` draws ignores the hot spot.
   private static final int COLD = 50;
 
   private int spot;
@@ -61,7 +63,8 @@ final class Workload {
     this.clients = model.rules().clients().toJavaList();
   }
 
-  /// Null in place of an export that plainly cannot begin, which most cannot.
+  /// Returns a random event, or null if the draw is an export that clearly cannot start, as most
+  /// cannot.
   @Nullable Event draw(Cluster cluster, SplittableRandom random) {
     spot = random.nextInt(STAY) == 0 ? random.nextInt(wishes.size()) : spot;
     var wish =

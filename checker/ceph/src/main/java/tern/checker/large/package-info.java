@@ -1,5 +1,5 @@
-/// Random walks of clusters that are too large for the engine: no state is hashed or remembered,
-/// and a step looks only at the node where it happens.
+/// Random walks of clusters that are too large for the engine. No state is hashed or stored, and a
+/// step reads only the node at which it happens.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

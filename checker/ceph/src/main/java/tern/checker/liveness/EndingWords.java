@@ -17,7 +17,7 @@ import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
 import tern.words.why.Ending;
 
-/// The sentences of [TraceEnding].
+/// Builds the sentences of a [TraceEnding].
 final class EndingWords {
   static final String ALL_END = "no export, import, recovery or stop stays in progress forever.";
 
@@ -33,7 +33,7 @@ final class EndingWords {
     this.without = without;
   }
 
-  /// What is wrong in a path before its end, if anything is.
+  /// Describes the first violation before the last step of a path, if there is one.
   Optional<Ending> before(Path<Cluster, Event> path) {
     var before = path.initial();
     for (int step = 1; step < path.length(); step++) {
@@ -54,7 +54,7 @@ final class EndingWords {
     return Optional.empty();
   }
 
-  /// Neither rest nor a failure can be reached from a state.
+  /// Describes a state from which neither rest nor an assertion failure is reachable.
   Ending stuck(Cluster last) {
     return new Ending(
         true,
@@ -66,7 +66,8 @@ final class EndingWords {
         List.of(Rest.PROPERTY));
   }
 
-  /// The last steps of a path are repeated for ever, and these tasks never end.
+  /// Describes a liveness violation: the last `steps` steps of `path` repeat forever, and the tasks
+  /// `endless` never end.
   Ending violated(List<Task> endless, Path<Cluster, Event> path, int steps) {
     var headlines = new ArrayList<String>();
     for (var property : propertiesOf(endless)) {
@@ -81,7 +82,7 @@ final class EndingWords {
         TraceEnding.conditions(without));
   }
 
-  /// What it means that these tasks never end, and how that can be.
+  /// Explains the properties that the endless tasks violate, and why the trace is weakly fair.
   List<String> meaning(List<Task> endless, Path<Cluster, Event> path, int steps) {
     var lines = new ArrayList<String>();
     for (var property : propertiesOf(endless)) {
@@ -105,7 +106,8 @@ final class EndingWords {
     return lines;
   }
 
-  /// Why it violates nothing that these tasks never end.
+  /// Explains that the endless tasks violate no property, because the fair actions `denied` are
+  /// never taken.
   List<String> unfair(List<Task> endless, List<Event> denied) {
     return List.of(
         "In this trace %s, but only because a fair action stays enabled and is never taken: %s."
@@ -114,7 +116,8 @@ final class EndingWords {
             .formatted(Repetition.kinds(denied), properties(endless)));
   }
 
-  /// What is still to come after a trace that ends before everything has.
+  /// Describes the tasks that are still in progress at the end of a trace, and the enabled fair
+  /// actions.
   String goingOn(List<Task> tasks, List<Event> owed) {
     var names = tasks.stream().map(Task::what).collect(Collectors.joining(", "));
     return "Still in progress: "
@@ -134,7 +137,8 @@ final class EndingWords {
         .collect(Collectors.joining(", "));
   }
 
-  /// What is repeated at the end of so many steps, as a sentence.
+  /// Returns a sentence that says which of the `length` steps of a trace repeat forever: the last
+  /// `steps`.
   static String where(int length, int steps) {
     return steps == 0
         ? "No further step is taken."
@@ -146,13 +150,13 @@ final class EndingWords {
     return steps == 0 ? "at the start" : "after step " + steps;
   }
 
-  /// `r0's export of /a to r1 (attempt 1) never ends`
+  /// Returns a clause such as `r0's export of /a to r1 (attempt 1) never ends`.
   static String neverEnd(List<Task> tasks) {
     return tasks.stream().map(Task::what).collect(Collectors.joining(" and "))
         + (tasks.size() == 1 ? " never ends" : " never end");
   }
 
-  /// The names of the properties that say that these end.
+  /// Returns the names of the properties that require these tasks to end.
   static String properties(List<Task> tasks) {
     return propertiesOf(tasks).stream()
         .map(Migrations.Property::toString)

@@ -5,37 +5,38 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 
-/// The kinds of sources of steps that are fair: what they owe again and again they do again and
-/// again. What is left, the environment and the search for stale freezes, need never happen.
+/// A kind of source of steps that is weakly fair: a source that stays enabled eventually takes a
+/// step. The other actions, those of the environment and the scan for stale freezes, need never
+/// happen.
 ///
-/// TLA+: the conjuncts of `FairSpec`; the module `Liveness` names them so.
+/// TLA+: the conjuncts of `FairSpec`; the module `Liveness` uses the same names.
 public enum FairSource {
-  /// Each channel between two ranks, with the messages that are dropped from it.
+  /// Each channel between two ranks, including the steps that drop its messages.
   CHANNELS,
-  /// Each rank's queue of contexts.
+  /// Each rank's queue of contexts (Ceph's callbacks).
   QUEUES,
   /// Each rank's journal.
   JOURNALS,
-  /// Each rank's clients, which flush their sessions, and say what they have to say.
+  /// Each rank's client traffic: session flushes, messages and timeouts.
   FLUSHES,
-  /// Each rank's requests, which end.
+  /// The completion of each rank's requests.
   REQUESTS,
-  /// The maps that each rank has not seen, the one that an instance begins with among them.
+  /// Each rank's pending MDS maps, including the first map of a new incarnation.
   MAPS,
   /// The monitor.
   MONITOR,
-  /// Each rank that the monitor's map calls failed, which ends.
+  /// The halting of each rank that the monitor's map marks as failed.
   HALTS,
   /// The periodic passes of each stopping rank.
   SHUTDOWNS;
 
-  /// One of a kind.
+  /// A single weakly fair source.
   ///
-  /// @param at whose it is; of a channel, the receiver's
-  /// @param from the sender of a channel; else nobody
+  /// @param at the rank of the source; for a channel, the receiver
+  /// @param from the sender of a channel; otherwise [Rank#NONE]
   record Source(FairSource kind, Rank at, Rank from) {}
 
-  /// The source that an event comes from, null if that is not fair.
+  /// Returns the source of an event, or null if the event is not subject to fairness.
   static @Nullable Source of(Event event) {
     return switch (event) {
       case Event.AdvanceQueues _, Event.FailExportDiscover _, Event.HandleAckAfterSplit _ -> null;
@@ -85,12 +86,12 @@ public enum FairSource {
     return new Source(kind, r, Rank.NONE);
   }
 
-  /// The condition of the module `Liveness` that says that sources of this kind are fair.
+  /// Returns the name of this kind's fairness condition in the module `Liveness`.
   String condition() {
     return name().charAt(0) + toString().substring(1);
   }
 
-  /// As the command line writes it.
+  /// Returns the name used on the command line.
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -17,12 +17,12 @@ import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What was found of one model under one protocol, for a reader.
+/// The report of `tern liveness` on one model under one protocol.
 ///
-/// @param model its name
-/// @param without the kinds of sources that were not taken for fair
-/// @param seconds how long it took, the exploration included
-/// @param story how what is violated is told
+/// @param model the model's name
+/// @param without the kinds of sources for which fairness was not assumed
+/// @param seconds the duration of the check, including the exploration
+/// @param story explains the counterexamples
 public record LivenessReport(
     String model,
     String protocol,
@@ -30,12 +30,12 @@ public record LivenessReport(
     Liveness<Cluster, Event> liveness,
     double seconds,
     LivenessStory story) {
-  /// Whether everything holds, whatever becomes of the ranks.
+  /// Whether every property holds, with no exception for aborted ranks.
   public boolean holds() {
     return liveness.answers().stream().allMatch(Answer.HOLDS::equals);
   }
 
-  /// A table with a line for each report.
+  /// Returns a table with one row for each report.
   public static List<String> table(List<LivenessReport> reports) {
     var table = new TextTable(1);
     table.add(
@@ -62,7 +62,7 @@ public record LivenessReport(
     return answer == Answer.UNLESS_FAILED ? "holds*" : words(answer);
   }
 
-  /// An answer for a reader.
+  /// Returns the text that is printed for an answer.
   public static String words(Answer answer) {
     return switch (answer) {
       case HOLDS -> "holds";
@@ -71,12 +71,12 @@ public record LivenessReport(
     };
   }
 
-  /// An answer for programs, which know these words.
+  /// Returns the JSON value of an answer, which programs depend on.
   private static String value(Answer answer) {
     return answer == Answer.UNLESS_FAILED ? "unless a rank dies" : words(answer);
   }
 
-  /// This report alone.
+  /// Returns the detailed text of this report.
   public List<String> lines() {
     var lines = new ArrayList<String>();
     lines.add("%s %s%s: %,d states".formatted(model, protocol, unfair(), liveness.states()));
@@ -148,7 +148,7 @@ public record LivenessReport(
                 : "in a cycle of %d steps".formatted(lasso.cycle().size()));
   }
 
-  /// The same as one line of JSON.
+  /// Returns this report as a JSON object.
   public ObjectNode json() {
     var json = JsonNodeFactory.instance.objectNode();
     json.put("model", model).put("protocol", protocol).put("states", liveness.states());

@@ -14,15 +14,15 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Explores a model and checks what must come about in time.
+/// Explores a model and checks its liveness properties.
 ///
-/// @param without the kinds of sources that are not to be taken for fair
-/// @param deadline when it must be over
-/// @param threads for the exploration; the rest takes one
+/// @param without the kinds of sources for which fairness is not assumed
+/// @param deadline the time by which the check must finish
+/// @param threads the number of threads for the exploration; the liveness check uses one
 public record LivenessRun(
     Set<FairSource> without, Deadline deadline, int threads, Progress progress) {
 
-  /// Shows how far the check has come.
+  /// Displays the progress of the check.
   @FunctionalInterface
   public interface Progress {
     Progress NONE = _ -> {};
@@ -30,10 +30,10 @@ public record LivenessRun(
     void show(Supplier<String> line);
   }
 
-  /// Empty if there was too little time.
+  /// Checks a model and returns the report, or empty if the deadline passed.
   ///
-  /// @param name of the model
-  /// @param protocol its name
+  /// @param name the model's name
+  /// @param protocol the protocol's name
   public Optional<LivenessReport> of(String name, String protocol, Model model) {
     long begin = System.nanoTime();
     return explore(model)

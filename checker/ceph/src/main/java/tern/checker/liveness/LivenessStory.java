@@ -16,29 +16,29 @@ import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 import tern.words.why.Endings;
 
-/// Tells what does not come about in time.
+/// Explains the counterexamples to liveness properties.
 public final class LivenessStory {
   private final Model model;
   private final KernelMachine machine;
   private final Set<FairSource> without;
 
-  /// @param without the kinds of sources that were not taken for fair
+  /// @param without the kinds of sources for which fairness was not assumed
   public LivenessStory(Model model, Set<FairSource> without) {
     this.model = model;
     this.machine = new KernelMachine(model);
     this.without = without;
   }
 
-  /// A behaviour, and what is wrong with it.
+  /// A behaviour with the explanation of its violation.
   public record Tale(Behaviour behaviour, Ending ending) {}
 
-  /// The shortest way to something that is violated though no rank dies; of several, the first.
+  /// Returns the shortest counterexample in which no rank aborts; the first one if there is a tie.
   public Optional<Tale> shortest(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
     return tales(liveness, repairs).stream()
         .min(Comparator.comparingInt(tale -> tale.behaviour().moves().size()));
   }
 
-  /// A way to each thing that is violated though no rank dies.
+  /// Returns a counterexample for each property that is violated without an abort.
   List<Tale> tales(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
     var endings = new TraceEnding(model, without, repairs);
     var tales = new ArrayList<Tale>();
@@ -59,7 +59,7 @@ public final class LivenessStory {
     return machine.behaviour(path);
   }
 
-  /// The part of a lasso that is repeated.
+  /// Returns the steps of a lasso that repeat forever.
   Behaviour cycle(Lasso<Cluster, Event> lasso) {
     return machine.behaviour(new Path<>(lasso.stem().last(), lasso.cycle()));
   }

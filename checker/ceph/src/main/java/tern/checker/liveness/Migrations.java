@@ -14,7 +14,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.stopping.Shutdown;
 
-/// What the protocol demands: each export, import, recovery and stop ends.
+/// The liveness requirements of the protocol: each export, import, recovery and stop ends.
 ///
 /// TLA+: module `Liveness`.
 public final class Migrations {
@@ -54,24 +54,25 @@ public final class Migrations {
       this.withoutIt = withoutIt;
     }
 
-    /// What holds.
+    /// Returns a sentence that states the property.
     public String sentence() {
       return sentence;
     }
 
-    /// What can happen if it does not.
+    /// Returns the consequence of violating the property.
     public String withoutIt() {
       return withoutIt;
     }
 
-    /// Its name.
+    /// Returns the property's name in the spec.
     @Override
     public String toString() {
       return title;
     }
   }
 
-  /// The demands with each source of steps fair that is not of a kind in `without`.
+  /// Returns the liveness requirements of a model, assuming weak fairness for every source whose
+  /// kind is not in `without`.
   public static Demands<Cluster, Event> demands(Model model, Set<FairSource> without) {
     return new Demands<>(
         Arrays.stream(Property.values()).map(Property::toString).toList(),
@@ -82,7 +83,7 @@ public final class Migrations {
         });
   }
 
-  /// What is under way in a cluster and must end.
+  /// Returns the exports, imports, recoveries and stops that are in progress and must end.
   static List<Task> tasks(Model model, Cluster cluster) {
     var tasks = new ArrayList<Task>();
     cluster.mds().valuesIterator().forEach(m -> addTasks(m, tasks));
@@ -102,7 +103,7 @@ public final class Migrations {
     return tasks;
   }
 
-  /// Whether a rank is stopping, and no bound of the model keeps it from going on. TLA+:
+  /// Whether a rank is stopping, and no bound of the model prevents it from finishing. TLA+:
   /// `MustStop`.
   private static boolean mustStop(Model model, Cluster cluster, Mds m) {
     var map = cluster.monitor().map();

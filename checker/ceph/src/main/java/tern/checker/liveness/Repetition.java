@@ -14,18 +14,19 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// What is repeated for ever at the end of a behaviour of the kernel, judged as [Liveness] judges a
-/// [Lasso] of its graph.
+/// The cycle that repeats forever at the end of a kernel behaviour. It is evaluated by the rules
+/// that [Liveness] applies to a [Lasso].
 ///
-/// @param states the states that recur; one where nothing happens any more
-/// @param taken the steps between them; none there
+/// @param states the states of the cycle; a single state if the behaviour stutters
+/// @param taken the steps of the cycle; empty if the behaviour stutters
 record Repetition(Model model, List<Cluster> states, List<Event> taken) {
   Repetition {
     states = List.copyOf(states);
     taken = List.copyOf(taken);
   }
 
-  /// The last steps of a path, which lead back to where they begin.
+  /// Returns the cycle formed by the last `steps` steps of a path, which must return to their
+  /// starting state.
   static Repetition of(Model model, Path<Cluster, Event> path, int steps) {
     var states = new ArrayList<Cluster>(List.of(path.last()));
     var taken = new ArrayList<Event>();
@@ -36,17 +37,17 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
     return new Repetition(model, states.stream().distinct().toList(), taken);
   }
 
-  /// What goes on in every state, so that it never ends.
+  /// Returns the tasks that are in progress in every state of the cycle, and so never end.
   List<Task> endless() {
     var tasks = new ArrayList<>(Migrations.tasks(model, states.getFirst()));
     states.forEach(state -> tasks.retainAll(Migrations.tasks(model, state)));
     return tasks;
   }
 
-  /// The steps of fair sources that have one to take in every state and never take any. There are
-  /// none exactly if the repetition is fair.
+  /// Returns the steps of fair sources that are enabled in every state of the cycle but never take
+  /// a step. The list is empty exactly if the cycle is weakly fair.
   ///
-  /// @param without the kinds of sources that are not taken for fair
+  /// @param without the kinds of sources for which fairness is not assumed
   List<Event> denied(Set<FairSource> without) {
     var sources = new HashSet<Source>();
     var offers = states.stream().map(state -> offered(state, without)).toList();
@@ -61,7 +62,7 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
         .toList();
   }
 
-  /// What each fair source owes in a state; a step that changes nothing serves none.
+  /// Returns the enabled fair steps of each source in a state, ignoring steps that change nothing.
   private Map<Source, List<Event>> offered(Cluster state, Set<FairSource> without) {
     var offered = new HashMap<Source, List<Event>>();
     for (var step : state.steps(model)) {
@@ -76,7 +77,7 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
     return offered;
   }
 
-  /// The kinds of sources of some steps, as the command line takes them.
+  /// Returns the kinds of the sources of these events, as a value for `--without`.
   static String kinds(List<Event> events) {
     return events.stream()
         .map(FairSource::of)

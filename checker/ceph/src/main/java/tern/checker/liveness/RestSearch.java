@@ -10,23 +10,23 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.QuietInvariants;
 
-/// Looks for a way from a single state to rest, as [Rest] has it for all states of a graph: depth
-/// first, by what is owed first, as that is what leads there.
+/// Searches for a path from one state to rest, which [Rest] does for all states of a graph. The
+/// search is depth-first and tries fair steps first, because they lead to rest.
 final class RestSearch {
-  /// More states than this are not looked at.
+  /// The maximum number of states to visit.
   private static final int MOST = 5_000;
 
   private static final Property AT_REST =
       Invariants.mustHold().find(property -> property.name().equals("RestInv")).get();
 
-  /// What there is a way to.
+  /// The result of the search.
   enum Found {
     REST,
-    /// To a rank that dies, and not to rest.
+    /// An assertion failure is reachable, but rest is not.
     FAILURE,
-    /// Neither to rest nor to a failure.
+    /// Neither rest nor an assertion failure is reachable.
     NOTHING,
-    /// There are too many states to tell.
+    /// The search reached its limit of states.
     UNKNOWN
   }
 

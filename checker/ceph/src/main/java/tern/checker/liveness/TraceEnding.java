@@ -16,16 +16,16 @@ import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 import tern.words.why.Endings;
 
-/// How a behaviour ends, with what is said of it if its last steps are repeated for ever: which
-/// liveness properties that violates, or why none. `tern liveness` and `tern explain` both tell
-/// this, so what the one writes the other reads in the same words.
+/// Explains the end of a behaviour. If its last steps repeat forever, the explanation names the
+/// violated liveness properties, or says why none is violated. `tern liveness` and `tern explain`
+/// share this class, so they describe a trace in the same words.
 public final class TraceEnding {
   private final Model model;
   private final Set<FairSource> without;
   private final Endings.Repairs repairs;
   private final EndingWords words;
 
-  /// @param without the kinds of sources of steps that are not taken for fair
+  /// @param without the kinds of sources for which fairness is not assumed
   public TraceEnding(Model model, Set<FairSource> without, Endings.Repairs repairs) {
     this.model = model;
     this.without = Set.copyOf(without);
@@ -33,14 +33,14 @@ public final class TraceEnding {
     this.words = new EndingWords(model, this.without);
   }
 
-  /// The names of the properties that a behaviour violates by what it repeats.
+  /// Returns the names of the liveness properties.
   public static Set<String> properties() {
     var names = new TreeSet<>(Set.of(Rest.PROPERTY));
     Arrays.stream(Migrations.Property.values()).map(Object::toString).forEach(names::add);
     return names;
   }
 
-  /// The end of a behaviour whose model is not known, in one line.
+  /// Describes in one line the end of a behaviour whose model is unknown.
   public static String unknown(Behaviour behaviour) {
     return behaviour.repeated().isEmpty()
         ? "The trace ends here."
@@ -48,7 +48,7 @@ public final class TraceEnding {
             + " To see which properties the trace violates, add --model MODEL.";
   }
 
-  /// How a behaviour of the model ends in which every step changes something.
+  /// Explains the end of a behaviour, which must have no stuttering steps.
   public Ending of(Behaviour behaviour) {
     var path = KernelMachine.path(behaviour);
     var wrong = wrong(behaviour, path);
@@ -60,13 +60,14 @@ public final class TraceEnding {
         : wrong.bad() ? wrong : open(path);
   }
 
-  /// The same for one from whose last state neither rest nor a failure can be reached.
+  /// Explains the end of a behaviour from whose last state neither rest nor an assertion failure is
+  /// reachable.
   Ending ofStuck(Behaviour behaviour) {
     var path = KernelMachine.path(behaviour);
     return joined(wrong(behaviour, path), words.stuck(path.last()));
   }
 
-  /// What is wrong with a state or a step: the last one, else one before.
+  /// Describes the safety violation at the last step, or else the first one before it.
   private Ending wrong(Behaviour behaviour, Path<Cluster, Event> path) {
     var last = Endings.of(model, behaviour, repairs, "");
     return last.bad() ? last : words.before(path).orElse(last);
@@ -110,7 +111,8 @@ public final class TraceEnding {
     return notes;
   }
 
-  /// How one ends of which nobody says how it goes on, and in which nothing is wrong so far.
+  /// Explains the end of a trace that has no safety violation and does not declare how it
+  /// continues.
   private Ending open(Path<Cluster, Event> path) {
     int earlier = earlier(path);
     for (int steps : earlier < 0 ? new int[] {0} : new int[] {path.length() - earlier, 0}) {
@@ -142,7 +144,8 @@ public final class TraceEnding {
             List.of());
   }
 
-  /// After how many steps the last state was there before; -1 if it was not.
+  /// Returns the number of steps after which the last state most recently occurred before, or -1 if
+  /// it is new.
   private static int earlier(Path<Cluster, Event> path) {
     for (int steps = path.length() - 1; steps >= 0; steps--) {
       var state = steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
@@ -153,7 +156,8 @@ public final class TraceEnding {
     return -1;
   }
 
-  /// The conditions of fairness in the module `Liveness` that are left.
+  /// Returns the fairness conditions of the module `Liveness`, except those of the kinds in
+  /// `without`.
   static List<String> conditions(Set<FairSource> without) {
     return Arrays.stream(FairSource.values())
         .filter(kind -> !without.contains(kind))

@@ -1,5 +1,5 @@
-/// The liveness of the protocol: which migrations and recoveries must end ([Migrations]), and which
-/// sources of steps are fair ([FairSource]); and a trace in which one never ends, for a reader.
+/// Checks the liveness of Ceph's protocol and explains its counterexamples. [Migrations] defines
+/// the tasks that must end, and [FairSource] the sources of steps that are weakly fair.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -10,7 +10,7 @@ public final class Installation {
 
   private Installation() {}
 
-  /// The directory that holds `spec` and `docs`.
+  /// Returns the directory that holds `spec` and `docs`.
   public static Path home() {
     return Path.of(System.getProperty("tern.home", "."));
   }

@@ -16,13 +16,13 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.json.JsonMapper;
 
-/// JSON that knows where it stands, and says so when it is not what is expected of it.
+/// A JSON value with its position in a file, for error messages.
 ///
-/// @param place how an error here begins: `file:line:column: path: `
-/// @param content a map, a list, a string, a long, or null for anything else
+/// @param place the prefix of an error about this value: `file:line:column: path: `
+/// @param content a map, a list, a string, a long, or null for any other value
 public record LocatedJson(String place, @Nullable Object content) {
 
-  /// Reads a file; a [UserError] says where it is no JSON.
+  /// Reads a file; throws a [UserError] with the position if it is not valid JSON.
   public static LocatedJson read(Path file) {
     try (JsonParser parser = JsonMapper.shared().createParser(TextFiles.read(file))) {
       LocatedJson json = read(parser, parser.nextToken(), file.toString(), "");
@@ -76,7 +76,8 @@ public record LocatedJson(String place, @Nullable Object content) {
     return elements;
   }
 
-  /// What an object holds; what `names` does not list must not be there.
+  /// Returns the fields of this object; throws a [UserError] if it has a field that is not in
+  /// `names`.
   public Fields object(String... names) {
     if (!(content instanceof Map<?, ?> map)) {
       throw error("expected an object");
@@ -97,7 +98,7 @@ public record LocatedJson(String place, @Nullable Object content) {
   /// The fields of an object.
   public record Fields(LocatedJson object, Map<String, LocatedJson> fields) {
 
-    /// A field that must be there.
+    /// Returns a required field; throws a [UserError] if it is missing.
     public LocatedJson get(String name) {
       LocatedJson value = fields.get(name);
       if (value == null) {
@@ -130,7 +131,7 @@ public record LocatedJson(String place, @Nullable Object content) {
     throw error("expected a string");
   }
 
-  /// Returns the one of `values` whose text is this string.
+  /// Returns the element of `values` whose text equals this string.
   public <E> E oneOf(E[] values) {
     var names = Stream.of(values).map(Object::toString).toList();
     if (!names.contains(string())) {

@@ -17,8 +17,8 @@ import tern.tla.UserError;
 import tern.tla.config.Nearest;
 import tern.words.codec.EventCodec;
 
-/// What is known of the models. It is written by hand and only ever read here: a number that drifts
-/// is a finding, not an update.
+/// The expected results of each model, from `spec/models/manifest.json`. The file is maintained by
+/// hand and Tern never writes it: a changed number must be investigated, not overwritten.
 public record Manifest(List<Entry> models) {
   private static final List<String> REACHABLE =
       Stream.concat(
@@ -26,11 +26,11 @@ public record Manifest(List<Entry> models) {
               Invariants.all().toJavaStream().map(Property::name))
           .toList();
 
-  /// A protocol that a model is checked under.
+  /// A variant of the protocol under which a model is checked.
   public enum Protocol {
-    /// As the seed does it, wrong steps included.
+    /// Ceph Nautilus, including its bugs.
     SEED,
-    /// With all repairs.
+    /// Ceph Nautilus with all repairs.
     SOUND;
 
     /// Replaces the alias `nautilus` or `repaired` at the start of `text` by the protocol's name.
@@ -47,35 +47,35 @@ public record Manifest(List<Entry> models) {
           .orElseThrow(() -> new UserError("no protocol " + word + "; valid names: seed, sound"));
     }
 
-    /// As the manifest and the command line write it.
+    /// Returns the name used in the manifest and on the command line.
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /// How large a model is, and so what is done with it.
+  /// The size class of a model, which determines when and how it is checked.
   public enum Size {
-    /// Checked when nothing in particular is asked for.
+    /// Checked by default.
     DEFAULT,
-    /// Checked when all are asked for.
+    /// Checked with `--all`.
     ALL,
-    /// The same, but too large for the spec: the kernel alone is explored.
+    /// Checked with `--all`, but too large for TLC: only the kernel is explored.
     LARGE;
 
-    /// As the manifest writes it.
+    /// Returns the name used in the manifest.
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /// One model.
+  /// The manifest's entry for one model.
   ///
-  /// @param name of its file, without the suffix
-  /// @param reaches the actions that are taken, and the situations that are found, under each
-  ///   protocol; what else is reached is not said
-  /// @param protocols what is expected, under each protocol that it is checked under
+  /// @param name the name of the model file, without its suffix
+  /// @param reaches the actions and reachability goals that must be reached under each protocol;
+  ///   others may be reached too
+  /// @param protocols the expected results for each protocol under which the model is checked
   public record Entry(
       String name,
       String theme,
@@ -89,10 +89,10 @@ public record Manifest(List<Entry> models) {
     }
   }
 
-  /// What is expected of a model under a protocol.
+  /// The expected results of a model under one protocol.
   ///
-  /// @param depth states on the longest shortest path
-  /// @param graphHash empty for a large model
+  /// @param depth the number of states on the longest shortest path from the initial state
+  /// @param graphHash the hash of the state graph; empty for a large model
   /// @param properties the temporal properties that hold
   public record Expected(
       long distinct,
@@ -107,30 +107,30 @@ public record Manifest(List<Entry> models) {
     }
   }
 
-  /// A property that the model violates.
+  /// An expected violation of a property.
   ///
-  /// @param steps on a shortest way there
-  /// @param seedLines where the seed does it
-  /// @param repair what removes it
+  /// @param steps the length of a shortest counterexample
+  /// @param seedLines the responsible lines in the source of Ceph Nautilus
+  /// @param repair the repair that removes the violation
   public record Violation(String property, int steps, String seedLines, String repair) {}
 
   public Manifest {
     models = List.copyOf(models);
   }
 
-  /// What is known of a model.
+  /// Returns the entry of the model with this name.
   public Optional<Entry> entry(String name) {
     return models.stream().filter(entry -> entry.name().equals(name)).findFirst();
   }
 
-  /// Reads a manifest; a [UserError] says `file:line:column:` what is wrong.
+  /// Reads a manifest; throws a [UserError] with `file:line:column:` if it is malformed.
   public static Manifest read(Path file) {
     List<LocatedJson> models = LocatedJson.read(file).object("models").get("models").array();
     Set<String> names = new HashSet<>();
     return new Manifest(models.stream().map(json -> entry(json, names)).toList());
   }
 
-  /// One of a list, in which no name may be there twice.
+  /// Reads a name and adds it to `before`; throws a [UserError] if it is a duplicate.
   private static String unique(LocatedJson json, Set<String> before) {
     String name = json.string();
     if (!before.add(name)) {

@@ -31,12 +31,11 @@ import tern.words.codec.ModelCodec;
 
 /// A model: a TLC configuration in a file `NAME.cfg`.
 ///
-/// @param config the spec's own behaviours with the constants of the file, and the defaults of
-///   those that it leaves out; it names no properties, since every model is checked for all that
-///   the kernel knows
-/// @param properties what the file names beyond that
-/// @param lines on which line of the file each constant is
-/// @param purpose what the comment at the head of the file says, without its decoration
+/// @param config the file's constants, completed with defaults, for the specification `Spec`; it
+///   names no properties, because every model is checked for all of the kernel's
+/// @param properties the additional properties that the file names
+/// @param lines the line number of each constant in the file
+/// @param purpose the text of the file's leading comment
 public record ModelFile(
     String name,
     Path path,
@@ -52,9 +51,9 @@ public record ModelFile(
     lines = Map.copyOf(lines);
   }
 
-  /// Reads a model; a [UserError] says `file:line:` what is wrong.
+  /// Reads a model; throws a [UserError] with `file:line:` if it is malformed.
   ///
-  /// @param spec the directory of the spec that it is a model of
+  /// @param spec the directory of the spec
   public static ModelFile read(Path path, Path spec) {
     String text = ModelText.read(path);
     String file = String.valueOf(path.getFileName());
@@ -76,7 +75,8 @@ public record ModelFile(
         Purpose.of(text));
   }
 
-  /// The configuration with other values for constants, `NAME=VALUE`, and with more repairs.
+  /// Returns the configuration with constants overridden, each as `NAME=VALUE`, and with `repairs`
+  /// added.
   public Config changed(Collection<String> assignments, Collection<String> repairs) {
     Config changed = config;
     for (String assignment : assignments) {
@@ -95,13 +95,13 @@ public record ModelFile(
     return changed.with(REPAIRS, Value.set(names));
   }
 
-  /// The kernel's model with the repairs of `protocol` added.
+  /// Returns the kernel's model with the repairs of `protocol` added.
   public Model model(Protocol protocol) {
     return model(changed(List.of(), protocol == Protocol.SOUND ? Repairs.NAMES : List.of()));
   }
 
-  /// The model of the kernel, with the configuration changed; a [UserError] says where what is
-  /// wrong.
+  /// Returns the kernel's model for a changed configuration; throws a [UserError] that locates an
+  /// invalid constant.
   public Model model(Config changed) {
     try {
       return ModelCodec.decode(changed.constants());
@@ -114,7 +114,7 @@ public record ModelFile(
     }
   }
 
-  /// Where a constant of a changed configuration has its value from: `file:line` or `NAME=VALUE`.
+  /// Returns the origin of a constant's value: `file:line`, or `NAME=VALUE` if it was overridden.
   String place(String constant, Config changed) {
     Value value = changed.constants().get(constant);
     return value == null || value.equals(config.constants().get(constant))
@@ -127,7 +127,7 @@ public record ModelFile(
     return line == null ? path.toString() : path + ":" + line;
   }
 
-  /// What is said of a constant that the file must have: `file:line` of where it could be.
+  /// Returns the error message for a missing constant, with the line after which it could be added.
   private String missing(String constant) {
     String what = constant + ": the constant is missing";
     return lines.isEmpty()
@@ -136,7 +136,7 @@ public record ModelFile(
             .formatted(path, Collections.max(lines.values()), what);
   }
 
-  /// The manifest's models up to a size, sorted by name.
+  /// Returns the manifest's models up to the size class `largest`, sorted by name.
   public static List<ModelFile> upTo(Path directory, Size largest) {
     return Manifest.read(directory.resolve("manifest.json")).models().stream()
         .filter(entry -> entry.size().compareTo(largest) <= 0)
@@ -145,12 +145,12 @@ public record ModelFile(
         .toList();
   }
 
-  /// All models in a directory, by name.
+  /// Returns all models in a directory, sorted by name.
   public static List<ModelFile> all(Path directory) {
     return files(directory).stream().map(file -> read(file, spec(directory))).toList();
   }
 
-  /// The spec that has its models in this directory.
+  /// Returns the spec's directory, given the directory of its models.
   private static Path spec(Path directory) {
     return directory.resolveSibling("");
   }
@@ -159,23 +159,24 @@ public record ModelFile(
     return name.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
   }
 
-  /// Whether a name is that of a file: a plain word is a model's name.
+  /// Whether `name` is a file path rather than a model's name.
   private static boolean isPath(String name) {
     return isConfig(name) || name.contains("/") || name.contains(File.separator);
   }
 
-  /// Whether there is a file to find.
+  /// Whether [#find] would locate a file for `name`.
   public static boolean isThere(Path directory, String name) {
     return locate(directory, name).isPresent();
   }
 
-  /// The model with this name in the directory, or in this file.
+  /// Reads the model that `name` denotes: a model in `directory`, or a file path.
   public static ModelFile find(Path directory, String name) {
     return read(
         locate(directory, name).orElseThrow(() -> missing(directory, name)), spec(directory));
   }
 
-  /// A file that is named just so comes first. It may be a pipe.
+  /// Locates a model's file, which may be a pipe. An exact path takes precedence over a model in
+  /// `directory`.
   private static Optional<Path> locate(Path directory, String name) {
     try {
       Stream<Path> named = isPath(name) ? Stream.of(Path.of(name)) : Stream.of();
@@ -207,7 +208,7 @@ public record ModelFile(
             + Nearest.hint(name, names, directory.resolve(MANIFEST) + " has"));
   }
 
-  /// Without what belongs to a root module for TLC, such as MCMigration.
+  /// Lists the model files, except the configurations of TLC root modules such as `MCMigration`.
   private static List<Path> files(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files

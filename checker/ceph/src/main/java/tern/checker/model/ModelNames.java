@@ -19,9 +19,9 @@ import tern.tla.config.ConfigParser;
 import tern.tla.config.ConfigToken;
 import tern.tla.config.Nearest;
 
-/// What the names in a model mean: operators of the spec, or of a module that lies beside the model
-/// and is called like it, as the TLA+ Toolbox writes them (`MC.cfg` and `MC.tla`). The modules are
-/// read only if a name calls for it.
+/// Resolves the names in a model file. A name is an operator of the spec, or of the module with the
+/// same base name next to the file, as the TLA+ Toolbox writes them (`MC.cfg` and `MC.tla`).
+/// Modules are read only when needed.
 final class ModelNames {
   private static final Set<String> CHECKED =
       Invariants.mustHold()
@@ -35,8 +35,8 @@ final class ModelNames {
   private @Nullable SpecModules modules;
 
   /// @param spec the directory of the spec
-  /// @param beside the module that may belong to the model
-  /// @param place how a message begins that is about a line
+  /// @param beside the module next to the model file, which need not exist
+  /// @param place returns the prefix of an error about a line
   ModelNames(Path spec, Path beside, IntFunction<String> place) {
     this.spec = spec;
     this.own = new OwnModule(spec, beside);
@@ -49,8 +49,8 @@ final class ModelNames {
     return known;
   }
 
-  /// The value of an operator of the module beside the model. TLC is asked if it is more than a
-  /// configuration can hold.
+  /// Returns the value of an operator of the module next to the model file. TLC evaluates it unless
+  /// it is a literal that a configuration could hold.
   Value value(ConfigToken name) {
     if (!own.exists()) {
       throw error(
@@ -79,8 +79,9 @@ final class ModelNames {
     }
   }
 
-  /// What a configuration names that the kernel cannot check; a [UserError] says where it names
-  /// other behaviours than the spec's, or what nobody defines.
+  /// Returns the properties that a configuration names and the kernel cannot check. Throws a
+  /// [UserError] if it names an undefined operator, or a specification that differs from the
+  /// spec's.
   SpecProperties of(ConfigParser file) {
     var behaviours = behaviours(file.single());
     var all = new ArrayList<Named>();
@@ -99,7 +100,8 @@ final class ModelNames {
     }
   }
 
-  /// What the spec defines is checked as the spec defines it.
+  /// Rejects a name that the model's module and the spec define differently, since the spec's
+  /// definition would be checked.
   private void requireOneMeaning(ConfigToken token) {
     var definition = own.exists() ? own.operator(token.text()) : null;
     var other = definition == null ? null : modules().operator(token.text());
@@ -111,7 +113,7 @@ final class ModelNames {
     }
   }
 
-  /// The operator that a word names, of the spec if it has one.
+  /// Resolves a token to the name of an operator, preferring the spec's.
   private String operator(ConfigToken token) {
     var operator = modules().operator(token.text());
     if (operator != null && operator.parameters()) {
@@ -156,7 +158,8 @@ final class ModelNames {
     throw new IllegalStateException("a configuration without behaviours");
   }
 
-  /// The operator that a word names, which must be the spec's own or equal to it.
+  /// Resolves a token to the name of an operator, which must be the spec's operator `own` or
+  /// equivalent to it.
   private String same(String keyword, String own, ConfigToken token) {
     if (token.is(own)) {
       return own;

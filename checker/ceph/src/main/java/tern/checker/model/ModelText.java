@@ -9,15 +9,15 @@ import tern.tla.FilesInUse;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Reads the text of a model, in any encoding that an editor saves it in: all that counts in it is
-/// ASCII, and only its comments may have other letters.
+/// Reads a model file in any encoding that an editor may use. Only its comments can contain
+/// characters outside ASCII.
 final class ModelText {
-  /// Some hundred times the size of a model with long comments.
+  /// The maximum size of a model file: several hundred times that of a model with long comments.
   static final int MOST_BYTES = 1 << 20;
 
   private ModelText() {}
 
-  /// All of a file; a [UserError] says why it cannot be read.
+  /// Returns the text of a file; throws a [UserError] if it cannot be read.
   static String read(Path file) {
     if (Files.isDirectory(file)) {
       throw new UserError(file + " is a directory");

@@ -16,16 +16,17 @@ import tern.tla.Cleanup;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
 
-/// The module that lies beside a model and is called like it, `NAME.tla`: what the model names and
-/// the spec does not define. It is read only if a name calls for it.
+/// The optional module `NAME.tla` next to a model file `NAME.cfg`. It defines the operators that
+/// the model uses and the spec lacks, and is read only when needed.
 final class OwnModule {
-  /// TLC repeats whole values in what it says.
+  /// The maximum length of a quoted TLC error, which may contain whole values.
   private static final int LONGEST = 250;
 
-  /// What is evaluated, for a spec that defines this.
+  /// The cache key of an evaluation: the operator and all definitions that it may use.
   private record Question(Map<String, Definition> definitions, String operator) {}
 
-  /// TLC takes a second to start, and a command may read its model more than once.
+  /// Caches evaluated operators, because TLC takes a second to start and a command may read its
+  /// model more than once.
   private static final Map<Question, Value> ANSWERS = new ConcurrentHashMap<>();
 
   private final Path spec;
@@ -55,17 +56,17 @@ final class OwnModule {
     return known;
   }
 
-  /// An operator that the module defines or extends, null if there is none.
+  /// Returns an operator that the module defines or inherits, or null if there is none.
   @Nullable Definition operator(String name) {
     return modules().operator(name);
   }
 
-  /// The names of all of them that have no parameters.
+  /// Returns the names of the operators without parameters.
   Set<String> names() {
     return modules().names();
   }
 
-  /// The value of an operator, by TLC; a [UserError] says why it has none.
+  /// Evaluates an operator with TLC; throws a [UserError] if that fails.
   Value value(String operator) {
     return ANSWERS.computeIfAbsent(
         new Question(modules().operators(), operator), _ -> evaluate(operator));
@@ -73,7 +74,7 @@ final class OwnModule {
 
   private Value evaluate(String operator) {
     RootModule root = RootModule.of(spec, file, "");
-    // Whatever the topology is, TLC wants to know one.
+    // TLC needs a value for Shape; any topology will do.
     String config = "SPECIFICATION Spec\nCONSTANT Shape = \"one\"\n";
     try (SpecService service = SpecService.open(TlcJar.bundled(), root.with(config), 1)) {
       return service.constant(operator);

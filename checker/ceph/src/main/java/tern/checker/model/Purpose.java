@@ -3,7 +3,7 @@ package tern.checker.model;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the comment at the head of a model says, without its decoration.
+/// Extracts the text of a model file's leading comment, without comment markers and borders.
 final class Purpose {
   private static final String DECORATION = "\\(*)-=";
 

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tern.kernel.Repair;
 
-/// The repairs by name.
+/// Looks up repairs by name.
 public final class Repairs {
-  /// The names of all repairs, in their order.
+  /// The names of all repairs, in declaration order.
   public static final List<String> NAMES =
       Stream.of(Repair.values()).map(Repair::toString).toList();
 

@@ -11,11 +11,12 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// The module that TLC begins with for a model: the spec's own root, or one that extends it by the
-/// module beside the model and by what no configuration can hold.
+/// The root module that TLC checks for a model. It is the spec's root, or a generated module that
+/// extends it with the module next to the model file and with the constants that a configuration
+/// cannot express.
 ///
-/// @param file the module
-/// @param library where the modules are that it extends and that are not beside it
+/// @param file the module's file
+/// @param library the other directories in which TLC looks for extended modules
 public record RootModule(Path file, List<Path> library) {
   private static final String NAME = "TernModel";
 
@@ -23,11 +24,11 @@ public record RootModule(Path file, List<Path> library) {
     library = List.copyOf(library);
   }
 
-  /// The root module of a model.
+  /// Returns the root module of a model, generating it if necessary.
   ///
   /// @param spec the directory of the spec
-  /// @param beside the module beside the model, null if the model does without
-  /// @param definitions of constants, see [tern.tla.config.Config#definitions]
+  /// @param beside the module next to the model file, or null if the model does not use one
+  /// @param definitions the definitions of constants; see [tern.tla.config.Config#definitions]
   public static RootModule of(Path spec, @Nullable Path beside, String definitions) {
     if (beside == null && definitions.isEmpty()) {
       return new RootModule(spec.resolve(SpecModules.ROOT + ".tla"), List.of());
@@ -48,7 +49,7 @@ public record RootModule(Path file, List<Path> library) {
         file, beside == null ? List.of(spec) : List.of(spec, beside.resolveSibling("")));
   }
 
-  /// TLC finds a module by its name, which must be one, and that of no other.
+  /// Requires a valid and unique module name, because TLC finds modules by name.
   private static void requireName(Path spec, Path beside) {
     String name = SpecModules.name(beside);
     if (!ModuleNames.isName(name)) {
@@ -62,7 +63,7 @@ public record RootModule(Path file, List<Path> library) {
     }
   }
 
-  /// The model with a configuration.
+  /// Returns the input of a TLC run: this module with the given configuration.
   public TlcSpec with(String config) {
     return new TlcSpec(file, config, library);
   }

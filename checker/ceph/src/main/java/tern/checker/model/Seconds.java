@@ -5,17 +5,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// How long each model took once, on one machine. It is written by hand from what `check` printed.
+/// The time that each model took to check, measured once on one machine and copied by hand from the
+/// output of `tern check`.
 ///
-/// @param how what was measured, where and how, in sentences
-/// @param models seconds by the model's name, for both protocols and both sides together
+/// @param how a description of the measurement and the machine
+/// @param models the seconds by model name, summed over both protocols, TLC and the kernel
 public record Seconds(String how, Map<String, Long> models) {
   public Seconds {
     models = Map.copyOf(models);
   }
 
-  /// Reads the file, which must have just the models of the manifest; a [tern.tla.UserError] says
-  /// `file:line:column:` what is wrong.
+  /// Reads the file, which must list exactly the manifest's models. Throws a [tern.tla.UserError]
+  /// with `file:line:column:` if it is malformed.
   public static Seconds read(Path file, Manifest manifest) {
     var names = manifest.models().stream().map(Manifest.Entry::name).toArray(String[]::new);
     var fields = LocatedJson.read(file).object("how", "models");
@@ -27,7 +28,7 @@ public record Seconds(String how, Map<String, Long> models) {
     return new Seconds(fields.get("how").string(), models);
   }
 
-  /// Those of a model that is in the manifest.
+  /// Returns the seconds of a model, which must be in the manifest.
   public long of(String model) {
     return Objects.requireNonNull(models.get(model), model);
   }

@@ -7,11 +7,11 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import tern.tla.TextFiles;
 
-/// What a TLA+ module extends and defines, read off its text: enough to know names. Whether it is a
-/// module that makes sense is for TLC to say.
+/// The `EXTENDS` list and the definitions of a TLA+ module, scanned from its text to resolve names.
+/// Validating the module is left to TLC.
 ///
 /// @param extended the names of the modules that it extends
-/// @param definitions its operators by name; not those within others
+/// @param definitions the top-level operators by name
 record TlaModule(List<String> extended, SequencedMap<String, Definition> definitions) {
   private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
   private static final Pattern WORDS =
@@ -19,11 +19,11 @@ record TlaModule(List<String> extended, SequencedMap<String, Definition> definit
           "\\b(?:LET|IN)\\b|(\\bLOCAL\\s+)?\\b(\\w+)\\s*(\\([^()=]*+\\))?\\s*==(?!=)"
               + "|-{4,}|={4,}|\\b(?:ASSUME|AXIOM|THEOREM|LEMMA|VARIABLES?|CONSTANTS?|RECURSIVE)\\b");
 
-  /// An operator.
+  /// The definition of an operator.
   ///
-  /// @param local whether only its own module has it
-  /// @param parameters whether it has some
-  /// @param body what it is defined as, without comments, each blank a single space
+  /// @param local whether the operator is `LOCAL`
+  /// @param parameters whether the operator has parameters
+  /// @param body the defining expression, without comments and with whitespace collapsed
   record Definition(String name, boolean local, boolean parameters, String body) {}
 
   static TlaModule read(Path file) {

@@ -1,5 +1,5 @@
-/// The models: TLC configurations under `spec/models`, read by TLC and by the checker alike, and
-/// the manifest that pins what is known of them.
+/// Reads the models, which are TLC configurations under `spec/models` shared by TLC and the
+/// checker, and the manifest of their expected results.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

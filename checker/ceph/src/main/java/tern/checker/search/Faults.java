@@ -19,17 +19,18 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// The fewest acts of the environment that a situation takes: exports asked for, pins, locks,
-/// waiters, trims, stops, maps, failures. The attempts of a stopping rank are no faults, and stay
-/// as the model has them.
+/// The fewest faults and external events needed to reach a situation, such as requested exports,
+/// auth pins, trims, stops and failures. The export attempts of a stopping rank do not count, and
+/// keep the model's bound.
 ///
-/// The explorer searches the model under each smaller budget, the smallest sums first, so that what
-/// is found first is the least; every budget of the same sum is searched.
+/// The model is searched under each smaller budget, in order of increasing total, so the first hit
+/// is minimal. All budgets with that total are searched.
 ///
-/// @param least the budgets of the least sum that suffice; none if none does
-/// @param way a shortest way among those that they allow, and of these the first
-/// @param budgets how many budgets were searched
-/// @param states how many states were looked at, in all of them
+/// @param least the sufficient budgets with the smallest total; empty if the situation is
+///   unreachable
+/// @param way the first of the shortest paths that those budgets allow
+/// @param budgets the number of budgets searched
+/// @param states the total number of states visited
 public record Faults(
     List<Budget> least, Optional<Path<Cluster, Event>> way, int budgets, long states) {
   private static final List<Kind> KINDS =
@@ -71,7 +72,7 @@ public record Faults(
     return KINDS.stream().mapToInt(budget::left).sum();
   }
 
-  /// Every budget within `bounds` that has this sum.
+  /// Returns every budget within `bounds` whose total is `sum`.
   static List<Budget> budgets(Budget bounds, int sum) {
     var start = Budget.NONE.with(Kind.DRAINS, bounds.drains());
     var budgets = new ArrayList<Budget>();
@@ -92,9 +93,10 @@ public record Faults(
     }
   }
 
-  /// What it takes, as a sentence: first what is needed, then what the model allows and is not.
+  /// Returns a sentence that lists the events needed, then the kinds of event that the model allows
+  /// but the situation does not need.
   ///
-  /// @param bounds the model's
+  /// @param bounds the model's bounds
   public String sentence(Budget bounds) {
     var needs = least.stream().map(Faults::needs).collect(Collectors.joining("; or "));
     var spared =
@@ -106,7 +108,8 @@ public record Faults(
     return "Needs at least " + needs + (spared.isEmpty() ? "." : "; " + spared + ".");
   }
 
-  /// What the environment does in some steps, the attempts of a stopping rank included.
+  /// Summarises the faults and external events among `events`, including the export attempts of a
+  /// stopping rank.
   public static String needs(List<Event> events) {
     var spent = Budget.NONE;
     var failing = new HashSet<Rank>();
@@ -138,7 +141,7 @@ public record Faults(
     return number + " " + noun(kind, number == 1);
   }
 
-  /// Returns the noun for one act of a kind, or for several.
+  /// Returns the singular or plural noun for a kind of event.
   private static String noun(Kind kind, boolean one) {
     return switch (kind) {
       case EXPORTS -> one ? "requested export" : "requested exports";

@@ -20,7 +20,8 @@ import tern.tla.Progress;
 import tern.words.codec.SmallModel;
 
 class CheckerTest {
-  /// The seed's protocol, as if everything were supposed to hold under it.
+  /// Returns a case of the protocol `seed` that is marked as if every property were expected to
+  /// hold.
   private static Case supposedlySound(String model) {
     var wanted = new CaseList.Wanted(List.of(model), false, Protocol.SEED, List.of(), List.of());
     var seed = CaseList.of(SmallModel.SPEC, wanted).getFirst();

@@ -31,7 +31,7 @@ final class JUnitXmlTest {
     return new Manifest.Violation(name, steps, "L1", "IgnoreUnknownCancel");
   }
 
-  /// Validates a report, and each of its suites alone.
+  /// Validates a report against the schema, and each of its suites separately.
   private static void validate(String xml) throws Exception {
     var schema =
         SchemaFactory.newInstance(XMLConstants.W3C_XML_SCHEMA_NS_URI)

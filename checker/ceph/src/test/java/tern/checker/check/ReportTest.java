@@ -103,7 +103,7 @@ class ReportTest {
         Verdict.DIFFERENT);
   }
 
-  /// One that there was too little time for.
+  /// Returns the report of a case that ran out of time.
   static Report unfinished(Expected expected) {
     return new Report(
         work("seed", expected),
@@ -160,7 +160,7 @@ class ReportTest {
         ReportJson.line(report).replaceFirst(".*?(?=\"properties\")", ""));
   }
 
-  /// What the kernel alone was explored for.
+  /// Returns the report of a case for which only the kernel was explored.
   private static Report alone() {
     return new Report(
         work("sound", new Expected(1500, 2600, 12, "", List.of(), List.of())),

@@ -29,7 +29,8 @@ import tern.kernel.cluster.Cluster.Step;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
 
-/// Compared in numbers, models differ as they do when clusters are compared as values.
+/// Tests that comparing graphs by their encoded states finds the same differences as comparing
+/// clusters as values.
 class ClusterDiffTest {
   private static StateGraph<Cluster, Event> graph(String name, Repair... repairs) {
     var file = ModelFile.find(SmallModel.SPEC.resolve("models"), name);

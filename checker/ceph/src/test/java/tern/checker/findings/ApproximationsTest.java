@@ -28,7 +28,8 @@ import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
 
-/// The events that stand for a laggy spell or a changed path distort no result: see `scope.md`.
+/// Tests that the events that approximate a laggy period or a changed path distort no result; see
+/// `scope.md`.
 final class ApproximationsTest {
   private static Model model(String name, Protocol protocol) {
     return ModelFile.find(SmallModel.SPEC.resolve("models"), name).model(protocol);
@@ -82,7 +83,7 @@ final class ApproximationsTest {
             instanceof Message.MCacheExpire);
   }
 
-  /// Ceph asserts that it does not happen.
+  /// Ceph asserts that no rejoin is answered twice.
   @Test
   void theRepairedProtocolAnswersNoRejoinTwice() {
     var trace = TraceFile.read(Path.of("src/test/resources/traces/answered-twice.ndjson"));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import tern.words.codec.SmallModel;
 import tern.words.why.Endings;
 
-/// What is said of the cause of a finding, beyond its last step.
+/// Tests the claims about the causes of findings that the last step of a trace does not show.
 final class CausesTest {
   private static final Path SPEC = SmallModel.SPEC;
   private static final Findings FINDINGS = Findings.of(SPEC);

@@ -34,12 +34,13 @@ final class FindingsTest {
 
   @TempDir private Path directory;
 
-  /// What another invariant tells better: one speaks of steps, where that one speaks of the state
-  /// that such a step leads to; with the other nobody is right about who answers, since nobody
-  /// does.
+  /// The properties that need no finding, because another invariant reports the same bug better.
+  /// `OwnershipProp` is about a step whose resulting state violates that invariant. `QuietViewInv`
+  /// fails as a consequence when a directory has no authority.
   private static final Set<String> TOLD_BETTER = Set.of("OwnershipProp", "QuietViewInv");
 
-  /// What takes two repairs under Nautilus, so that its finding is told with all others in force.
+  /// The violations that need two repairs under Nautilus, so that their findings have all other
+  /// repairs in force.
   private static final Set<String> TOLD_UNDER_SOUND = Set.of("DeferClose UnmountInv");
 
   private static Stream<Violation> known() {
@@ -80,7 +81,8 @@ final class FindingsTest {
     }
   }
 
-  /// A trace that its repair leaves as it is tells another story than its finding does.
+  /// If a trace survives its repair, it shows a different bug from the one that the finding
+  /// describes.
   @Test
   void theRepairOfEachTakesItsTraceAway() {
     var left = new TreeSet<String>();
@@ -92,7 +94,7 @@ final class FindingsTest {
     assertEquals(Set.of(), left);
   }
 
-  /// The model of a finding with its repair, too.
+  /// Returns the model of a finding with the finding's repair added.
   private static Model repaired(Finding finding) {
     var repairs = new ArrayList<>(finding.head().repairs());
     repairs.add(finding.repair().toString());
@@ -100,7 +102,7 @@ final class FindingsTest {
     return file.model(file.changed(finding.changes(), repairs));
   }
 
-  /// Whether the steps of a finding's trace are those of a model, and end as the finding says.
+  /// Whether `model` allows a finding's trace, and the trace ends in the finding's violation.
   private static boolean shows(Finding finding, Model model) {
     var trace = TraceFile.read(Witness.trace(SPEC.resolve("findings"), finding));
     return Replay.run(trace, new KernelMachine(model)) instanceof Replay.Agreement(var behaviour)

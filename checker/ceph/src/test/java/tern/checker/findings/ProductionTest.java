@@ -23,7 +23,7 @@ import tern.words.codec.SmallModel;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What a finding says to whoever runs a cluster.
+/// Tests the information that findings give to the operator of a cluster.
 final class ProductionTest {
   private static final Path FILE = SmallModel.SPEC.resolve("findings.json");
   private static final Manifest MANIFEST =
@@ -37,7 +37,8 @@ final class ProductionTest {
     return FINDINGS.stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
   }
 
-  /// What is said of the file when `lost-flush`, which violates an invariant, is changed.
+  /// Returns the error from reading the findings file after a change to `lost-flush`, which
+  /// violates an invariant.
   private String refused(Consumer<ObjectNode> change) throws IOException {
     var json = JsonMapper.shared().readTree(Files.readString(FILE));
     for (var finding : json.get("findings")) {
@@ -89,7 +90,7 @@ final class ProductionTest {
             .toList());
   }
 
-  /// Nobody has to write down what follows from the assertion or the repair.
+  /// The file need not name a function that follows from the assertion or the repair.
   @Test
   void theFunctionIsThatOfTheAssertionElseThatOfTheRepair() {
     assertEquals("MDCache::handle_cache_expire", find("late-expire").source().function());

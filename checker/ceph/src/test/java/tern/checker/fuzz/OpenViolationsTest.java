@@ -18,8 +18,8 @@ import tern.kernel.Repair;
 import tern.words.causality.Breach;
 import tern.words.format.TraceFile;
 
-/// What the repaired protocol still violates at larger bounds. Once one is repaired this fails:
-/// then it becomes a finding.
+/// Pins the violations that the repaired protocol still has at larger bounds. Repairing one makes
+/// this test fail; the violation then becomes a finding.
 final class OpenViolationsTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home", ".."));
 
@@ -34,21 +34,21 @@ final class OpenViolationsTest {
     }
   }
 
-  /// Two reversed imports share a session: the first has opened it, the second will close it.
+  /// Two reversed imports share a session: the first opened it, and the second will close it.
   @Test
   void aSessionThatAnImportIsStillLoggingIsNoViolation() {
     assertFalse(violates(Path.of("src/test/resources/traces/twice-reversed.ndjson")));
   }
 
-  /// A cap that was only reconnected goes with the import message; a rank that was started again
-  /// may stay in a replica map though it has sent a rejoin to a third one.
+  /// A cap that was only reconnected travels with the import message. A restarted rank may stay in
+  /// a replica map although it has sent a rejoin to a third rank.
   @ParameterizedTest
   @ValueSource(strings = {"equal-caps", "restarted-holder"})
   void beyondTheBoundsOfTheModelsTheseAreNoViolations(String name) {
     assertFalse(violates(Path.of("src/test/resources/traces", name + ".ndjson")));
   }
 
-  /// Whether a trace of the repaired protocol ends in the violation that its head names.
+  /// Whether a trace of the repaired protocol ends in the violation that its header names.
   private static boolean violates(Path path) {
     var repairs = Stream.of(Repair.values()).map(Repair::toString).toList();
     var trace = TraceFile.read(path);

@@ -13,7 +13,7 @@ import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
 
-/// A part of `tern fuzz --findings`.
+/// Runs a subset of the benchmark `tern fuzz --findings`.
 final class TrialTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home", ".."), "spec");
 

@@ -22,7 +22,7 @@ import tern.kernel.Rank;
 import tern.kernel.session.Client;
 import tern.words.codec.SmallModel;
 
-/// The module `Liveness` and the kernel's side of it say the same.
+/// Tests that the module `Liveness` and [FairSource] define the same fairness conditions.
 class FairSourceTest {
   private static final Pattern ACTION = Pattern.compile("\\b([A-Z]\\w+)\\((?:c, )?r");
   private static final Map<FairSource, String> DEFINITIONS =
@@ -51,7 +51,7 @@ class FairSourceTest {
     return Files.readString(SmallModel.SPEC.resolve("Liveness.tla"));
   }
 
-  /// A definition, up to the next empty line or definition.
+  /// Returns the text of a definition, up to the next empty line or definition.
   private static String definition(String name) throws IOException {
     var after = spec().split("\n(?:LOCAL )?" + Pattern.quote(name + " =="), 2)[1];
     return after.split("\n\n|\nLOCAL ", 2)[0];

@@ -21,8 +21,8 @@ import tern.kernel.cluster.Model;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
 
-/// The kernel's graph says what TLC says of the module `Liveness`, on every model that
-/// `LivenessTest` has TLC check.
+/// Tests that the liveness check on the kernel's graph agrees with TLC on every model of
+/// `LivenessTest`.
 class KernelLivenessTest {
   private static final List<Repair> SEED = List.of();
   private static final List<Repair> SOUND = List.of(Repair.values());

@@ -30,8 +30,8 @@ import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 import tern.words.why.Endings;
 
-/// A trace that `tern liveness` has written is told as it was told there, and one that violates
-/// nothing says why.
+/// Tests that a trace written by `tern liveness` is explained in the same words when read back, and
+/// that a trace without a violation is explained too.
 final class TraceEndingTest {
   private static Model model(String name) {
     var file = ModelFile.find(SmallModel.SPEC.resolve("models"), name);
@@ -45,7 +45,7 @@ final class TraceEndingTest {
     return report.story().tales(report.liveness(), Endings.Repairs.NONE);
   }
 
-  /// The steps of a behaviour as a file has them, with their states or without.
+  /// Converts a behaviour to a trace, with or without its states.
   private static Trace trace(Behaviour behaviour, boolean states) {
     var steps = new ArrayList<Step>();
     if (states) {
@@ -103,7 +103,7 @@ final class TraceEndingTest {
         ending.lines());
   }
 
-  /// The initial state of a model, and what is said to come after it.
+  /// Returns the ending of a trace that has only the initial state and the given `repeated` header.
   private static Ending still(OptionalInt repeated) {
     var model = model("client");
     var behaviour = new Behaviour(new KernelMachine(model).initial(), List.of(), repeated);
