@@ -78,7 +78,10 @@ final class ProductionTest {
   @Test
   void aFunctionOfNoKnownComponentIsRefused() throws IOException {
     var said = refused(finding -> finding.put("function", "Balancer::tick"));
-    assertTrue(said.contains("Balancer::tick is in none of Migrator, MDCache, "), said);
+    assertTrue(
+        said.contains(
+            "Balancer::tick belongs to no known component; valid names: Migrator, MDCache, "),
+        said);
   }
 
   @Test

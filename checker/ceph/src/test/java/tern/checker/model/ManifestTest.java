@@ -55,7 +55,7 @@ final class ManifestTest {
     String twice = TEXT.replace("]}\n", "").replaceAll("(?s)\\{\"name.*", "$0,\n$0") + "]}";
     UserError error = assertThrows(UserError.class, () -> read(twice));
     assertEquals(
-        directory.resolve("manifest.json") + ":9:10: models[1].name: one for the second time",
+        directory.resolve("manifest.json") + ":9:10: models[1].name: one is listed twice",
         error.getMessage());
   }
 
@@ -71,13 +71,13 @@ final class ManifestTest {
           "distinct": 10,|                    | :3:12: models[0].seed: field distinct is missing
           "steps": 4,    |                    | :5:8: models[0].seed.violations[0]: field steps is missing
           "name": "one"  | "name": 1          | :2:12: models[0].name: expected a string
-          "name": "one"  | "name": "one", "name": "two" | :2:27: models[0].name: for the second time
-          "default"      | "sometimes"        | :2:73: models[0].set: expected "default", "all" or "large"
+          "name": "one"  | "name": "one", "name": "two" | :2:27: models[0].name: duplicate field
+          "default"      | "sometimes"        | :2:73: models[0].set: expected one of default, all, large
           "seed":        | "seeds":           | :3:13: models[0].seeds: unknown field; valid names: name, theme, purpose, set, reaches, seed, sound
           "ab",          | "ab"               | :4:6: Unexpected character ('"' (code 34)): was expecting comma to separate Object entries
-          "MatchCancel"  | "MatchCancels"     | :5:73: models[0].seed.violations[0].repair: MatchCancels is no repair, did you mean MatchCancel?
-          "ExportDir"    | "ExportDirs"       | :2:96: models[0].reaches[0]: ExportDirs is no action and no situation, did you mean ExportDir?
-          "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"} | "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"}, {"property": "OneInv", "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"} | :5:102: models[0].seed.violations[1].property: OneInv for the second time
+          "MatchCancel"  | "MatchCancels"     | :5:73: models[0].seed.violations[0].repair: MatchCancels is not a known repair, did you mean MatchCancel?
+          "ExportDir"    | "ExportDirs"       | :2:96: models[0].reaches[0]: ExportDirs is not a known action or property, did you mean ExportDir?
+          "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"} | "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"}, {"property": "OneInv", "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"} | :5:102: models[0].seed.violations[1].property: OneInv is listed twice
           ["EndProp"]    | "EndProp"          | :7:20: models[0].sound.properties: expected an array
           """)
   void whatDoesNotFitIsToldInOneLineWithItsPlace(String part, String instead, String message) {

@@ -134,13 +134,13 @@ final class ModelFileTest {
   @Test
   void otherBehavioursAreRefusedWithTheirLine() {
     assertEquals(
-        "own.cfg:2: the spec defines no Sped, did you mean Spec?",
+        "own.cfg:2: the spec does not define Sped, did you mean Spec?",
         refused("\n  SPECIFICATION Sped\n"));
     assertEquals(
-        "own.cfg:1: SPECIFICATION Other is not what the kernel does: a model has SPECIFICATION Spec",
+        "own.cfg:1: SPECIFICATION Other differs from the behaviour that the kernel implements; use SPECIFICATION Spec",
         refused("SPECIFICATION Other"));
     assertEquals(
-        "own.cfg:2: NEXT Small is not what the kernel does: a model has NEXT Next",
+        "own.cfg:2: NEXT Small differs from the behaviour that the kernel implements; use NEXT Next",
         refused("INIT Init\nNEXT Small"));
   }
 
@@ -160,9 +160,9 @@ final class ModelFileTest {
   void aPropertyThatNobodyDefinesIsRefusedWithItsLine() {
     var spec = "SPECIFICATION Spec\nINVARIANTS\n  ";
     assertEquals(
-        "own.cfg:3: the spec defines no Smal, did you mean Small?", refused(spec + "Smal"));
+        "own.cfg:3: the spec does not define Smal, did you mean Small?", refused(spec + "Smal"));
     for (var name : List.of("Hidden", "Gone", "Step")) {
-      assertTrue(refused(spec + name).startsWith("own.cfg:3: the spec defines no " + name));
+      assertTrue(refused(spec + name).startsWith("own.cfg:3: the spec does not define " + name));
     }
     assertEquals(
         "own.cfg:3: Below has parameters: name an operator without parameters",
@@ -190,10 +190,10 @@ final class ModelFileTest {
     assertEquals("Small, inv_3", own.names());
     assertEquals(directory.resolve("own.tla"), own.module());
     assertEquals(
-        "own.cfg:5: the spec defines no inv_4, did you mean inv_2 or inv_3?",
+        "own.cfg:5: the spec does not define inv_4, did you mean inv_2 or inv_3?",
         refused(text + "\ninv_4"));
     assertEquals(
-        "own.cfg:3: own.tla defines no const_2, did you mean const_1?",
+        "own.cfg:3: own.tla does not define const_2, did you mean const_1?",
         refused(text.replace("const_1", "const_2")));
   }
 
@@ -202,7 +202,7 @@ final class ModelFileTest {
     var module = "---- MODULE own ----\nSmall == x < 9\nNoAssertionInv == TRUE\n====\n";
     Files.writeString(directory.resolve("own.tla"), module);
     assertEquals(
-        "own.cfg:1: Small is defined in own.tla, and in another way in the spec: choose another name",
+        "own.cfg:1: Small has different definitions in own.tla and in the spec; choose another name",
         refused("SPECIFICATION Spec INVARIANT Small"));
   }
 
