@@ -17,9 +17,9 @@ import tern.checker.bind.CommandResult;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
 import tern.checker.check.Case;
-import tern.checker.check.Conforming;
+import tern.checker.check.ConformReport;
 import tern.checker.check.Deadline;
-import tern.checker.check.Exploring;
+import tern.checker.check.ExploreReport;
 import tern.checker.check.Violation;
 import tern.checker.diff.DiffStory;
 import tern.checker.engine.Limits;
@@ -123,7 +123,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   @Override
   public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
-    var found = new Exploring(graph, seconds);
+    var found = new ExploreReport(graph, seconds);
     return new CommandResult(
         found.violations()::isEmpty,
         _ -> CommandResult.text(found.lines(name() + " " + protocol())),
@@ -173,7 +173,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   @Override
   public CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module) {
-    return Conforming.run(
+    return ConformReport.run(
         new Case(
             name(),
             protocol(),
@@ -234,9 +234,9 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   /// Explains a behaviour, ending with the given conclusion.
   public CephTrace view(Behaviour behaviour, Ending ending) {
-    var told = told();
-    var legend = Legend.of(told, file.purpose().replace('\n', ' '), behaviour);
-    return new CephTrace(new Account(told, config, behaviour, legend, ending));
+    var traceHead = traceHead();
+    var legend = Legend.of(traceHead, file.purpose().replace('\n', ' '), behaviour);
+    return new CephTrace(new Account(traceHead, config, behaviour, legend, ending));
   }
 
   @Override
@@ -267,7 +267,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   /// Returns the header for an explained trace. It lists every repair in force, including those
   /// that the model file sets.
-  private TraceHead told() {
+  private TraceHead traceHead() {
     var inForce = InForce.of(model.repairs());
     var protocol = inForce.isAll() ? Protocol.SOUND : Protocol.SEED;
     var repairs =

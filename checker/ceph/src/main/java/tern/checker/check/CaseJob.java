@@ -31,20 +31,20 @@ final class CaseJob {
   private final SpecJob spec;
   private final int threads;
   private final Deadline deadline;
-  private final Board board;
+  private final ProgressLine progressLine;
   private final EventCodec events = new EventCodec();
 
   /// The results of the spec and of the kernel for one case.
-  record Found(SpecFindings spec, KernelFindings kernel) {}
+  record Found(SpecResults spec, KernelResults kernel) {}
 
   private record Compared(TlcResult tlc, Outcome outcome, GraphDigest digest) {}
 
-  CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Board board) {
+  CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, ProgressLine progressLine) {
     this.work = work;
     this.spec = spec;
     this.threads = threads;
     this.deadline = deadline;
-    this.board = board;
+    this.progressLine = progressLine;
   }
 
   Found run(TlcUse use, TlcInputs inputs) {
@@ -56,32 +56,32 @@ final class CaseJob {
                 ClusterQuestions.all(work.kernel()),
                 new Limits(Integer.MAX_VALUE, deadline.left()),
                 (states, waiting, _, _) ->
-                    board.show(
+                    progressLine.show(
                         work, () -> "exploring %,d states, %,d queued".formatted(states, waiting)));
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
         use instanceof TlcUse.Never ? withoutTlc(graph) : withTlc(graph, use, inputs),
-        new KernelFindings(
+        new KernelResults(
             counts,
             graph.complete(),
             graph.actionCounts(),
-            Findings.properties(graph),
-            Findings.violations(graph, events)));
+            PropertyResults.properties(graph),
+            PropertyResults.violations(graph, events)));
   }
 
-  private SpecFindings withoutTlc(StateGraph<Cluster, Event> graph) {
-    var named = NamedFindings.skipped(work);
+  private SpecResults withoutTlc(StateGraph<Cluster, Event> graph) {
+    var named = TlcOnlyResults.skipped(work);
     if (!graph.complete() || work.large()) {
-      return SpecFindings.none(notCompared(graph), "", named);
+      return SpecResults.none(notCompared(graph), "", named);
     }
     return digest(graph)
-        .map(digest -> SpecFindings.none(new Outcome.Alone(), digest.graphHash(), named))
-        .orElseGet(() -> SpecFindings.none(new Outcome.Unfinished(0), "", named));
+        .map(digest -> SpecResults.none(new Outcome.Alone(), digest.graphHash(), named))
+        .orElseGet(() -> SpecResults.none(new Outcome.Unfinished(0), "", named));
   }
 
-  private SpecFindings withTlc(StateGraph<Cluster, Event> graph, TlcUse use, TlcInputs inputs) {
+  private SpecResults withTlc(StateGraph<Cluster, Event> graph, TlcUse use, TlcInputs inputs) {
     if (!graph.complete() || work.large()) {
-      return SpecFindings.none(notCompared(graph), "", checkNamed(graph));
+      return SpecResults.none(notCompared(graph), "", checkNamed(graph));
     }
     var slot = CacheSlot.of(use, inputs, spec.runs());
     return slot.flatMap(CacheSlot::read)
@@ -94,7 +94,7 @@ final class CaseJob {
   }
 
   /// Uses a cached result if it is about the same graph, with the same values of all predicates.
-  private Optional<SpecFindings> fromCache(StateGraph<Cluster, Event> graph, TlcCache.Entry entry) {
+  private Optional<SpecResults> fromCache(StateGraph<Cluster, Event> graph, TlcCache.Entry entry) {
     long begin = System.nanoTime();
     if (!digest(graph).equals(Optional.of(entry.digest()))) {
       return Optional.empty();
@@ -105,12 +105,12 @@ final class CaseJob {
         new Certificate(
             graph.size(), graph.transitions(), entry.repeated(), actions, actions, hash);
     return Optional.of(
-        new SpecFindings(
+        new SpecResults(
             entry.result(secondsSince(begin)),
             true,
             new Outcome.Equal(certificate),
             hash,
-            NamedFindings.holding(work, graph.size())));
+            TlcOnlyResults.holding(work, graph.size())));
   }
 
   private Optional<GraphDigest> digest(StateGraph<Cluster, Event> graph) {
@@ -118,27 +118,27 @@ final class CaseJob {
   }
 
   /// Runs TLC, and passes the result to `cache` if both sides are equal and every property holds.
-  private SpecFindings fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
+  private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
     var compared = compare(graph);
     var outcome = compared.outcome();
-    var named = outcome instanceof Outcome.Different ? NamedFindings.NONE : checkNamed(graph);
+    var named = outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkNamed(graph);
     if (outcome instanceof Outcome.Equal(var certificate)
         && compared.tlc().verdict() instanceof Verdict.Holds
         && named.complete()
         && named.violations().isEmpty()) {
       cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
     }
-    return SpecFindings.of(compared.tlc(), outcome, named);
+    return SpecResults.of(compared.tlc(), outcome, named);
   }
 
   /// Runs TLC on the properties that the model file names and only TLC can check, until the
   /// deadline.
-  private NamedFindings checkNamed(StateGraph<Cluster, Event> graph) {
+  private TlcOnlyResults checkNamed(StateGraph<Cluster, Event> graph) {
     if (work.properties().all().isEmpty()) {
-      return NamedFindings.NONE;
+      return TlcOnlyResults.NONE;
     }
-    board.show(work, () -> "TLC is checking " + work.properties().names());
-    return NamedFindings.of(work, spec, graph.size());
+    progressLine.show(work, () -> "TLC is checking " + work.properties().names());
+    return TlcOnlyResults.of(work, spec, graph.size());
   }
 
   private Compared compare(StateGraph<Cluster, Event> graph) {
@@ -168,7 +168,7 @@ final class CaseJob {
 
   private ConformProgress progress(String activity) {
     return (done, all) -> {
-      board.show(work, () -> "%s %,d of %,d states".formatted(activity, done, all));
+      progressLine.show(work, () -> "%s %,d of %,d states".formatted(activity, done, all));
       return !deadline.isOver();
     };
   }

@@ -40,19 +40,20 @@ public final class Checker {
   /// @param first receives each report as soon as it is ready
   /// @param inOrder receives the reports in the order of `cases`, each as early as possible
   public List<Report> check(List<Case> cases, Consumer<Report> first, Consumer<Report> inOrder) {
-    var board = new Board(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
+    var progressLine =
+        new ProgressLine(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
     var waiting = new HashMap<Integer, Report>();
     var reports = new ArrayList<Report>();
     var workers =
         Executors.newFixedThreadPool(
             cores, Thread.ofPlatform().daemon().name("check-", 1).factory());
     try (var pool = SpecJob.pool(tlc, cases, cores)) {
-      var jobs = submit(cases, pool, workers, board);
+      var jobs = submit(cases, pool, workers, progressLine);
       while (reports.size() < cases.size()) {
         var done = Jobs.await(jobs);
         var work = cases.get(done.number());
-        var report = Judge.judge(work, done.found());
-        board.finish(work, work.cost());
+        var report = ManifestCheck.check(work, done.found());
+        progressLine.finish(work, work.cost());
         progress.clear();
         first.accept(report);
         waiting.put(done.number(), report);
@@ -70,7 +71,7 @@ public final class Checker {
   }
 
   private CompletionService<Done> submit(
-      List<Case> cases, TlcPool pool, ExecutorService workers, Board board) {
+      List<Case> cases, TlcPool pool, ExecutorService workers, ProgressLine progressLine) {
     var inputs = TlcInputs.of(tlc);
     var left = new AtomicInteger(cases.size());
     var jobs = new ExecutorCompletionService<Done>(workers);
@@ -82,7 +83,7 @@ public final class Checker {
           counted(
               left,
               () -> {
-                var job = new CaseJob(work, spec, threads(left.get()), deadline, board);
+                var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
                 return new Done(number, job.run(use, inputs));
               }));
     }

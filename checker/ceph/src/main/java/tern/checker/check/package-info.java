@@ -2,7 +2,7 @@
 /// spec, compares the two state graphs, and compares the results with the manifest.
 ///
 /// ```text
-/// Case  -> CaseJob (SpecJob) -> Judge -> Report -> ReportTable, ReportText | ReportJson
+/// Case  -> CaseJob (SpecJob) -> ManifestCheck -> Report -> ReportTable, ReportText | ReportJson
 /// ```
 ///
 /// Internal: this package may change with any release.

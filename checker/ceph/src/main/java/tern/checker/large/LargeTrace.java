@@ -29,7 +29,7 @@ public final class LargeTrace {
   private static final long WORK = 300_000;
 
   /// The cost of evaluating an invariant, in steps for each directory of the cluster.
-  private static final double LOOK = 0.1;
+  private static final double INVARIANT_COST = 0.1;
 
   private static final int LONGEST_STORY = 1_000;
 
@@ -50,13 +50,14 @@ public final class LargeTrace {
     return events;
   }
 
-  /// Shortens the trace. Tries a trace from [Corner], then increasingly long suffixes of the walk
-  /// (the load moves, so early steps rarely matter), then removes increasingly short runs of steps.
+  /// Shortens the trace. Tries a trace from [SmallReproducer], then increasingly long suffixes of
+  /// the walk (the load moves, so early steps rarely matter), then removes increasingly short runs
+  /// of steps.
   public void reduce() {
     int walked = events.size();
     for (boolean nested : List.of(false, true)) {
       if (events.size() == walked) {
-        Corner.find(model, breach.name(), nested)
+        SmallReproducer.find(model, breach.name(), nested)
             .filter(it -> it.size() < walked)
             .ifPresent(this::attempt);
       }
@@ -79,7 +80,9 @@ public final class LargeTrace {
   private void attempt(List<Event> fewer) {
     work +=
         fewer.size()
-            + (breach instanceof Breach.Death ? 0 : (long) (LOOK * model.shape().parent().size()));
+            + (breach instanceof Breach.Death
+                ? 0
+                : (long) (INVARIANT_COST * model.shape().parent().size()));
     var taken = new ArrayList<Event>();
     if (shows(model, fewer, step -> taken.add(step.event()))) {
       events = taken;

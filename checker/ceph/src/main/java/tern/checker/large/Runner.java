@@ -29,9 +29,9 @@ final class Runner {
   private static final int SLOW = 16;
 
   /// The factor by which each source is picked more often than the workload.
-  private static final int HASTE = 2;
+  private static final int SOURCE_WEIGHT = 2;
 
-  private static final int VAIN_DRAWS = 10_000;
+  private static final int MAX_FAILED_DRAWS = 10_000;
 
   private final Model model;
   private final Workload workload;
@@ -81,8 +81,8 @@ final class Runner {
 
   private @Nullable Event draw(boolean load) {
 
-    for (int vain = 0; !awake.isEmpty() || (load && vain < VAIN_DRAWS); vain++) {
-      boolean external = load && random.nextInt(HASTE * awake.size() + 1) == 0;
+    for (int failed = 0; !awake.isEmpty() || (load && failed < MAX_FAILED_DRAWS); failed++) {
+      boolean external = load && random.nextInt(SOURCE_WEIGHT * awake.size() + 1) == 0;
       var event = external ? takeExternal() : takeFrom(random.nextInt(awake.size()));
       if (event != null) {
         return event;

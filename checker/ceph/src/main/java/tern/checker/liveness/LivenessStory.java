@@ -30,29 +30,32 @@ public final class LivenessStory {
   }
 
   /// A behaviour with the explanation of its violation.
-  public record Tale(Behaviour behaviour, Ending ending) {}
+  public record Counterexample(Behaviour behaviour, Ending ending) {}
 
   /// Returns the shortest counterexample in which no rank aborts; the first one if there is a tie.
-  public Optional<Tale> shortest(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
-    return tales(liveness, repairs).stream()
-        .min(Comparator.comparingInt(tale -> tale.behaviour().moves().size()));
+  public Optional<Counterexample> shortest(
+      Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
+    return counterexamples(liveness, repairs).stream()
+        .min(Comparator.comparingInt(counterexample -> counterexample.behaviour().moves().size()));
   }
 
   /// Returns a counterexample for each property that is violated without an abort.
-  List<Tale> tales(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
+  List<Counterexample> counterexamples(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
     var endings = new TraceEnding(model, without, repairs);
-    var tales = new ArrayList<Tale>();
+    var counterexamples = new ArrayList<Counterexample>();
     liveness
         .rest()
         .witness()
         .map(machine::behaviour)
-        .ifPresent(behaviour -> tales.add(new Tale(behaviour, endings.ofStuck(behaviour))));
+        .ifPresent(behaviour ->
+            counterexamples.add(new Counterexample(behaviour, endings.ofStuck(behaviour))));
     for (var ends : liveness.ends()) {
       ends.lasso()
           .map(lasso -> machine.behaviour(lasso.stem(), lasso.cycle()))
-          .ifPresent(behaviour -> tales.add(new Tale(behaviour, endings.of(behaviour))));
+          .ifPresent(behaviour ->
+              counterexamples.add(new Counterexample(behaviour, endings.of(behaviour))));
     }
-    return tales;
+    return counterexamples;
   }
 
   Behaviour behaviour(Path<Cluster, Event> path) {

@@ -30,7 +30,7 @@ final class ModelNames {
           .collect(Collectors.toCollection(TreeSet::new));
 
   private final Path spec;
-  private final OwnModule own;
+  private final CompanionModule own;
   private final IntFunction<String> place;
   private @Nullable SpecModules modules;
 
@@ -39,7 +39,7 @@ final class ModelNames {
   /// @param place returns the prefix of an error about a line
   ModelNames(Path spec, Path beside, IntFunction<String> place) {
     this.spec = spec;
-    this.own = new OwnModule(spec, beside);
+    this.own = new CompanionModule(spec, beside);
     this.place = place;
   }
 

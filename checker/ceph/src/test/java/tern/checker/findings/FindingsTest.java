@@ -37,11 +37,11 @@ final class FindingsTest {
   /// The properties that need no finding, because another invariant reports the same bug better.
   /// `OwnershipProp` is about a step whose resulting state violates that invariant. `QuietViewInv`
   /// fails as a consequence when a directory has no authority.
-  private static final Set<String> TOLD_BETTER = Set.of("OwnershipProp", "QuietViewInv");
+  private static final Set<String> REPORTED_BY_ANOTHER = Set.of("OwnershipProp", "QuietViewInv");
 
   /// The violations that need two repairs under Nautilus, so that their findings have all other
   /// repairs in force.
-  private static final Set<String> TOLD_UNDER_SOUND = Set.of("DeferClose UnmountInv");
+  private static final Set<String> FOUND_UNDER_SOUND = Set.of("DeferClose UnmountInv");
 
   private static Stream<Violation> known() {
     return MANIFEST.models().stream()
@@ -53,13 +53,13 @@ final class FindingsTest {
   void everyViolationThatTheManifestExpectsIsAFinding() {
     var violated = new TreeSet<String>();
     known()
-        .filter(violation -> !TOLD_BETTER.contains(violation.property()))
+        .filter(violation -> !REPORTED_BY_ANOTHER.contains(violation.property()))
         .forEach(violation -> violated.add(violation.repair() + " " + violation.property()));
     var found = new TreeSet<String>();
     FINDINGS.all().stream()
         .forEach(finding -> {
           var cause = finding.repair() + " " + finding.property();
-          if (finding.protocol() == SEED || TOLD_UNDER_SOUND.contains(cause)) {
+          if (finding.protocol() == SEED || FOUND_UNDER_SOUND.contains(cause)) {
             found.add(cause);
           }
         });

@@ -38,11 +38,12 @@ final class TraceEndingTest {
     return ModelCodec.decode(file.config().constants());
   }
 
-  private static List<LivenessStory.Tale> tales(String model, Set<FairSource> without) {
+  private static List<LivenessStory.Counterexample> counterexamples(
+      String model, Set<FairSource> without) {
     var run =
         new LivenessRun(without, Deadline.in(Duration.ofHours(1)), 1, LivenessRun.Progress.NONE);
     var report = run.of(model, "seed", model(model)).orElseThrow();
-    return report.story().tales(report.liveness(), Endings.Repairs.NONE);
+    return report.story().counterexamples(report.liveness(), Endings.Repairs.NONE);
   }
 
   /// Converts a behaviour to a trace, with or without its states.
@@ -77,20 +78,24 @@ final class TraceEndingTest {
   })
   void whatLivenessWritesIsToldInTheSameWords(String name, FairSource without) {
     Set<FairSource> unfair = without == null ? Set.of() : Set.of(without);
-    var tales = tales(name, unfair);
-    assertFalse(tales.isEmpty());
-    for (var tale : tales) {
-      assertTrue(tale.ending().bad());
-      assertFalse(tale.ending().violated().isEmpty());
-      assertEquals(tale.ending(), explained(model(name), trace(tale.behaviour(), true), unfair));
-      assertEquals(tale.ending(), explained(model(name), trace(tale.behaviour(), false), unfair));
+    var counterexamples = counterexamples(name, unfair);
+    assertFalse(counterexamples.isEmpty());
+    for (var counterexample : counterexamples) {
+      assertTrue(counterexample.ending().bad());
+      assertFalse(counterexample.ending().violated().isEmpty());
+      assertEquals(
+          counterexample.ending(),
+          explained(model(name), trace(counterexample.behaviour(), true), unfair));
+      assertEquals(
+          counterexample.ending(),
+          explained(model(name), trace(counterexample.behaviour(), false), unfair));
     }
   }
 
   @Test
   void whatIsNotFairViolatesNothing() {
-    var tale = tales("client", Set.of(FairSource.CHANNELS)).getFirst();
-    var ending = explained(model("client"), trace(tale.behaviour(), true), Set.of());
+    var counterexample = counterexamples("client", Set.of(FairSource.CHANNELS)).getFirst();
+    var ending = explained(model("client"), trace(counterexample.behaviour(), true), Set.of());
     assertFalse(ending.bad());
     assertEquals(
         "No further step is taken. That violates no liveness property, because the trace is not weakly fair.",
@@ -122,8 +127,9 @@ final class TraceEndingTest {
 
   @Test
   void aTraceThatSaysNothingOfALoopIsNotCalledRightWhereNothingHasToHappen() {
-    var tale = tales("session-race", Set.of()).getFirst();
-    var open = new Behaviour(tale.behaviour().initial(), tale.behaviour().moves());
+    var counterexample = counterexamples("session-race", Set.of()).getFirst();
+    var open =
+        new Behaviour(counterexample.behaviour().initial(), counterexample.behaviour().moves());
     var ending = explained(model("session-race"), trace(open, true), Set.of());
     assertTrue(ending.bad());
     assertTrue(

@@ -19,15 +19,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Runs `tern conform` on one case: compares the kernel with the spec and formats the result.
-public final class Conforming {
+public final class ConformReport {
 
   private final Case work;
-  private final KernelFindings findings;
+  private final KernelResults findings;
   private final Outcome outcome;
-  private final NamedFindings named;
+  private final TlcOnlyResults named;
   private final double seconds;
 
-  private Conforming(Case work, CaseJob.Found found, double seconds) {
+  private ConformReport(Case work, CaseJob.Found found, double seconds) {
     this.work = work;
     this.findings = found.kernel();
     this.outcome = found.spec().outcome();
@@ -42,9 +42,9 @@ public final class Conforming {
     try (var progress = new Progress();
         var pool = SpecJob.pool(tlc, List.of(work), 1)) {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
-      var job = new CaseJob(work, spec, threads, deadline, new Board(progress, 1, 1));
+      var job = new CaseJob(work, spec, threads, deadline, new ProgressLine(progress, 1, 1));
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
-      var it = new Conforming(work, found, (System.nanoTime() - begin) / 1e9);
+      var it = new ConformReport(work, found, (System.nanoTime() - begin) / 1e9);
       var page = Violation.pageCommand(work.words(), it.named.violations());
       return new CommandResult(
           it::holds, _ -> CommandResult.text(it.lines()), it::json, Optional::empty, page);

@@ -14,12 +14,12 @@ import tern.kernel.cluster.Cluster;
 import tern.words.codec.EventCodec;
 
 /// Extracts property results and counterexamples from the kernel's state graph.
-final class Findings {
+final class PropertyResults {
   /// The invariant that no assertion fails. Its violations are reported under the names of the
   /// assertions.
   private static final String NO_ASSERTION = "NoAssertionInv";
 
-  private Findings() {}
+  private PropertyResults() {}
 
   static List<PropertyReport> properties(StateGraph<Cluster, Event> graph) {
     return graph.verdicts().stream()

@@ -26,7 +26,7 @@ import tern.checker.value.Value;
 import tern.tla.config.Config;
 import tern.words.codec.SmallModel;
 
-class JudgeTest {
+class ManifestCheckTest {
   private static final String BUG = "SomethingInv";
   private static final ActionCall PIN =
       new ActionCall("AuthPin", List.of(Value.of(0), Value.of("/a")));
@@ -70,18 +70,18 @@ class JudgeTest {
     return new Outcome.Equal(new Certificate(10, 20, repeated, actions, actions, "ab"));
   }
 
-  private record Kernel(KernelFindings findings, Outcome outcome) {}
+  private record Kernel(KernelResults findings, Outcome outcome) {}
 
-  private static Report judge(Case work, @Nullable TlcResult tlc, Kernel kernel) {
-    var spec = SpecFindings.of(tlc, kernel.outcome(), NamedFindings.NONE);
-    return Judge.judge(work, new CaseJob.Found(spec, kernel.findings()));
+  private static Report check(Case work, @Nullable TlcResult tlc, Kernel kernel) {
+    var spec = SpecResults.of(tlc, kernel.outcome(), TlcOnlyResults.NONE);
+    return ManifestCheck.check(work, new CaseJob.Found(spec, kernel.findings()));
   }
 
   private static Kernel kernel(List<Violation> violations, Outcome outcome) {
     var actions = new TreeMap<String, Long>();
     actions.put("AuthPin", 3L);
     var findings =
-        new KernelFindings(
+        new KernelResults(
             COUNTS,
             true,
             actions,
@@ -107,7 +107,7 @@ class JudgeTest {
 
   @Test
   void whatIsAsTheManifestSaysIsAsExpected() {
-    var report = judge(work(expected(10, "ab"), "AuthPin"), tlc(), kernel(NONE, equal(0)));
+    var report = check(work(expected(10, "ab"), "AuthPin"), tlc(), kernel(NONE, equal(0)));
     assertEquals(Verdict.AS_EXPECTED, report.verdict());
     assertTrue(report.equal());
     assertEquals("ab", report.graphHash());
@@ -115,7 +115,7 @@ class JudgeTest {
 
   @Test
   void anExpectedViolationIsAsExpected() {
-    var report = judge(work(expected(10, "ab", known(2))), tlc(), kernel(ONE, equal(0)));
+    var report = check(work(expected(10, "ab", known(2))), tlc(), kernel(ONE, equal(0)));
     assertEquals(Verdict.AS_EXPECTED, report.verdict());
     assertEquals("Mend", report.repair(report.violations().getFirst()));
   }
@@ -123,7 +123,7 @@ class JudgeTest {
   @Test
   void everyNumberThatDriftsIsTold() {
     assertDifferent(
-        judge(work(expected(11, "cd"), "AuthUnpin", "ReachNowhere"), tlc(), kernel(NONE, equal(0))),
+        check(work(expected(11, "cd"), "AuthUnpin", "ReachNowhere"), tlc(), kernel(NONE, equal(0))),
         "distinct states: 10, but the manifest expects 11",
         "graph hash: ab, but the manifest expects cd",
         "AuthUnpin is not reached, but the manifest expects it",
@@ -133,13 +133,13 @@ class JudgeTest {
   @Test
   void aViolationThatComesGoesOrMovesIsTold() {
     assertDifferent(
-        judge(work(expected(10, "ab")), tlc(), kernel(ONE, equal(0))),
+        check(work(expected(10, "ab")), tlc(), kernel(ONE, equal(0))),
         "SomethingInv is violated in 2 steps, which is not expected");
     assertDifferent(
-        judge(work(expected(10, "ab", known(2))), tlc(), kernel(NONE, equal(0))),
+        check(work(expected(10, "ab", known(2))), tlc(), kernel(NONE, equal(0))),
         "SomethingInv is not violated, but the manifest expects a violation in 2 steps");
     assertDifferent(
-        judge(work(expected(10, "ab", known(3))), tlc(), kernel(ONE, equal(0))),
+        check(work(expected(10, "ab", known(3))), tlc(), kernel(ONE, equal(0))),
         "steps to violate SomethingInv: 2, but the manifest expects 3");
   }
 
@@ -147,7 +147,7 @@ class JudgeTest {
   void aMismatchOfSpecAndKernelIsADifferenceOfItsOwn() {
     var mismatch = new Mismatch.Truth(List.of(), Value.tuple(), BUG, true, false);
     var report =
-        judge(work(expected(10, "ab")), tlc(), kernel(NONE, new Outcome.Different(mismatch, 7)));
+        check(work(expected(10, "ab")), tlc(), kernel(NONE, new Outcome.Different(mismatch, 7)));
     assertDifferent(report, "spec and kernel differ, after 7 equal states");
     assertEquals(mismatch, report.mismatch());
   }
@@ -156,7 +156,7 @@ class JudgeTest {
   void aMismatchEndsTlcAndTheKernelIsJudgedAllTheSame() {
     var mismatch = new Mismatch.Truth(List.of(), Value.tuple(), BUG, true, false);
     assertDifferent(
-        judge(
+        check(
             work(expected(11, "ab")),
             tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),
             kernel(NONE, new Outcome.Different(mismatch, 7))),
@@ -168,9 +168,9 @@ class JudgeTest {
   void aTemporalPropertyHoldsOnlyIfTlcHasComeToTheEnd() {
     var ends =
         new Expected(10, 20, 5, "ab", List.of("EverythingEndsProp"), List.<Manifest.Violation>of());
-    assertTrue(holds(judge(work(ends), tlc(), kernel(NONE, equal(0)))));
+    assertTrue(holds(check(work(ends), tlc(), kernel(NONE, equal(0)))));
     var cancelled = tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4);
-    assertFalse(holds(judge(work(ends), cancelled, kernel(NONE, new Outcome.Unfinished(2)))));
+    assertFalse(holds(check(work(ends), cancelled, kernel(NONE, new Outcome.Unfinished(2)))));
   }
 
   private static boolean holds(Report report) {
@@ -182,7 +182,7 @@ class JudgeTest {
   @Test
   void tlcMustCountWhatTheKernelCounts() {
     assertDifferent(
-        judge(work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 9, 21), kernel(NONE, equal(0))),
+        check(work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 9, 21), kernel(NONE, equal(0))),
         "TLC counts 9 states, 20 transitions, depth 5, "
             + "the kernel 10 states, 20 transitions, depth 5");
   }
@@ -190,7 +190,7 @@ class JudgeTest {
   @Test
   void whatTheSpecAllowsTwiceIsCountedOnce() {
     var report =
-        judge(
+        check(
             work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 10, 26), kernel(NONE, equal(5)));
     assertEquals(20, Objects.requireNonNull(report.spec()).transitions());
     assertEquals(Verdict.HOLDS, report.verdict());
@@ -198,7 +198,7 @@ class JudgeTest {
 
   @Test
   void withoutExpectationsAViolationIsOne() {
-    assertEquals(Verdict.VIOLATED, judge(work(null), tlc(), kernel(ONE, equal(0))).verdict());
+    assertEquals(Verdict.VIOLATED, check(work(null), tlc(), kernel(ONE, equal(0))).verdict());
   }
 
   @Test
@@ -209,7 +209,7 @@ class JudgeTest {
                 new TraceStep(ActionCall.INIT, Value.tuple()), new TraceStep(PIN, Value.tuple())),
             null);
     var report =
-        judge(
+        check(
             work(null),
             tlc(new tern.checker.tlc.Verdict.InvariantViolated(BUG, behaviour), 3, 4),
             kernel(NONE, equal(0)));
@@ -219,11 +219,11 @@ class JudgeTest {
 
   @Test
   void aLargeModelIsJudgedByTheKernelAlone() {
-    var report = judge(work(expected(10, ""), "AuthPin"), null, kernel(NONE, new Outcome.Alone()));
+    var report = check(work(expected(10, ""), "AuthPin"), null, kernel(NONE, new Outcome.Alone()));
     assertEquals(Verdict.AS_EXPECTED, report.verdict());
     assertNull(report.spec());
     assertDifferent(
-        judge(work(expected(11, "")), null, kernel(NONE, new Outcome.Alone())),
+        check(work(expected(11, "")), null, kernel(NONE, new Outcome.Alone())),
         "distinct states: 10, but the manifest expects 11");
   }
 
@@ -231,7 +231,7 @@ class JudgeTest {
   void whatHasNoTimeIsUnfinished() {
     assertEquals(
         Verdict.UNFINISHED,
-        judge(
+        check(
                 work(expected(10, "ab")),
                 tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),
                 kernel(NONE, new Outcome.Unfinished(2)))

@@ -15,16 +15,16 @@ import tern.checker.tlc.TlcResult;
 
 /// Builds the [Report] of a case: combines the results of the spec and the kernel, and compares
 /// them with the manifest.
-final class Judge {
+final class ManifestCheck {
   private final Case work;
-  private final SpecFindings compared;
+  private final SpecResults compared;
   private final @Nullable TlcResult tlc;
-  private final KernelFindings kernel;
-  private final NamedFindings named;
+  private final KernelResults kernel;
+  private final TlcOnlyResults named;
   private final List<Violation> violations;
   private final List<String> differences = new ArrayList<>();
 
-  private Judge(Case work, CaseJob.Found found) {
+  private ManifestCheck(Case work, CaseJob.Found found) {
     this.work = work;
     this.compared = found.spec();
     this.tlc = compared.tlc();
@@ -33,8 +33,8 @@ final class Judge {
     this.violations = new ArrayList<>(kernel.violations());
   }
 
-  static Report judge(Case work, CaseJob.Found found) {
-    return new Judge(work, found).report();
+  static Report check(Case work, CaseJob.Found found) {
+    return new ManifestCheck(work, found).report();
   }
 
   private Report report() {

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 /// The results of exploring the kernel on one case.
 ///
 /// @param complete whether every reachable state was explored
-record KernelFindings(
+record KernelResults(
     Counts counts,
     boolean complete,
     SortedMap<String, Long> actions,

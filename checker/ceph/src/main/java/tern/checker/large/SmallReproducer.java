@@ -16,12 +16,12 @@ import tern.kernel.cluster.Shape;
 /// Reproduces a violation of a generated cluster in a small model: one project (see [Size]) and a
 /// few ranks. All projects have the same structure, so most violations also occur there, in few
 /// steps.
-final class Corner {
+final class SmallReproducer {
   private static final long EVENTS = 150_000;
   private static final int RANKS = 4;
   private static final int EXPORTS = 3;
 
-  private Corner() {}
+  private SmallReproducer() {}
 
   /// Fuzzes the small model briefly, and returns a reduced trace to the violation `name` if it
   /// finds one.

@@ -10,21 +10,21 @@ import tern.checker.tlc.TlcResult;
 /// @param cached whether TLC's result comes from the cache
 /// @param graphHash the hash to compare with the manifest; empty if there is none
 /// @param named the results for the properties that the model names for TLC
-record SpecFindings(
+record SpecResults(
     @Nullable TlcResult tlc,
     boolean cached,
     Outcome outcome,
     String graphHash,
-    NamedFindings named) {
+    TlcOnlyResults named) {
 
   /// Returns the results of a run of TLC.
-  static SpecFindings of(@Nullable TlcResult tlc, Outcome outcome, NamedFindings named) {
+  static SpecResults of(@Nullable TlcResult tlc, Outcome outcome, TlcOnlyResults named) {
     var hash = outcome instanceof Outcome.Equal(var certificate) ? certificate.graphHash() : "";
-    return new SpecFindings(tlc, false, outcome, hash, named);
+    return new SpecResults(tlc, false, outcome, hash, named);
   }
 
   /// Returns the results of a case whose graph was not compared with the spec.
-  static SpecFindings none(Outcome outcome, String graphHash, NamedFindings named) {
-    return new SpecFindings(null, false, outcome, graphHash, named);
+  static SpecResults none(Outcome outcome, String graphHash, TlcOnlyResults named) {
+    return new SpecResults(null, false, outcome, graphHash, named);
   }
 }

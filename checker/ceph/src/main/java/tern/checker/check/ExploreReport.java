@@ -14,7 +14,7 @@ import tern.words.codec.EventCodec;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The report of `tern explore` on one model, as text and as JSON.
-public final class Exploring {
+public final class ExploreReport {
 
   private final StateGraph<Cluster, Event> graph;
   private final double seconds;
@@ -22,11 +22,11 @@ public final class Exploring {
   private final List<Violation> violations;
   private final MemoryReport memory;
 
-  public Exploring(StateGraph<Cluster, Event> graph, double seconds) {
+  public ExploreReport(StateGraph<Cluster, Event> graph, double seconds) {
     this.graph = graph;
     this.seconds = seconds;
-    this.properties = Findings.properties(graph);
-    this.violations = Findings.violations(graph, new EventCodec());
+    this.properties = PropertyResults.properties(graph);
+    this.violations = PropertyResults.violations(graph, new EventCodec());
     this.memory = new MemoryReport(graph);
   }
 
@@ -37,7 +37,9 @@ public final class Exploring {
 
   /// Returns the path to the first of the [#violations].
   public Optional<Path<Cluster, Event>> counterexample() {
-    return violations.stream().findFirst().map(it -> Findings.paths(graph).get(it.property()));
+    return violations.stream()
+        .findFirst()
+        .map(it -> PropertyResults.paths(graph).get(it.property()));
   }
 
   /// Returns the lines of the report, which begins with `name`.

@@ -18,7 +18,7 @@ import tern.tla.config.Excerpt;
 
 /// The optional module `NAME.tla` next to a model file `NAME.cfg`. It defines the operators that
 /// the model uses and the spec lacks, and is read only when needed.
-final class OwnModule {
+final class CompanionModule {
   /// The maximum length of a quoted TLC error, which may contain whole values.
   private static final int LONGEST = 250;
 
@@ -34,7 +34,7 @@ final class OwnModule {
   private @Nullable SpecModules modules;
 
   /// @param spec the directory of the spec
-  OwnModule(Path spec, Path file) {
+  CompanionModule(Path spec, Path file) {
     this.spec = spec;
     this.file = file;
   }

@@ -7,7 +7,7 @@ import tern.tla.Progress;
 
 /// The progress line of a check: the number of finished cases, the estimated time left, and the
 /// activity of each running case.
-final class Board {
+final class ProgressLine {
   private final Progress progress;
   private final long all;
   private final Map<String, Supplier<String>> running = new LinkedHashMap<>();
@@ -18,7 +18,7 @@ final class Board {
   private double lastFinish;
 
   /// Creates a progress line for `cases` cases whose costs add up to `all`.
-  Board(Progress progress, int cases, long all) {
+  ProgressLine(Progress progress, int cases, long all) {
     this.progress = progress;
     this.cases = cases;
     this.all = all;

@@ -13,14 +13,14 @@ import tern.tla.config.Excerpt;
 /// The results of the properties that a model file names and only TLC can check.
 ///
 /// @param complete false if TLC ran out of time
-record NamedFindings(
+record TlcOnlyResults(
     List<PropertyReport> properties, List<Violation> violations, boolean complete) {
   /// The maximum length of a quoted TLC error, which may contain whole states.
   private static final int LONGEST = 250;
 
-  static final NamedFindings NONE = new NamedFindings(List.of(), List.of(), true);
+  static final TlcOnlyResults NONE = new TlcOnlyResults(List.of(), List.of(), true);
 
-  NamedFindings {
+  TlcOnlyResults {
     properties = List.copyOf(properties);
     violations = List.copyOf(violations);
   }
@@ -31,7 +31,7 @@ record NamedFindings(
   /// [UserError] with the position in the model file if TLC cannot evaluate a property.
   ///
   /// @param states the number of states of the model
-  static NamedFindings of(Case work, SpecJob spec, long states) {
+  static TlcOnlyResults of(Case work, SpecJob spec, long states) {
     var reports = new ArrayList<PropertyReport>();
     var violations = new ArrayList<Violation>();
     var open = new ArrayDeque<List<Named>>();
@@ -42,7 +42,7 @@ record NamedFindings(
       if (verdict instanceof Verdict.Cancelled) {
         open.add(asked);
         open.forEach(left -> left.forEach(named -> reports.add(report(named, false, 0))));
-        return new NamedFindings(reports, violations, false);
+        return new TlcOnlyResults(reports, violations, false);
       }
       if (verdict instanceof Verdict.Holds) {
         asked.forEach(named -> reports.add(report(named, true, states)));
@@ -55,24 +55,24 @@ record NamedFindings(
       }
       var named = violated.getFirst();
       reports.add(report(named, false, 0));
-      violations.add(new Violation(named.name(), Judge.trace(behaviour(verdict, named))));
+      violations.add(new Violation(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
       add(open, asked.stream().filter(other -> !other.equals(named)).toList());
     }
-    return new NamedFindings(reports, violations, true);
+    return new TlcOnlyResults(reports, violations, true);
   }
 
   /// Returns the results for a case whose properties all held in an earlier run of TLC.
-  static NamedFindings holding(Case work, long states) {
+  static TlcOnlyResults holding(Case work, long states) {
     var reports = work.properties().all().stream().map(named -> report(named, true, states));
-    return new NamedFindings(reports.toList(), List.of(), true);
+    return new TlcOnlyResults(reports.toList(), List.of(), true);
   }
 
   /// Returns the results for a case that is checked without TLC: no property is decided.
-  static NamedFindings skipped(Case work) {
+  static TlcOnlyResults skipped(Case work) {
     var reports =
         work.properties().all().stream()
             .map(named -> new PropertyReport(named.name(), kind(named), false, 0, false));
-    return new NamedFindings(reports.toList(), List.of(), true);
+    return new TlcOnlyResults(reports.toList(), List.of(), true);
   }
 
   private static void add(ArrayDeque<List<Named>> open, List<Named> properties) {
