@@ -18,9 +18,12 @@ public final class FindingsText {
     var lines = new ArrayList<String>();
     lines.addAll(
         wrapped(
-            "Findings are results about Tern's model of subtree migration in Ceph Nautilus (14.2.9); Tern has not reproduced them on a Ceph cluster. They are grouped by likelihood in production, which is model-labelled. Each line gives the finding, the "
-                + "Ceph component, and the symptom that an operator would see. Today's Ceph source has the same flaw, unless "
-                + "the line ends with \"fixed\" or \"moved\"."));
+            "Findings are results about Tern's model of subtree migration in Ceph Nautilus "
+                + "(14.2.9); Tern has not reproduced them on a Ceph cluster. They are grouped by "
+                + "likelihood in production, which is model-labelled: estimated by a language "
+                + "model, not measured. Each line gives the finding, the Ceph component, and the "
+                + "symptom that an operator would see. Today's Ceph source has the same flaw, "
+                + "unless the line ends with \"fixed\" or \"moved\"."));
     int name = longest(findings.stream().map(Finding::name));
     int component = longest(findings.stream().map(it -> it.source().component().toString()));
     for (var likelihood : Likelihood.values()) {

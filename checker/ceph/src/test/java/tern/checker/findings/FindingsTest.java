@@ -135,7 +135,7 @@ final class FindingsTest {
                 .getMessage());
     assertTrue(
         message.endsWith(
-            "findings.json:1:15: findings[0]: the manifest has no RestInv of cancel in MatchCancel"),
+            "findings.json:1:15: findings[0]: the manifest lists no violation of RestInv in model cancel with repair MatchCancel"),
         message);
   }
 
@@ -147,7 +147,7 @@ final class FindingsTest {
         Witness.trace(directory, late), text.lines().limit(5).reduce("", (a, b) -> a + b + "\n"));
     var model = Witness.model(SPEC, late);
     assertEquals(
-        "the trace of late-answer does not end with HandleExportDiscoverAckDir",
+        "the trace of late-answer does not end in a violation of HandleExportDiscoverAckDir",
         assertThrows(UserError.class, () -> Witness.read(directory, late, model)).getMessage());
   }
 
