@@ -85,7 +85,7 @@ test('a run shows its servers live, and then its verdict', { timeout: 300000 }, 
   try {
     const [address] = /http\S+/.exec(await once(run.stdout, 'data'));
     await visit(browser, address, async page => {
-      await says(page, '[role=status]', 'All is well.');
+      await says(page, '[role=status]', 'All checks passed.');
       await says(page, '.boxes .r1', '/a');
     });
   } finally {

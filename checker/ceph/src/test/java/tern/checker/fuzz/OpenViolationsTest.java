@@ -25,7 +25,7 @@ final class OpenViolationsTest {
 
   @Test
   void eachTraceShowsItsViolationAndIsInTheManual() throws IOException {
-    var manual = Files.readString(HOME.resolve("docs/fuzzing.md"));
+    var manual = Files.readString(HOME.resolve("docs/findings.md"));
     try (var files = Files.list(HOME.resolve("spec/open"))) {
       for (var path : files.toList()) {
         assertTrue(violates(path), path.toString());
