@@ -10,7 +10,7 @@ import tern.kernel.journal.Entry;
 @Command(
     name = "assertions",
     description = {
-      "Lists the assertions of Ceph on which a rank can abort, and when it does.",
+      "Lists the Ceph assertions on which a rank can abort in the model.",
       "Exit code: 0.",
     },
     footer = {

@@ -45,12 +45,14 @@ abstract class BindingCommand extends Subcommand {
       names = "--class-path",
       paramLabel = "PATH",
       description =
-          "Where the class is that is named as the model: directories and jars; by default, $"
+          "Load the class of a protocol written in Java from PATH, a list of directories and jars (default: $"
               + VARIABLE
-              + " or the working directory.")
+              + ", or else the working directory).")
   private @Nullable String classPath;
 
-  @Option(names = "--json", description = "Print the result as JSON, one object on each line.")
+  @Option(
+      names = "--json",
+      description = "Print the result as JSON, one object per line (default: text).")
   boolean json;
 
   private String loaded = "";

@@ -40,22 +40,27 @@ import tern.tla.trace.TraceHead;
 @Command(
     name = "check",
     description = {
-      "Model-checks spec and kernel, and compares them with each other and with the manifest.",
-      "For each model under each protocol: TLC on the spec, the explorer on the kernel, the equality of both "
-          + "in every state, every property, and all of it against spec/models/manifest.json.",
-      "What a .cfg file names as INVARIANT or PROPERTY is checked besides, by TLC if the kernel does not know it. "
-          + "CHECK_DEADLOCK changes nothing: in a state without steps the bounds are spent; what hangs violates RestInv.",
-      "TLC's results are cached in the user's cache directory. The kernel is always explored, and TLC runs "
-          + "again if the spec, the model or the kernel's graph has changed. An interrupted run continues from the cache.",
-      "Exit code: 0 everything is as the manifest says, 1 something is not, 2 bad input or too little time.",
+      "Model-checks the TLA+ spec and the Java kernel, and compares them.",
+      "For each case (one model under one protocol), runs TLC on the spec and explores the "
+          + "kernel. Checks that both have the same states and transitions, checks the safety "
+          + "properties, and compares the result with the expected one in the manifest, "
+          + "spec/models/manifest.json. For liveness properties, see tern liveness.",
+      "Also checks each INVARIANT and PROPERTY that a .cfg file names, with TLC if the "
+          + "kernel does not define it. CHECK_DEADLOCK is ignored: bounded models have terminal "
+          + "states, and a stuck migration violates RestInv.",
+      "TLC's results are cached in the user's cache directory, so an interrupted run can "
+          + "continue. The kernel is always explored, and TLC runs again if the spec, the model "
+          + "or the kernel's state graph has changed.",
+      "Exit code: 0 no difference, and no violation except those in the manifest; 1 a "
+          + "difference or another violation; 2 bad input, or a limit cut the search short.",
     },
     footer = {
-      "  tern check                              every small model under both protocols",
-      "  tern check attempts --protocol seed     one of them",
-      "  tern check cancel --repair MatchCancel  Nautilus with one repair",
-      "  tern check --all --time 30m             the large ones, too",
-      "  tern check --all --shard 3/16 --fresh   a sixteenth of all models, ignoring the cache",
-      "  tern check --junit-xml tern.xml         and a report for a build server",
+      "  tern check                              all small models, both protocols",
+      "  tern check attempts --protocol seed     one model under one protocol",
+      "  tern check cancel --repair MatchCancel  the Nautilus model with one repair",
+      "  tern check --all --time 30m             every model, for at most 30 minutes",
+      "  tern check --all --shard 3/16 --fresh   part 3 of 16, ignoring the cache",
+      "  tern check --junit-xml tern.xml         also write a JUnit XML report",
     })
 final class CheckCommand extends BindingCommand {
 
@@ -68,22 +73,28 @@ final class CheckCommand extends BindingCommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "A model, by name or as a .cfg file; by default, the small ones of the manifest.")
+          "Model names, .cfg files, or one class of a protocol written in Java (default: the "
+              + "small models of the manifest).")
   private List<String> models = List.of();
 
-  @Option(names = "--all", description = "The large models of the manifest, too.")
+  @Option(
+      names = "--all",
+      description = "Check every model of the manifest (default: only the small models).")
   private boolean all;
 
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
-      description = "seed: Nautilus; sound: repaired, with all repairs; by default, both.")
+      description =
+          "Check only PROTOCOL: seed (or nautilus), the model of Ceph Nautilus; or sound (or "
+              + "repaired), which adds all repairs (default: both; seed with --repair).")
   private @Nullable Protocol protocol;
 
   @Option(
       names = "--repair",
       paramLabel = "NAME",
-      description = "Nautilus with this repair, too; tern repairs lists them.")
+      description =
+          "Switch on the repair NAME; may be repeated. tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
   @Mixin private SetOption set = new SetOption();
@@ -92,8 +103,9 @@ final class CheckCommand extends BindingCommand {
       names = "--junit-xml",
       paramLabel = "FILE",
       description =
-          "Write a JUnit XML report, too: a suite for each model and protocol, a test case for each property;"
-              + " a violation that the manifest expects is a pass that says so.")
+          "Also write a JUnit XML report to FILE, with a suite for each model and protocol and "
+              + "a test case for each property. A violation that the manifest lists passes with a "
+              + "note (default: no report).")
   private @Nullable Path junitXml;
 
   @Option(
@@ -105,13 +117,15 @@ final class CheckCommand extends BindingCommand {
 
   @Option(
       names = "--fresh",
-      description = "Run TLC for every case, and fill the cache without reading it.")
+      description =
+          "Run TLC for every case, and fill the cache without reading it (default: use cached results).")
   private boolean fresh;
 
   @Option(
       names = "--kernel-only",
       description =
-          "Run no TLC: compare only the kernel with the manifest, including the hash of its graph.")
+          "Skip TLC, and compare only the kernel's counts, violations and graph hash with the "
+              + "manifest (default: off).")
   private boolean kernelOnly;
 
   @Mixin private TimeOption time = new TimeOption();

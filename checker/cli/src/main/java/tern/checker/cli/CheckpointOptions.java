@@ -27,21 +27,24 @@ final class CheckpointOptions {
   @Option(
       names = "--checkpoint",
       paramLabel = "FILE",
-      description = "Save the exploration to a new file now and then, and when a signal ends it.")
+      description =
+          "Save the exploration to the new file FILE, periodically and when interrupted "
+              + "(default: no checkpoint).")
   private @Nullable Path checkpoint;
 
   @Option(
       names = "--checkpoint-interval",
       paramLabel = "TIME",
-      description = "The time between two checkpoints; 5m if nothing is said.")
+      description = "Save a checkpoint every TIME (default: 5m).")
   private @Nullable Duration interval;
 
   @Option(
       names = "--resume",
       paramLabel = "FILE",
       description =
-          "Go on from a checkpoint, and save to it. It knows its model. One of another version of Tern is"
-              + " explored anew, and kept beside it.")
+          "Continue from the checkpoint FILE, which names its model, and keep saving to FILE. "
+              + "If another version of Tern wrote FILE, rename it and start again (default: start "
+              + "from the initial state).")
   private @Nullable Path resume;
 
   private String note = "";

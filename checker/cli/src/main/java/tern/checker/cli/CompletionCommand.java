@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
       "Prints a completion script for bash and zsh.",
       "Exit code: 0.",
     },
-    footerHeading = "%nExample, for the shell that is open:%n",
+    footerHeading = "%nExample, for the current shell:%n",
     footer = "  eval \"$(checker/tern completion)\"")
 final class CompletionCommand extends Subcommand {
 

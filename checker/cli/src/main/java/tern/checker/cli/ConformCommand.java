@@ -9,9 +9,12 @@ import tern.checker.engine.Limits;
 @Command(
     name = "conform",
     description = {
-      "Compares all steps and property values of spec and kernel, in every state of a model.",
-      "Also checks the properties that a .cfg file names and only the spec defines.",
-      "Exit code: 0 they are equal, 1 they differ or such a property is violated, 2 bad input or too little time.",
+      "Runs only the comparison of spec and kernel from tern check.",
+      "Compares the transitions and property values of the TLA+ spec and the Java kernel in"
+          + " every state of a model. Also checks the properties that a .cfg file names and only "
+          + "the spec defines.",
+      "Exit code: 0 spec and kernel are equal; 1 they differ, or a property that only the "
+          + "spec defines is violated; 2 bad input, or a limit cut the search short.",
     },
     footer = {
       "  tern conform attempts",
@@ -21,7 +24,7 @@ final class ConformCommand extends BindingCommand {
   @Parameters(
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
-      description = "A model, by name or as a .cfg file, or a class with your own protocol.")
+      description = "A model name, a .cfg file, or the class of a protocol written in Java.")
   private String name = "";
 
   @Mixin private ModelOptions models = new ModelOptions();

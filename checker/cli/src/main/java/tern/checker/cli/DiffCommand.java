@@ -21,17 +21,20 @@ import tern.tla.trace.TraceHead;
     name = "diff",
     description = {
       "Compares the state graphs of a model under two protocols.",
-      "Counts the states and steps that only one of them has, by action, and shows where they begin: the steps "
-          + "that differ in a state that both have, each kind with a shortest trace. Without MODEL, the small "
-          + "ones of the manifest, a line each.",
-      "Exit code: 0 they are equal, 1 they differ, 2 bad input.",
+      "Counts, by action, the states and transitions that only one protocol has. Then shows"
+          + " where the graphs diverge: for each kind of step that differs in a state common to "
+          + "both, a shortest trace. Without MODEL, prints one line for each small model of the "
+          + "manifest.",
+      "For protocols written in Java, give two classes, or one class and two lists of "
+          + "components (NAME=VALUE,...).",
+      "Exit code: 0 the graphs are equal; 1 they differ; 2 bad input.",
     },
     customSynopsis = "tern diff [MODEL] A B [OPTIONS]",
     footer = {
-      "  tern diff seed sound                        every small model, a line each",
-      "  tern diff cancel seed sound                 one of them, with traces",
-      "  tern diff cancel seed seed+MatchCancel      what one repair changes",
-      "  tern diff cancel sound-MatchCancel sound    what it changes among the others",
+      "  tern diff seed sound                        one line for each small model",
+      "  tern diff cancel seed sound                 one model, with traces",
+      "  tern diff cancel seed seed+MatchCancel      the effect of one repair",
+      "  tern diff cancel sound-MatchCancel sound    its effect given all the others",
     })
 final class DiffCommand extends BindingCommand {
   @Parameters(
@@ -39,7 +42,9 @@ final class DiffCommand extends BindingCommand {
       hideParamSyntax = true,
       paramLabel = "[MODEL] A B",
       description =
-          "A model, by name or as a .cfg file, and two protocols: " + NamedProtocol.GRAMMAR + ".")
+          "MODEL is a model name or a .cfg file. A and B are protocols: "
+              + NamedProtocol.GRAMMAR
+              + ".")
   private List<String> words = List.of();
 
   private final ModelOptions models = new ModelOptions();

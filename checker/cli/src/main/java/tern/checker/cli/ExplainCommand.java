@@ -35,9 +35,10 @@ import tern.words.why.Reduction;
 @Command(
     name = "explain",
     description = {
-      "Prints a trace as a sequence diagram: each step, what it changed, what is wrong and why.",
-      "Reads Tern's NDJSON, ITF, and the text of TLC.",
-      "Exit code: 0 printed, 2 bad input.",
+      "Shows a trace as a sequence diagram, reduces it, or converts it.",
+      "The diagram shows each step with its changes, and explains any violation. Reads "
+          + "Tern's NDJSON, ITF, and TLC's text or JSON output.",
+      "Exit code: 0 the trace was shown or written; 2 bad input.",
     },
     footer = {
       "  tern explain cancel.ndjson",
@@ -48,34 +49,36 @@ import tern.words.why.Reduction;
       "  tern explain cancel.ndjson --format tla --output Cancel.tla",
     })
 final class ExplainCommand extends BindingCommand {
-  @Parameters(paramLabel = "FILE", description = "The trace.")
+  @Parameters(paramLabel = "FILE", description = "The trace file.")
   private Path file = Path.of("");
 
   @Option(
       names = "--model",
       paramLabel = "MODEL",
-      description = "The model of a trace that does not name it.")
+      description = "Read the file as a trace of MODEL (default: the model that the trace names).")
   private @Nullable String model;
 
   @Option(
       names = "--reduce",
       description =
-          "Drop the steps outside the causal past of the violation, then every step that is not needed; "
-              + "what is left is replayed on the kernel.")
+          "Remove the steps that the violation does not need, and replay the remaining steps on"
+              + " the kernel (default: off).")
   private boolean reduce;
 
   @Option(
       names = "--fewest-faults",
       description =
-          "Search the model for the fewest faults and external events that lead to the same violation.")
+          "Also search the model for the fewest faults and external events that lead to the "
+              + "same violation (default: off).")
   private boolean fewestFaults;
 
   @Option(
       names = "--without",
       paramLabel = "SOURCES",
       description =
-          "Of steps that are repeated for ever: no weak fairness for these sources of steps, as in tern"
-              + " liveness. ${COMPLETION-CANDIDATES}.")
+          "For a liveness counterexample: assume no weak fairness for the steps of SOURCES, as "
+              + "in tern liveness; may be repeated; valid names: ${COMPLETION-CANDIDATES} (default: "
+              + "all are fair).")
   private List<FairSource> without = List.of();
 
   @Mixin private WaitingOptions waiting = new WaitingOptions();

@@ -22,9 +22,13 @@ import tern.words.format.Dot;
 @Command(
     name = "explore",
     description = {
-      "Visits every reachable state of a model in the kernel, and checks all properties.",
-      "If a limit stops it, it says which one, and how to continue.",
-      "Exit code: 0 no violation was found, 1 one was, 2 bad input or interrupted.",
+      "Checks safety properties in Java only, for large models.",
+      "Visits every reachable state of a model without TLC, and checks the invariants, "
+          + "action properties and assertions. It does not check liveness: see tern liveness. If "
+          + "a limit stops the search, prints the limit and a command to continue.",
+      "Exit code: 0 no violation found, even if a limit cut the search of a Ceph model "
+          + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of a"
+          + " class short.",
     },
     footer = {
       "  tern explore attempts --protocol sound",
@@ -41,22 +45,23 @@ final class ExploreCommand extends BindingCommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       arity = "0..1",
-      description = "A model, by name or as a .cfg file, or a class with your own protocol.")
+      description =
+          "A model name, a .cfg file, or the class of a protocol written in Java. Optional with --resume.")
   private String name = "";
 
   @Option(
       names = "--dot",
       paramLabel = "FILE",
       description =
-          "Write the state graph for Graphviz, too, if it has no more than "
+          "Also write the state graph to FILE for Graphviz; the model may have at most "
               + Dot.MOST
-              + " states.")
+              + " states (default: no graph).")
   private @Nullable Path dot;
 
   @Option(
       names = "--threads",
       paramLabel = "NUMBER",
-      description = "How many threads explore; all processors if not given.")
+      description = "Explore with NUMBER threads (default: one per processor).")
   private int threads = CORES;
 
   @Mixin private ExploreLimits limits = new ExploreLimits();

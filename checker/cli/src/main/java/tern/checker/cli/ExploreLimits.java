@@ -14,7 +14,8 @@ final class ExploreLimits {
   @Option(
       names = "--max-states",
       paramLabel = "NUMBER",
-      description = "Stop when more states than this are found.")
+      description =
+          "Stop after finding more than NUMBER states (default: no limit; 10,000,000 for a class).")
   private @Nullable Integer maxStates;
 
   @Mixin private TimeOption time = new TimeOption();
@@ -23,10 +24,9 @@ final class ExploreLimits {
       names = "--max-memory",
       paramLabel = "SIZE",
       converter = Converters.Size.class,
-      description = {
-        "Stop before the process takes more memory than this, such as 512m or 8g.",
-        "Without it: before the heap is full, which is 70%% of the machine's memory."
-      })
+      description =
+          "Stop before the process uses more than SIZE of memory, such as 512m or 8g (default: "
+              + "stop before the heap, 70%% of the machine's memory, is full).")
   private @Nullable Long maxMemory;
 
   /// Returns the limits that the user gave, with `defaults` for the states and the time.

@@ -25,10 +25,11 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "find",
     description = {
-      "Finds a shortest trace to a situation, and prints it as a sequence diagram.",
-      "Exit code: 0 found, 1 not reachable, 2 bad input.",
+      "Finds a shortest trace to a state that satisfies a predicate.",
+      "Prints the trace as a sequence diagram.",
+      "Exit code: 0 a trace was found; 1 no such state is reachable in the model; 2 bad input.",
     },
-    footerHeading = "%nThe language of predicates:%n%n",
+    footerHeading = "%nGrammar of predicates:%n%n",
     footer = {
       Situation.GRAMMAR,
       "Examples:",
@@ -43,23 +44,27 @@ final class FindCommand extends BindingCommand {
       index = "0",
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
-      description = "A model, by name or as a .cfg file, or a class with your own protocol.")
+      description = "A model name, a .cfg file, or the class of a protocol written in Java.")
   private String name = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "PREDICATE",
-      description = "The situation, see below.")
+      description = "The situation to find, as a predicate in the grammar below.")
   private List<String> predicate = List.of();
 
-  @Option(names = "--trace", paramLabel = "FILE", description = "Write the trace to a file, too.")
+  @Option(
+      names = "--trace",
+      paramLabel = "FILE",
+      description = "Also write the trace to FILE, as NDJSON (default: no file).")
   private @Nullable Path trace;
 
   @Option(
       names = "--fewest-faults",
       description =
-          "Of all traces, a shortest of those with the fewest faults and external events; print how many.")
+          "Find a trace with the fewest faults and external events, and print their number "
+              + "(default: a trace with the fewest steps).")
   private boolean fewestFaults;
 
   @Mixin private WaitingOptions waiting = new WaitingOptions();

@@ -32,30 +32,37 @@ import tern.words.why.Endings;
 @Command(
     name = "findings",
     description = {
-      "Lists what Nautilus does wrong, the likeliest first: the component of Ceph, what an operator sees, and whether "
-          + "today's Ceph does it, too. Then it replays the traces, and shows that each repair is necessary.",
-      "With a name: how it happens, step by step, what it takes, and how likely that is.",
-      "Exit code: 0 as spec/findings.json says, 1 a repair is not needed as it says, 2 bad input.",
+      "Lists the bugs found in the model of Ceph Nautilus, or shows one.",
+      "The list begins with the findings judged most likely. It gives the Ceph component, "
+          + "the symptom that an operator would see, and the status in later Ceph releases. The "
+          + "command then replays each trace, and checks that each repair is necessary. Tern has "
+          + "not reproduced the findings on a Ceph cluster.",
+      "With NAME, shows the trace of one finding, its preconditions and its estimated likelihood.",
+      "Exit code: 0 the results match spec/findings.json; 1 a repair is not necessary as "
+          + "that file claims; 2 bad input.",
     },
     footer = {
-      "  tern findings                    all of them",
-      "  tern findings unknown-cancel     one of them as a sequence diagram",
-      "  tern findings --write            search the models for the shortest traces, and write them",
+      "  tern findings                    list and replay all findings",
+      "  tern findings unknown-cancel     show one finding as a sequence diagram",
+      "  tern findings --write            regenerate the stored traces",
     })
 final class FindingsCommand extends Subcommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
-      description = "One finding: a sequence diagram, and what there is to know.")
+      description = "The finding to show (default: list all findings).")
   private @Nullable String name;
 
   @Option(
       names = "--write",
       description =
-          "Search the models for the shortest traces, and write spec/findings/NAME.ndjson and NAME.txt.")
+          "Search the models for the shortest traces, and write spec/findings/NAME.ndjson and "
+              + "NAME.txt (default: off).")
   private boolean write;
 
-  @Option(names = "--json", description = "Print one JSON object a line for each finding.")
+  @Option(
+      names = "--json",
+      description = "Print the list as JSON, one finding per line (default: text).")
   private boolean json;
 
   @Mixin private FormatOptions formats = new FormatOptions();

@@ -22,24 +22,26 @@ final class FormatOptions {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      description = {
-        "terminal: a sequence diagram (the default); mermaid: one for Markdown; ndjson: the steps, as replay"
-            + " reads them; itf: the states, as Apalache writes them; shiviz: a log with vector clocks; tla: a"
-            + " module that TLC checks; html: a page to step through it, opened if this is a terminal.",
-      })
+      description =
+          "Print the trace in FORMAT: terminal, a sequence diagram; mermaid, a diagram for "
+              + "Markdown; ndjson, the steps, for tern replay; itf, the states, in Apalache's format;"
+              + " shiviz, a log with vector clocks; tla, a module for TLC; or html, an interactive "
+              + "page, which is opened if the output is a terminal (default: terminal).")
   private TraceFormat format = TraceFormat.TERMINAL;
 
   @Option(
       names = "--output",
       paramLabel = "FILE",
       description =
-          "Write it to a file; of tla, which needs one, FILE.tla with its FILE.cfg beside it.")
+          "Write the trace to FILE. Required for --format tla, which also writes a .cfg file "
+              + "beside FILE (default: standard output).")
   private @Nullable Path output;
 
   @Option(
       names = "--width",
       paramLabel = "COLUMNS",
-      description = "How wide the diagram may be, from 80 up; by default, as the terminal.")
+      description =
+          "Limit the diagram to COLUMNS columns, at least 80 (default: the width of the terminal).")
   private @Nullable Integer width;
 
   @Spec(Spec.Target.MIXEE)

@@ -29,8 +29,8 @@ import tern.tla.trace.TraceHead;
 @Command(
     name = "fuzz",
     description = {
-      "Takes steps in random orders, and reduces each violation that it finds.",
-      "Exit code: 0 nothing found, 1 a violation or the situation found, 2 bad input.",
+      "Takes steps in random orders, and shrinks each violation found.",
+      "Exit code: 0 nothing was found; 1 a violation or the given situation was found; 2 bad input.",
     },
     footer = {
       "  tern fuzz cancel",
@@ -46,28 +46,38 @@ final class FuzzCommand extends BindingCommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "Models, by name or as .cfg files, or a class with your own protocol. After models may come a situation to look for instead of violations, see tern find --help.")
+          "Model names, .cfg files, or one class of a protocol written in Java. A situation may"
+              + " follow the models, to be searched for instead of violations; tern help find has the"
+              + " grammar.")
   private List<String> words = List.of();
 
-  @Option(names = "--scale", paramLabel = "N", description = "Multiply every budget by N.")
+  @Option(
+      names = "--scale",
+      paramLabel = "N",
+      description = "Multiply each of the model's budgets, such as MaxFailures, by N (default: 1).")
   private int scale = 1;
 
   @Option(
       names = "--log",
       paramLabel = "FILE",
-      description = "Write the longest walk as a trace, which tern validate reads.")
+      description =
+          "Write the longest random walk to FILE, as a trace for tern validate (default: no file).")
   private @Nullable Path log;
 
   @Option(
       names = "--replay",
       paramLabel = "FILE.steps",
-      description = "Take the steps of a violation that was found with --network again.")
+      description =
+          "Instead of fuzzing, replay FILE.steps, which --output wrote for a violation found "
+              + "with --network (default: off).")
   private @Nullable Path replay;
 
   @Option(
       names = "--findings",
       description =
-          "The benchmark: how many events each known finding takes, or those that are named. Exit code 1 if one is not found.")
+          "Benchmark the fuzzer: count the steps that it needs to reach each known finding, or "
+              + "the findings named in place of MODEL. Exits with 1 if a finding is missed (default: "
+              + "off).")
   private boolean findings;
 
   @Mixin private LargeOptions large = new LargeOptions();

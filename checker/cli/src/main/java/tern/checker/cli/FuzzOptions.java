@@ -13,6 +13,8 @@ import picocli.CommandLine.Option;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Plan;
+import tern.checker.fuzz.Trial;
+import tern.checker.large.LargeFuzz;
 import tern.harness.Fault;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -29,48 +31,63 @@ final class FuzzOptions {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "How long in all, such as 90s, 10m or 2h; 30s unless --events is given.")
+      description =
+          "Stop after TIME in total, such as 90s, 10m or 2h (default: 30s; no limit with --events).")
   private @Nullable Duration time;
 
   @Option(
       names = "--events",
       paramLabel = "N",
-      description = "How many steps to take in each model.")
+      description =
+          "Stop after N steps in each model (default: no limit; "
+              + Trial.EVENTS
+              + " with --findings).")
   private @Nullable Long events;
 
   @Option(
       names = "--random-seed",
       paramLabel = "N",
       description =
-          "The seed; by default one is drawn and printed. With the same events, threads and corpus it gives the same findings.")
+          "Seed the random choices with N. Runs with the same seed, --events, --threads and "
+              + "corpus find the same violations (default: a random seed, which is printed).")
   private @Nullable Long seed;
 
-  @Option(names = "--threads", paramLabel = "N", description = "How many threads walk; 1.")
+  @Option(names = "--threads", paramLabel = "N", description = "Fuzz with N threads (default: 1).")
   private int threads = 1;
 
   @Option(
       names = {"--steps", "--max-steps"},
       paramLabel = "N",
-      description = "The length of the longest walk; " + Plan.STEPS + " in a model.")
+      description =
+          "End each random walk after at most N steps (default: "
+              + Plan.STEPS
+              + "; "
+              + LargeFuzz.STEPS
+              + " with --ranks).")
   private @Nullable Integer steps;
 
   @Option(
       names = "--scheduler",
       paramLabel = "NAME",
-      description = "guided (the default); replay, which copies no state; or uniform.")
+      description =
+          "Choose steps with the scheduler NAME: guided resumes from saved novel states; replay"
+              + " reaches those states again without copying them; uniform picks any enabled step "
+              + "with equal probability (default: guided).")
   private Strategy strategy = Strategy.GUIDED;
 
   @Option(
       names = "--until",
       paramLabel = "first|all",
-      description = "Whether to stop at the first violation; all.")
+      description =
+          "Stop at the first violation, or collect all violations until a limit is reached (default: all).")
   private Until until = Until.ALL;
 
   @Option(
       names = "--corpus",
       paramLabel = "DIR",
       description =
-          "Go on from the novel states and violations in this directory, and add to it. Such directories merge by copying.")
+          "Resume from the novel states and violations saved in DIR, and add new ones. To merge"
+              + " two corpora, copy one into the other (default: no corpus).")
   private @Nullable Path corpus;
 
   @Option(
@@ -78,13 +95,17 @@ final class FuzzOptions {
       paramLabel = "FAULT",
       split = ",",
       description =
-          "What the network may do, once in a trace (times --scale): reorder, loss, duplication, reset.")
+          "Allow the network fault FAULT; separate several with commas. A trace has at most one"
+              + " fault, or N with --scale N; valid names: reorder, loss, duplication, reset "
+              + "(default: none).")
   private List<Fault> faults = new ArrayList<>();
 
   @Option(
       names = {"--output", "--output-dir"},
       paramLabel = "DIR",
-      description = "Write each violation there as a diagram, a trace, a JUnit test and a page.")
+      description =
+          "Write each violation to DIR as a diagram, a trace, a JUnit test and an HTML page "
+              + "(default: print the diagram).")
   private @Nullable Path output;
 
   /// The plan for one of so many models; `longest` is the default for `--steps`.

@@ -10,15 +10,20 @@ import tern.tla.UserError;
 @Command(
     name = "help",
     description = {
-      "Lists the commands, or shows the help of one.",
-      "Exit code: 0 shown, 2 there is no such command.",
+      "Lists the commands, or shows the help of one command.",
+      "Exit code: 0 the help was shown; 2 unknown command.",
     },
     footer = "  tern help check")
 final class HelpCommand extends Subcommand {
-  @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A command.")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "COMMAND",
+      description = "The command to describe (default: list the commands).")
   private List<String> words = List.of();
 
-  @Option(names = "--all", description = "Also list the commands for Tern's maintainers.")
+  @Option(
+      names = "--all",
+      description = "Also list the commands for Tern's maintainers (default: off).")
   private boolean all;
 
   @Override

@@ -20,17 +20,19 @@ import tern.tla.UserError;
 @Command(
     name = "killpoints",
     description = {
-      "Shows who owns the tree after crashes at any two kill points.",
-      "Kills the exporter at each of its 13 kill points, the importer at each of its 10, and both at every pair, "
-          + "and explores every order of what follows: recovery, durable journal entries, messages. Prints who owns "
-          + "the tree once every rank is active and no message is in flight, against what the protocol promises, "
-          + "and which pairs cannot be reached.",
-      "Exit code: 0 as it should be and as spec/killpoints.json says, 1 it is not, 2 bad input.",
+      "Shows who owns a subtree after crashes at any two kill points.",
+      "A kill point is a place in Ceph's migration code where a test can crash the rank. In"
+          + " the model, this command crashes the exporter at each of its 13 kill points, the "
+          + "importer at each of its 10, and both at every pair. It explores every order of the "
+          + "recovery steps, journal writes and messages that follow. It prints the actual and "
+          + "the expected owner once every rank is active and no message is in flight, and marks "
+          + "the unreachable pairs.",
+      "Exit code: 0 the owners are as expected and match spec/killpoints.json; 1 otherwise; 2 bad input.",
     },
     footer = {
-      "  tern killpoints                               all of them",
-      "  tern killpoints --exporter 10 --importer 8    EExport is submitted, the importer has acknowledged",
-      "  tern killpoints --exporter 0                  the importer alone",
+      "  tern killpoints                               every pair of kill points",
+      "  tern killpoints --exporter 10 --importer 8    one pair",
+      "  tern killpoints --exporter 0                  crash only the importer",
     })
 final class KillpointsCommand extends Subcommand {
   private static final String MODEL = "killpoints";
@@ -38,22 +40,25 @@ final class KillpointsCommand extends Subcommand {
   @Option(
       names = "--exporter",
       paramLabel = "NUMBER",
-      description = "Only with this point of the exporter, 0 for none.")
+      description =
+          "Crash the exporter only at kill point NUMBER; 0 means no crash (default: every kill point).")
   private @Nullable Integer exporter;
 
   @Option(
       names = "--importer",
       paramLabel = "NUMBER",
-      description = "Only with this point of the importer, 0 for none.")
+      description =
+          "Crash the importer only at kill point NUMBER; 0 means no crash (default: every kill point).")
   private @Nullable Integer importer;
 
   @Option(
       names = "--model",
       paramLabel = "MODEL",
-      description = "Another model, by name or as a .cfg file, with one requested export.")
+      description =
+          "Use MODEL, a model name or a .cfg file, which must request exactly one export (default: killpoints).")
   private String name = MODEL;
 
-  @Option(names = "--json", description = "Print one JSON object.")
+  @Option(names = "--json", description = "Print the result as one JSON object (default: text).")
   private boolean json;
 
   @Mixin private ModelOptions models = new ModelOptions();

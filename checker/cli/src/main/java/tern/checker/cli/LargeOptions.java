@@ -13,25 +13,30 @@ final class LargeOptions {
   @Option(
       names = "--ranks",
       paramLabel = "N",
-      description = "Instead of a model, a generated cluster of so many ranks, up to 256.")
+      description =
+          "Instead of a model, fuzz a generated cluster of N ranks, at most 256 (default: off).")
   private @Nullable Integer ranks;
 
   @Option(
       names = "--directories",
       paramLabel = "N",
-      description = "Its directories, up to a million; 100 for each rank.")
+      description =
+          "With --ranks: generate N directories, at most 1,000,000 (default: 100 per rank).")
   private @Nullable Integer directories;
 
-  @Option(names = "--clients", paramLabel = "N", description = "Its clients, up to 10,000; none.")
+  @Option(
+      names = "--clients",
+      paramLabel = "N",
+      description = "With --ranks: generate N clients, at most 10,000 (default: 0).")
   private @Nullable Integer clients;
 
   @Option(
       names = "--check-every",
       paramLabel = "N",
       description =
-          "In it, check the invariants on what a rank has changed after every N of its steps; "
+          "With --ranks: check invariants every N steps of a rank; 0 checks only assertions (default: "
               + LargeFuzz.CHECK_EVERY
-              + ". With 0, check assertions only.")
+              + ").")
   private @Nullable Integer checkEvery;
 
   /// The cluster, if one is asked for.

@@ -11,7 +11,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /// A command that prints a list of names, each with a description.
 abstract class ListCommand extends Subcommand {
-  @Option(names = "--json", description = "Print one JSON object a line for each name.")
+  @Option(
+      names = "--json",
+      description = "Print the list as JSON, one entry per line (default: text).")
   private boolean json;
 
   /// A name and what it stands for.

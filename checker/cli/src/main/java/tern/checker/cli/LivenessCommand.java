@@ -21,16 +21,18 @@ import tern.tla.trace.TraceHead;
 @Command(
     name = "liveness",
     description = {
-      "Checks that every export, import, recovery and stop terminates under weak fairness.",
-      "Also checks that rest can be reached from every state. Each source of steps is weakly fair: each channel, "
-          + "each journal, each rank's queue, flushes, requests, maps and shutdown, the monitor. A counterexample has steps "
-          + "that lead to a cycle, and steps that are repeated for ever.",
-      "Exit code: 0 all properties hold, 1 one is violated, 2 bad input or too little time.",
+      "Checks that every export, import, recovery and stop ends.",
+      "Also checks that every state can reach a state at rest, in which no step of the "
+          + "protocol is enabled. Assumes weak fairness for each source of steps, such as a "
+          + "channel, a journal or the monitor: a step that stays enabled is eventually taken. A "
+          + "counterexample is a trace that ends in a cycle, which repeats forever.",
+      "Exit code: 0 all liveness properties hold; 1 a property is violated; 2 bad input, or"
+          + " a limit cut the search short.",
     },
     footer = {
-      "  tern liveness                               every small model under both protocols",
-      "  tern liveness handover --protocol sound     one of them",
-      "  tern liveness handover --without channels   if messages may stay in flight",
+      "  tern liveness                               all small models, both protocols",
+      "  tern liveness handover --protocol sound     one model under one protocol",
+      "  tern liveness handover --without channels   let messages stay in flight",
     })
 final class LivenessCommand extends BindingCommand {
   @Parameters(
@@ -38,13 +40,17 @@ final class LivenessCommand extends BindingCommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "A model, by name or as a .cfg file, or a class with your own protocol; by default, the small models of the manifest.")
+          "Model names, .cfg files, or one class of a protocol written in Java (default: the "
+              + "small models of the manifest, under both protocols unless --protocol or --repair is "
+              + "given).")
   private List<String> names = List.of();
 
   @Option(
       names = "--without",
       paramLabel = "SOURCES",
-      description = "No weak fairness for these: ${COMPLETION-CANDIDATES}.")
+      description =
+          "Assume no weak fairness for the steps of SOURCES; may be repeated; valid names: "
+              + "${COMPLETION-CANDIDATES} (default: all are fair).")
   private List<FairSource> without = new ArrayList<>();
 
   @Mixin private TimeOption time = new TimeOption();

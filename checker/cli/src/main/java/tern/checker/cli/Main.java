@@ -30,7 +30,10 @@ import tern.tla.trace.BadTrace;
 @Command(
     name = "tern",
     version = "tern " + Main.VERSION,
-    description = "Checks the subtree-migration protocol of the Ceph metadata server.",
+    description =
+        "Checks a model of the subtree-migration protocol of Ceph's metadata server (MDS). "
+            + "The model has a TLA+ specification (the spec) and an equivalent Java function (the "
+            + "kernel).",
     subcommands = {
       CheckCommand.class,
       ExploreCommand.class,
@@ -57,10 +60,15 @@ import tern.tla.trace.BadTrace;
     },
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
-    footerHeading = "%nExamples:%n",
+    footerHeading = "%nStart with:%n",
     footer = {
-      "  tern               check every small model",
-      "  tern help COMMAND  what a command does, with an example",
+      "  tern check cancel             model-check one small model",
+      "  tern findings unknown-cancel  show a counterexample as a sequence diagram",
+      "  tern page                     open the lessons in a browser",
+      "",
+      "tern help COMMAND lists the options of a command. tern alone runs tern check.",
+      "docs/conformance.md describes the jqwik properties that replay traces between",
+      "spec and kernel.",
     })
 public final class Main {
   /// All is as expected.
@@ -97,7 +105,7 @@ public final class Main {
   @Option(
       names = "--debug",
       scope = ScopeType.INHERIT,
-      description = "Show the stack trace of an error.")
+      description = "Show the stack trace of an error (default: off).")
   private boolean debug;
 
   public static void main(String[] args) {

@@ -38,13 +38,17 @@ public final class ModelOptions {
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
-      description = "seed: Nautilus (the default); sound: repaired, with all repairs.")
+      description =
+          "Use PROTOCOL: seed (or nautilus), the model of Ceph Nautilus; or sound (or "
+              + "repaired), which adds all repairs (default: the protocol that a trace or checkpoint "
+              + "names, otherwise seed).")
   private @Nullable Protocol protocol;
 
   @Option(
       names = "--repair",
       paramLabel = "NAME",
-      description = "One more repair in force; tern repairs lists them.")
+      description =
+          "Switch on the repair NAME; may be repeated. tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
   @Mixin SetOption set = new SetOption();

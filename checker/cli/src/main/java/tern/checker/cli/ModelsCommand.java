@@ -9,7 +9,10 @@ import tern.kernel.journal.Entry;
 /// `tern models`.
 @Command(
     name = "models",
-    description = {"Lists the models, and what each is for.", "Exit code: 0."},
+    description = {
+      "Lists the models and their purposes.",
+      "Exit code: 0.",
+    },
     footer = {"  tern models", "  tern models | grep stop"})
 final class ModelsCommand extends ListCommand {
   @Override

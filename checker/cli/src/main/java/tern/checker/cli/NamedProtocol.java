@@ -19,7 +19,7 @@ import tern.tla.trace.TraceHead;
 /// @param repairs the repairs in force
 record NamedProtocol(String text, EnumSet<Repair> repairs) {
   static final String GRAMMAR =
-      "seed, sound, or repairs to add or to leave out: seed+MatchCancel, sound-MatchCancel";
+      "seed or sound, optionally with repairs added or removed, as in seed+MatchCancel or sound-MatchCancel";
 
   private static final Pattern PART = Pattern.compile("(?<sign>[+-]?)(?<name>[^+-]*)");
 

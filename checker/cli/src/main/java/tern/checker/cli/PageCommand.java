@@ -21,9 +21,10 @@ import tern.words.story.KernelMachine;
 @Command(
     name = "page",
     description = {
-      "Writes the page, with lessons and free play, as one file, and opens it.",
-      "The kernel runs in the browser: the file needs no server and no network.",
-      "Exit code: 0 written, 2 bad input.",
+      "Opens interactive lessons and free play in a browser.",
+      "Writes them as one HTML file. The kernel runs in the browser, so the file needs no "
+          + "server and no network.",
+      "Exit code: 0 the file was written; 2 bad input.",
     },
     footer = {
       "  tern page",
@@ -36,24 +37,28 @@ final class PageCommand extends Subcommand {
       arity = "0..1",
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
-      description = "Begin with free play in this model, by name or as a .cfg file.")
+      description =
+          "Start free play in MODEL, a model name or a .cfg file (default: start with the lessons).")
   private @Nullable String name;
 
   @Option(
       names = {"--steps", "--actions"},
       paramLabel = "EVENTS",
-      description = "Take these events first, with semicolons between them.")
+      description =
+          "With MODEL: first take the steps EVENTS, separated by semicolons (default: none).")
   private String steps = "";
 
   @Option(
       names = "--output",
       paramLabel = "FILE",
-      description = "Write it there and do not open it; by default, a new tern.html here.")
+      description =
+          "Write the page to FILE, and do not open it (default: open a new tern.html in the working directory).")
   private @Nullable Path output;
 
   @Option(
       names = "--serve",
-      description = "Serve the page on 127.0.0.1 until interrupted, instead of writing a file.")
+      description =
+          "Serve the page on 127.0.0.1 until interrupted, instead of writing a file (default: off).")
   private boolean serve;
 
   @Mixin private PortOption port = new PortOption();

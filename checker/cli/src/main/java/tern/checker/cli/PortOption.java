@@ -12,7 +12,7 @@ final class PortOption {
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      description = "Serve the page on PORT; 0 takes any free port (default: ${DEFAULT-VALUE}).")
+      description = "Serve the page on PORT; 0 selects any free port (default: ${DEFAULT-VALUE}).")
   private int port = 8376;
 
   /// Serves the page and opens it. Only a signal ends this method.

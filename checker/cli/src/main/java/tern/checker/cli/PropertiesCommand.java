@@ -13,8 +13,10 @@ import tern.kernel.journal.Entry;
 @Command(
     name = "properties",
     description = {
-      "Lists the properties, and what they mean.",
-      "...Inv is an invariant, ...Prop a property of steps or behaviours, Reach... a goal that some model reaches.",
+      "Lists the safety and liveness properties and their meanings.",
+      "A name that ends in Inv is an invariant. A name that ends in Prop is an action "
+          + "property or a liveness property. A name that begins with Reach is a goal that at "
+          + "least one model must reach.",
       "Exit code: 0.",
     },
     footer = "  tern properties")

@@ -10,7 +10,8 @@ import tern.kernel.journal.Entry;
 @Command(
     name = "repairs",
     description = {
-      "Lists the repairs, and what each changes in Nautilus. --protocol sound has all of them.",
+      "Lists the repairs to the model of Ceph Nautilus.",
+      "--repair NAME switches on one repair, and --protocol sound switches on all repairs.",
       "Exit code: 0.",
     },
     footer = {"  tern repairs", "  tern check cancel --repair MatchCancel"})

@@ -29,9 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "replay",
     description = {
-      "Replays traces step by step on the kernel, and shows the first difference.",
-      "Reads Tern's NDJSON, ITF, and the text of TLC.",
-      "Exit code: 0 every step is the kernel's, 1 one is not, 2 bad input.",
+      "Tests a complete trace on the kernel, step by step.",
+      "Shows the first difference between the trace and the kernel. Reads Tern's NDJSON, "
+          + "ITF, and TLC's text or JSON output.",
+      "Exit code: 0 the kernel allows every step; 1 a step differs; 2 bad input.",
     },
     footer = {
       "  tern replay cancel.ndjson",
@@ -41,21 +42,22 @@ import tools.jackson.databind.node.ObjectNode;
 final class ReplayCommand extends BindingCommand {
   private static final int MOST = 20;
 
-  @Parameters(arity = "1..*", paramLabel = "FILE", description = "The traces.")
+  @Parameters(arity = "1..*", paramLabel = "FILE", description = "The trace files.")
   private List<Path> files = List.of();
 
   @Option(
       names = "--model",
       paramLabel = "MODEL",
-      description = "The model of traces that do not name it.")
+      description = "Read the files as traces of MODEL (default: the model that each trace names).")
   private @Nullable String model;
 
   @Option(
       names = "--as-test",
       paramLabel = "FILE.java",
       description =
-          "Write the traces as a JUnit test, too: it replays the events on the kernel and expects the same"
-              + " end. It needs the classes of Tern only, no model file.")
+          "Also write a JUnit test to FILE.java, which replays the traces on the kernel and "
+              + "expects the same outcomes. The test needs Tern's classes, but no model file "
+              + "(default: no test).")
   private @Nullable Path test;
 
   @Mixin private ModelOptions models = new ModelOptions();

@@ -35,9 +35,11 @@ import tern.tla.trace.TraceHead;
 @Command(
     name = "run",
     description = {
-      "Runs a cluster of real processes under load, and kills some.",
-      "Then it reads the files back, and replays every step on the kernel.",
-      "Exit code: 0 all is well, or a finding ends as expected; 1 not so; 2 bad input.",
+      "Runs the kernel in real processes, under load and failures.",
+      "The processes are Tern's servers, not Ceph's. After the run, the command verifies "
+          + "the files that the clients wrote, and replays every logged step on the kernel.",
+      "Exit code: 0 all checks pass, or with --lead each finding ends as expected; 1 "
+          + "otherwise; 2 bad input.",
     },
     footer = {
       "  tern run",
@@ -51,43 +53,53 @@ final class RunCommand extends Subcommand {
       arity = "0..1",
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
-      description = "Take the ranks, tree, clients and exports of this model, without its bounds.")
+      description =
+          "Take the ranks, directories, clients and exports from MODEL, but not its bounds "
+              + "(default: the cluster that the options describe).")
   private @Nullable String name;
 
   @Option(
       names = "--lead",
       paramLabel = "NAME",
-      description = "Lead the processes along the trace of a finding, or of all.")
+      description =
+          "Make the processes follow the trace of the finding NAME; all selects every finding "
+              + "(default: a random workload).")
   private @Nullable String lead;
 
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
-      description = "sound: repaired (the default); seed: Nautilus (the default with --lead).")
+      description =
+          "Use PROTOCOL: seed (or nautilus), the model of Ceph Nautilus; or sound (or "
+              + "repaired), which adds all repairs (default: sound; seed with --lead).")
   private @Nullable Protocol protocol;
 
   @Option(
       names = "--repair",
       paramLabel = "NAME",
-      description = "One more repair in force; tern repairs lists them.")
+      description =
+          "Switch on the repair NAME; may be repeated. tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
   @Option(
       names = "--directory",
       paramLabel = "DIR",
-      description = "Keep journals, files and merged.log in this new or empty directory.")
+      description =
+          "Keep the journals, the files and merged.log in DIR, which must be new or empty "
+              + "(default: a temporary directory).")
   private @Nullable Path directory;
 
   @Option(
       names = "--trace",
       paramLabel = "FILE",
-      description = "With a model: write the steps as a trace, for tern replay and tern explain.")
+      description =
+          "With MODEL: write the steps to FILE, as a trace for tern replay and tern explain (default: no file).")
   private @Nullable Path trace;
 
-  @Option(names = "--page", description = "Show the run in a browser, too.")
+  @Option(names = "--page", description = "Also show the run in a browser (default: off).")
   private boolean page;
 
-  @Option(names = "--json", description = "Print only the verdict, as JSON.")
+  @Option(names = "--json", description = "Print only the verdict, as JSON (default: text).")
   private boolean json;
 
   @Mixin private RunOptions options = new RunOptions();

@@ -18,82 +18,92 @@ import tern.tla.UserError;
 final class RunOptions {
   private static final int MOST_ROUNDS = 10_000;
 
-  @Option(names = "--ranks", paramLabel = "N", description = "Ranks: 2 to 8, by default 3.")
+  @Option(
+      names = "--ranks",
+      paramLabel = "N",
+      description = "Run N ranks, from 2 to 8 (default: 3).")
   private int ranks = 3;
 
   @Option(
       names = "--clients",
       paramLabel = "N",
-      description = "Clients with sessions and capabilities: up to 8, by default 1.")
+      description = "Run N clients with sessions and caps, at most 8 (default: 1).")
   private int clients = 1;
 
   @Option(
       names = "--dirfrags",
       paramLabel = "N",
-      description = "Dirfrags in the tree /a: up to 20,000, by default 1.")
+      description = "Create N dirfrags in the subtree /a, at most 20,000 (default: 1).")
   private int dirfrags = 1;
 
   @Option(
       names = "--files",
       paramLabel = "N",
-      description = "Files in /a: up to 1,000,000, by default 10,000.")
+      description = "Create N files in the subtree /a, at most 1,000,000 (default: 10,000).")
   private int files = 10_000;
 
   @Option(
       names = "--handovers",
       paramLabel = "N",
-      description = "Handovers of /a before the first failure, which are timed; by default 100.")
+      description = "Time N migrations of the subtree /a before the first failure (default: 100).")
   private int handovers = 100;
 
   @Option(
       names = "--kill",
       paramLabel = "N",
-      description = "Kill a rank so often (kill -9); by default 3.")
+      description = "Kill a rank N times, with kill -9 (default: 3).")
   private int kills = 3;
 
   @Option(
       names = "--pause",
       paramLabel = "N",
-      description = "Pause a rank so often, until the monitor gives it up.")
+      description =
+          "Pause a rank N times, each time until the monitor declares it failed (default: 0).")
   private int pauses;
 
   @Option(
       names = "--stop",
       paramLabel = "N",
-      description = "Stop the last rank and start it again so often.")
+      description = "Stop and restart the last rank N times (default: 0).")
   private int stops;
 
-  @Option(names = "--kill-monitor", paramLabel = "N", description = "Kill the monitor so often.")
+  @Option(
+      names = "--kill-monitor",
+      paramLabel = "N",
+      description = "Kill the monitor N times (default: 0).")
   private int monitorKills;
 
   @Option(
       names = "--mkdir",
       paramLabel = "N",
-      description = "Make, rename and remove a directory so often.")
+      description = "Create, rename and remove a directory N times (default: 0).")
   private int mkdirs;
 
   @Option(
       names = "--slow-disk",
       paramLabel = "MS",
-      description = "Each sync of a journal takes so many milliseconds longer: up to 500.")
+      description = "Delay each journal sync by MS milliseconds, at most 500 (default: 0).")
   private int slowDisk;
 
   @Option(
       names = "--fault",
       paramLabel = "NAME",
-      description = "Break an obligation of the host: ${COMPLETION-CANDIDATES}.")
+      description =
+          "Inject the bug NAME into the server code around the kernel, to test that the checks "
+              + "detect it; valid names: ${COMPLETION-CANDIDATES} (default: none).")
   private @Nullable Fault fault;
 
   @Option(
       names = "--port",
       paramLabel = "N",
-      description = "Listen on loopback from this port up; by default on any that are free.")
+      description = "Listen on loopback ports from N upwards (default: any free ports).")
   private int port;
 
   @Option(
       names = "--random-seed",
       paramLabel = "N",
-      description = "Repeat the choices of a run; its timing does not repeat.")
+      description =
+          "Seed the random choices with N; the timing still varies from run to run (default: a random seed).")
   private @Nullable Long seed;
 
   Shape shape() {

@@ -7,8 +7,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "serve",
     description = {
-      "Serves the page on 127.0.0.1 and opens it, until Ctrl-C.",
-      "Exit code: 0 never, as it does not end by itself; 2 bad input, a port in use, or Ctrl-C.",
+      "Serves the lessons on 127.0.0.1, like tern page --serve.",
+      "Opens the page in a browser, and runs until interrupted.",
+      "Exit code: 0 is not used; 2 bad input, port in use, or interrupted.",
     },
     footer = {"  tern serve", "  tern serve --port 0"})
 final class ServeCommand extends Subcommand {

@@ -14,7 +14,8 @@ final class SetOption {
       names = "--set",
       paramLabel = "NAME=VALUE",
       description =
-          "Another value for a constant of the model, such as MaxPins=2, or the value of a component of a class.")
+          "Set the model's constant NAME, or the record component NAME of a class, to VALUE, as"
+              + " in MaxPins=2; may be repeated (default: no changes).")
   List<String> changes = new ArrayList<>();
 
   /// Returns `others` with the values of `--set` added or replaced.

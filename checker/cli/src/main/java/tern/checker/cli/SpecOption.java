@@ -9,6 +9,8 @@ final class SpecOption {
   @Option(
       names = "--spec",
       paramLabel = "FILE.tla",
-      description = "The TLA+ module of a class; by default, the one of the same name.")
+      description =
+          "For a protocol written in Java: compare it with the TLA+ module FILE.tla (default: "
+              + "the module named after the class).")
   @Nullable Path file;
 }

@@ -11,7 +11,8 @@ final class TimeOption {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "How much time there is in all, such as 90s, 10m or 2h.")
+      description =
+          "Stop after TIME in total, such as 90s, 10m or 2h (default: no limit; 10m to explore a class).")
   private @Nullable Duration time;
 
   /// The end of that, from now.

@@ -11,7 +11,7 @@ public final class TlcOption {
   @Option(
       names = "--tlc",
       paramLabel = "JAR",
-      description = "Another tla2tools.jar than the one that comes with Tern.")
+      description = "Run TLC from JAR, a tla2tools.jar (default: the bundled TLC).")
   private @Nullable Path path;
 
   public TlcJar jar() {

@@ -32,32 +32,35 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "validate",
     description = {
-      "Checks the steps that another implementation has logged against kernel and spec.",
-      "A line may leave out its action, parameters, or any part of the state, as long as at most "
+      "Tests another implementation's partial log on kernel and spec.",
+      "A line of the log may omit its action, its parameters or any part of the state, as long as at most "
           + Validator.MOST_CANDIDATES
-          + " states explain the trace.",
-      "Exit code: 0 every step is allowed, 1 one is not, 2 bad input.",
+          + " states of the model are consistent with the log.",
+      "Exit code: 0 every step is allowed; 1 a step is not allowed; 2 bad input.",
     },
     footer = {"  tern validate mds.ndjson", "  tern validate long.ndjson --kernel-only"})
 final class ValidateCommand extends Subcommand {
   private static final int MOST_SHOWN = 20;
   private static final long MOST_BYTES = 256L << 20;
 
-  @Parameters(paramLabel = "FILE", description = "The trace, up to 256 MiB.")
+  @Parameters(paramLabel = "FILE", description = "The log, a trace file of at most 256 MiB.")
   private Path file = Path.of("");
 
-  @Option(names = "--model", paramLabel = "MODEL", description = "Its model, if it names none.")
+  @Option(
+      names = "--model",
+      paramLabel = "MODEL",
+      description = "Read the log as a trace of MODEL (default: the model that the log names).")
   private @Nullable String model;
 
   @Option(
       names = "--kernel-only",
       description =
-          "Do not ask TLC, which is much slower; needed past "
+          "Skip TLC, which is much slower than the kernel. Required for logs of more than "
               + SpecValidator.MOST_STEPS
-              + " steps.")
+              + " steps (default: off).")
   private boolean kernelOnly;
 
-  @Option(names = "--json", description = "Print one JSON object.")
+  @Option(names = "--json", description = "Print the result as one JSON object (default: text).")
   private boolean json;
 
   @Mixin private ModelOptions models = new ModelOptions();

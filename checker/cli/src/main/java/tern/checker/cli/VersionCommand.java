@@ -5,7 +5,10 @@ import picocli.CommandLine.Command;
 /// `tern version`.
 @Command(
     name = "version",
-    description = {"Shows the version and the JDK.", "Exit code: 0."},
+    description = {
+      "Shows the versions of Tern and the JDK.",
+      "Exit code: 0.",
+    },
     footer = "  tern version")
 final class VersionCommand extends Subcommand {
 
