@@ -29,7 +29,7 @@ import tern.words.format.TraceFormat;
 /// A command that works on a [Binding], whether the user names one of Ceph's models or a class.
 abstract class BindingCommand extends Subcommand {
   static final String FOR_CLASSES =
-      "for classes there are check, conform, diff, explain, explore, find, fuzz, liveness, replay";
+      "these commands accept a class: check, conform, diff, explain, explore, find, fuzz, liveness, replay";
 
   private static final String VARIABLE = "TERN_CLASS_PATH";
   private static final Set<String> ONLY_FOR_CLASSES = Set.of("--class-path", "--spec");
@@ -101,7 +101,7 @@ abstract class BindingCommand extends Subcommand {
   /// Loads a class, after refusing every option that only Ceph's models have. So a command that is
   /// given such an option may cast its binding to [CephBinding].
   ClassBinding load(String name, SortedMap<String, String> components) {
-    var refusal = " is for models of Ceph's protocol, and " + name + " is a class";
+    var refusal = " applies only to models of Ceph's protocol, but " + name + " is a class";
     refuse(ONLY_FOR_CEPH.asMatchPredicate(), "%s" + refusal);
     var format =
         spec.commandLine().getParseResult().matchedOptionValue("--format", TraceFormat.TERMINAL);
@@ -115,7 +115,8 @@ abstract class BindingCommand extends Subcommand {
 
   void refuseClassOptions() {
     refuse(
-        ONLY_FOR_CLASSES::contains, "%s goes with the name of a class, such as org.example.Commit");
+        ONLY_FOR_CLASSES::contains,
+        "%s applies only to a protocol written in Java; name a class, such as org.example.Commit, or remove the option");
   }
 
   /// Prints a result as JSON, as text, or as its counterexample in the chosen format. Returns
@@ -142,7 +143,8 @@ abstract class BindingCommand extends Subcommand {
   /// Refuses a class among several models.
   void requireSingleClass(List<String> names) {
     if (names.size() > 1 && names.stream().anyMatch(this::isClass)) {
-      throw new UserError("name one class at a time, and no model beside it");
+      throw new UserError(
+          "a class cannot be combined with other classes or models; name only one class");
     }
   }
 }

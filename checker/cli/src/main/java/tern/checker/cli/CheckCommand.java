@@ -135,7 +135,8 @@ final class CheckCommand extends BindingCommand {
   @Override
   boolean run() {
     if (fresh && kernelOnly) {
-      throw new UserError("--fresh runs TLC and --kernel-only does not: give only one of them");
+      throw new UserError(
+          "--fresh runs TLC, but --kernel-only skips it; remove one of the two options");
     }
     OutputFile.checkAny(junitXml);
     requireSingleClass(models);
@@ -221,7 +222,7 @@ final class CheckCommand extends BindingCommand {
     long unfinished = verdicts.stream().filter(Verdict.UNFINISHED::equals).count();
     if (unfinished > 0) {
       throw new UserError(
-          "%d of %d ran out of time: give more with --time, or name fewer models"
+          "%d of %d cases ran out of time; increase --time, or name fewer models"
               .formatted(unfinished, verdicts.size()));
     }
     return true;

@@ -58,18 +58,19 @@ final class CheckpointOptions {
   Optional<Path> check(String name) {
     if (resume != null && checkpoint != null) {
       throw new UserError(
-          "--resume saves to the file that it goes on from: leave out --checkpoint");
+          "--resume keeps saving to the checkpoint that it reads; remove --checkpoint");
     }
     if (interval != null && resume == null && checkpoint == null) {
-      throw new UserError("--checkpoint-interval goes with --checkpoint or --resume");
+      throw new UserError("--checkpoint-interval requires --checkpoint or --resume");
     }
     if (resume == null && name.isEmpty()) {
-      throw new UserError("which model? Name one, or a checkpoint with --resume");
+      throw new UserError(
+          "no model given; name a model (see tern models), or a checkpoint with --resume");
     }
     if (checkpoint != null) {
       if (Files.isRegularFile(checkpoint)) {
         throw new UserError(
-            checkpoint + " is there already: go on from it with --resume, or delete it");
+            checkpoint + " already exists; continue from it with --resume, or delete it");
       }
       FilesInUse.writing(checkpoint);
     }
@@ -92,7 +93,10 @@ final class CheckpointOptions {
     } else {
       saved.close();
       var old = OutputFile.setAside(path);
-      note = path + " is of another version of Tern: exploring anew; what it held is in " + old;
+      note =
+          path
+              + " was written by another version of Tern, so the exploration starts again; the old checkpoint is kept as "
+              + old;
       checkpoint = path;
     }
     return model.chosen();
@@ -142,12 +146,12 @@ final class CheckpointOptions {
         .map(saved ->
             path()
                 + holds(saved.states())
-                + ". To go on: tern explore --resume "
+                + ". To continue: tern explore --resume "
                 + TraceHead.quoted(path().toString()));
   }
 
   private static String holds(int states) {
-    return states == 0 ? " is as it was" : " holds %,d states".formatted(states);
+    return states == 0 ? " is unchanged" : " holds %,d states".formatted(states);
   }
 
   private Path path() {

@@ -26,7 +26,8 @@ final class Converters {
     public Long convert(String text) {
       var size = SIZE.matcher(text);
       if (!size.matches()) {
-        throw new TypeConversionException("'" + text + "' is no size such as 512m or 8g");
+        throw new TypeConversionException(
+            "'" + text + "' is not a size; use a value such as 512m or 8g");
       }
       return Long.parseLong(size.group(1)) << (size.group(2).equalsIgnoreCase("m") ? 20 : 30);
     }
@@ -50,14 +51,15 @@ final class Converters {
       try {
         return parser.apply(text);
       } catch (NumberFormatException _) {
-        throw new TypeConversionException("'" + text + "' is no " + expected);
+        throw new TypeConversionException("'" + text + "' is not a " + expected);
       }
     };
   }
 
   private static Duration duration(String text) {
     if (!TIME.matcher(text).matches()) {
-      throw new TypeConversionException("'" + text + "' is no time such as 90s, 10m or 2h");
+      throw new TypeConversionException(
+          "'" + text + "' is not a duration; use a value such as 90s, 10m or 2h");
     }
     return Duration.parse("PT" + text);
   }
@@ -79,7 +81,7 @@ final class Converters {
 
   private static Path path(String word) {
     if (word.isEmpty()) {
-      throw new TypeConversionException("a file has a name");
+      throw new TypeConversionException("the file name is empty");
     }
     return Path.of(word);
   }

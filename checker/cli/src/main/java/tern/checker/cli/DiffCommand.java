@@ -64,7 +64,7 @@ final class DiffCommand extends BindingCommand {
       throw new UserError("expected two protocols, such as seed sound (see tern diff --help)");
     }
     if (words.size() > 3) {
-      throw new UserError("one argument too many: " + words.get(3) + " (see tern diff --help)");
+      throw new UserError("unexpected argument: " + words.get(3) + " (see tern diff --help)");
     }
     var labels = words.stream().skip(words.size() - 2L).map(Protocol::withoutAlias).toList();
     var heads = labels.stream().map(this::head).toList();
@@ -83,7 +83,7 @@ final class DiffCommand extends BindingCommand {
   private TraceHead head(String protocol) {
     if (ModelFile.isThere(ModelOptions.directory(), protocol)) {
       throw new UserError(
-          "%s is a model: it comes first, before two protocols, as in tern diff %1$s seed sound (see tern diff --help)"
+          "%s is a model, not a protocol; put the model before the two protocols, as in tern diff %1$s seed sound (see tern diff --help)"
               .formatted(protocol));
     }
     return NamedProtocol.parse(protocol).head(set.over(Map.of()));
@@ -101,7 +101,7 @@ final class DiffCommand extends BindingCommand {
       return compare(first, variant(labels.getFirst()), variant(labels.getLast()), labels, true);
     }
     throw new UserError(
-        "expected two classes, or a class and twice its components, such as org.example.Commit managers=2 managers=3");
+        "expected two classes, or one class and two lists of components, such as org.example.Commit managers=2 managers=3");
   }
 
   /// Loads the class with these components: `NAME=VALUE`, separated by commas.

@@ -90,10 +90,12 @@ final class ExplainCommand extends BindingCommand {
     formats.check();
     waiting.check(formats, json);
     if (json && !waiting.wanted()) {
-      throw new UserError("--json goes with --waiting alone; --format itf has the states");
+      throw new UserError(
+          "--json requires --waiting; for the states of the trace as JSON, use --format itf");
     }
     if (fewestFaults && waiting.wanted()) {
-      throw new UserError("--fewest-faults belongs to the diagram: it goes without --waiting");
+      throw new UserError(
+          "--fewest-faults cannot be combined with --waiting; remove one of the two options");
     }
     var opened = open(models, file, model);
     try {
@@ -115,7 +117,7 @@ final class ExplainCommand extends BindingCommand {
     var outcome = binding.replay(trace);
     if (outcome instanceof Replay.Divergence(_, int line, int step, var what, _)) {
       var problem =
-          "%s:%d: step %d is not one of %s: %s (tern replay shows more)"
+          "%s:%d: step %d is not allowed in %s: %s (see tern replay for details)"
               .formatted(trace.file(), line, step, binding.name(), what);
       var view = needsModel() ? Optional.<TraceView>empty() : binding.viewRejected(trace, problem);
       formats.print(view.orElseThrow(() -> new UserError(problem)), out());
@@ -128,7 +130,7 @@ final class ExplainCommand extends BindingCommand {
 
   private CephTrace withoutModel(Trace trace) {
     if (needsModel() || !trace.hasStates()) {
-      throw new UserError(file + " does not say of which model it is: add --model MODEL");
+      throw new UserError(file + " does not name its model; add --model MODEL");
     }
     var behaviour = Behaviour.of(trace);
     var ending = Endings.of(behaviour, TraceEnding.unknown(behaviour));
@@ -153,7 +155,7 @@ final class ExplainCommand extends BindingCommand {
       if (behaviour.repeated().orElse(0) > 0) {
         err()
             .println(
-                "tern: --waiting tells of single states, not of the steps that are repeated for ever");
+                "tern: --waiting describes a single state, and ignores the cycle at the end of this trace");
       }
       waiting.print(ceph, behaviour, formats, json, out());
       return;
@@ -170,15 +172,18 @@ final class ExplainCommand extends BindingCommand {
     var model = ceph.model();
     var breaches = Breach.at(model, KernelMachine.path(behaviour));
     if (breaches.isEmpty() && ending.bad()) {
-      return "The fewest faults are not known: they are looked for where the last state is wrong.";
+      return "The minimum number of faults is unknown: --fewest-faults needs a trace whose last state violates a safety property.";
     }
     if (breaches.isEmpty()) {
-      throw new BadTrace("nothing is wrong at the end of this trace, so it needs no faults");
+      throw new BadTrace(
+          "--fewest-faults needs a trace that ends in a violation, and this trace does not");
     }
     for (var breach : breaches) {
       if (breach instanceof Breach.Forbidden(var property)) {
         throw new BadTrace(
-            "--fewest-faults looks for states, and " + property.name() + " is about steps");
+            "--fewest-faults searches for states, but "
+                + property.name()
+                + " is a property of steps; remove the option");
       }
     }
     return Faults.fewest(

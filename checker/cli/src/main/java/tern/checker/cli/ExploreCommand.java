@@ -86,7 +86,7 @@ final class ExploreCommand extends BindingCommand {
   private <S, N, E> boolean explore(Binding<S, N, E> binding) {
     var within = limits.limits(binding.limits());
     if (dot != null) {
-      var tooLarge = "%s has more than %d states, too many to draw: lower a bound with --set";
+      var tooLarge = "%s has more than %d states, too many for --dot; lower a bound with --set";
       OutputFile.write(
           dot,
           binding
@@ -97,7 +97,7 @@ final class ExploreCommand extends BindingCommand {
     var size = binding.expectedSize();
     if (size.isPresent() && !json && formats.forReader()) {
       print(
-          "%s %s has %,d states and %,d transitions, depth %d, says the manifest"
+          "Expected for %s %s: %,d states, %,d transitions, depth %d"
               .formatted(
                   binding.name(),
                   binding.protocol(),
@@ -138,6 +138,6 @@ final class ExploreCommand extends BindingCommand {
     return saving
         .goOn()
         .map(command -> why == Stop.MEMORY ? command + further : command)
-        .orElse("To go further: tern explore " + binding.arguments() + further);
+        .orElse("To explore further: tern explore " + binding.arguments() + further);
   }
 }

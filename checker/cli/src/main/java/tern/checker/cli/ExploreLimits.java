@@ -33,7 +33,7 @@ final class ExploreLimits {
   Limits limits(Limits defaults) {
     int states = maxStates == null ? defaults.states() : maxStates;
     if (states < 1) {
-      throw new UserError("--max-states must be at least 1: " + states);
+      throw new UserError("--max-states must be at least 1, but is " + states);
     }
     if (maxMemory != null && maxMemory < LEAST_MEMORY) {
       throw new UserError("--max-memory must be at least 256m");

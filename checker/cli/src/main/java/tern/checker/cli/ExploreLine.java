@@ -34,8 +34,8 @@ final class ExploreLine implements ExploreProgress {
     var line = new StringBuilder();
     line.append("%s: %,d states".formatted(name, states));
     all.ifPresent(all -> line.append(" (%d%%)".formatted(100L * states / all)));
-    line.append(", %,.0f a second".formatted(pace.rate(states, now)));
-    line.append(", %,d to go, depth %d".formatted(waiting, depth));
+    line.append(", %,.0f per second".formatted(pace.rate(states, now)));
+    line.append(", %,d queued, depth %d".formatted(waiting, depth));
     ResidentSet.now().ifPresent(bytes -> line.append(", ").append(Units.bytes(bytes)));
     return line.append(", ").append(Units.time(pace.seconds(now))).toString();
   }

@@ -89,7 +89,7 @@ final class FindCommand extends BindingCommand {
       print(
           json
               ? result.toString()
-              : "not reachable in %s: %,d states, complete"
+              : "not reachable in %s: searched all %,d states"
                   .formatted(binding.title(), result.get("states").asLong()));
       return false;
     }

@@ -101,9 +101,9 @@ final class FindingsCommand extends Subcommand {
       print(
           List.of(
               "",
-              "What one takes, and how it happens: %s findings NAME"
+              "For the trace and preconditions of one finding: %s findings NAME"
                   .formatted(Installation.COMMAND),
-              "Now each trace is replayed, and each repair left out in turn: a minute or more."));
+              "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
     }
     var witnesses = Witness.all(ModelOptions.spec(), findings);
     if (json) {
@@ -116,7 +116,7 @@ final class FindingsCommand extends Subcommand {
     unneeded.forEach(need ->
         err()
             .println(
-                "tern: with all repairs but %s, %s is not violated in %d steps in %s"
+                "tern: with all repairs except %s, expected a shortest violation of %s in %d steps in model %s, but found none of that length; update spec/findings.json"
                     .formatted(need.repair(), need.property(), need.steps(), need.model())));
     if (!json) {
       print("%d findings, %d repairs".formatted(witnesses.size(), Repair.values().length));

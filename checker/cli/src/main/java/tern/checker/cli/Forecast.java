@@ -28,7 +28,7 @@ final class Forecast {
     var seconds = Seconds.read(measured, Manifest.read(spec.resolve("models/manifest.json")));
     double sum = cases.stream().mapToLong(one -> seconds.of(one.model())).sum() / PROTOCOLS / cores;
     return Optional.of(
-        "%,d cases, %d at a time, are likely to take about %d minutes"
+        "Checking %,d cases, %d at a time; estimated time: %d min"
             .formatted(cases.size(), cores, Math.max(1, Math.round(sum / MINUTE))));
   }
 }

@@ -61,7 +61,7 @@ final class FormatOptions {
   /// Says what is wrong with the options, before anything takes long.
   void check() {
     if (width != null && width < Paper.LEAST) {
-      throw new UserError("--width must be at least " + Paper.LEAST + ": " + width);
+      throw new UserError("--width must be at least " + Paper.LEAST + ", but is " + width);
     }
     if (format == TraceFormat.TLA) {
       module().check();
@@ -81,21 +81,22 @@ final class FormatOptions {
   /// The same when there is no trace to tell, but a table: it would not be what was asked for.
   void checkTable(String more) {
     if (!forReader()) {
-      throw new UserError("--format and --output are for one trace: " + more);
+      throw new UserError("--format and --output apply only to a single trace; " + more);
     }
   }
 
   /// The same for a command that prints JSON instead.
   void checkJson() {
     if (format != TraceFormat.TERMINAL || output != null || width != null) {
-      throw new UserError("--json goes without --format, --output and --width");
+      throw new UserError("--json cannot be combined with --format, --output or --width");
     }
   }
 
   /// The same for a text that has no other format.
   void checkText(String option) {
     if (format != TraceFormat.TERMINAL) {
-      throw new UserError(option + " is for a reader: it goes without --format " + format);
+      throw new UserError(
+          option + " prints a text report, and cannot be combined with --format " + format);
     }
   }
 
@@ -129,7 +130,7 @@ final class FormatOptions {
   /// The module, which has the name of its file.
   private ModuleFile module() {
     if (output == null) {
-      throw new UserError("--format tla writes two files: add --output FILE.tla");
+      throw new UserError("--format tla writes two files; add --output FILE.tla");
     }
     return ModuleFile.of(output);
   }

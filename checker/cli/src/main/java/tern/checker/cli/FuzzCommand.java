@@ -122,7 +122,8 @@ final class FuzzCommand extends BindingCommand {
 
   private boolean findsInCluster(Size size) {
     if (!words.isEmpty()) {
-      throw new UserError("--ranks generates a cluster: it goes without " + words.getFirst());
+      throw new UserError(
+          "--ranks generates its own cluster and takes no model; remove " + words.getFirst());
     }
     allowOnly(
         "--ranks",
@@ -136,10 +137,12 @@ final class FuzzCommand extends BindingCommand {
     var names = names();
     requireSingleClass(names);
     if ((log != null || replay != null) && names.size() > 1) {
-      throw new UserError((log != null ? "--log" : "--replay") + " is for one model");
+      throw new UserError(
+          (log != null ? "--log" : "--replay") + " applies to a single model; name only one");
     }
     if (log != null && !options.faults().isEmpty()) {
-      throw new UserError("--log goes without --network: the spec has no such steps");
+      throw new UserError(
+          "--log cannot be combined with --network, because the spec has no steps for network faults");
     }
     var plan = options.plan(names.size(), Plan.STEPS);
     var situation = String.join(" ", words.subList(names.size(), words.size()));
@@ -170,7 +173,7 @@ final class FuzzCommand extends BindingCommand {
   private List<String> names() {
     if (words.isEmpty()) {
       throw new UserError(
-          "name a model, such as cancel (see tern models), or give --ranks or --findings");
+          "no model given; name a model, such as cancel (see tern models), or give --ranks or --findings");
     }
     int end = words.size();
     while (end > 1 && !ModelFile.isThere(ModelOptions.directory(), words.get(end - 1))) {

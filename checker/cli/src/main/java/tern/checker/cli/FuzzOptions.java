@@ -177,7 +177,7 @@ final class FuzzOptions {
           "cannot write to "
               + path
               + ": "
-              + (Files.exists(path) ? "it is no directory" : TextFiles.reason(e)),
+              + (Files.exists(path) ? "it is not a directory" : TextFiles.reason(e)),
           e);
     }
   }

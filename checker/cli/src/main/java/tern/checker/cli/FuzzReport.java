@@ -116,7 +116,7 @@ final class FuzzReport {
         .putArray("violations")
         .addAll(violations);
     lines.addFirst(violations.isEmpty() ? "Nothing found." : "");
-    var found = violations.isEmpty() ? "" : ": " + violations.size() + " violated";
+    var found = violations.isEmpty() ? "" : ": " + Units.count(violations.size(), "violation");
     lines.add("%,d events in %,d walks%s%s".formatted(events.getAsLong(), walks, more, found));
     lines.addAll(notes);
     command.print(command.json ? List.of(json.toString()) : lines);

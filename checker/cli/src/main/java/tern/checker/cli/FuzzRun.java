@@ -123,7 +123,7 @@ final class FuzzRun {
     var details =
         "(%s), found at event %,d"
             .formatted(
-                found.shortest() ? "shortest" : "from " + found.hit().schedule().size(),
+                found.shortest() ? "shortest" : "shrunk from " + found.hit().schedule().size(),
                 found.hit().events());
     if (situation.isEmpty() && found.cause().isEmpty() && !binding.protocol().isEmpty()) {
       details += "\n  no single repair removes it";
@@ -149,7 +149,10 @@ final class FuzzRun {
         }
       });
     } catch (UserError e) {
-      command.err().println("tern: no pages: " + OneLine.of(String.valueOf(e.getMessage())));
+      command
+          .err()
+          .println(
+              "tern: cannot write the HTML pages: " + OneLine.of(String.valueOf(e.getMessage())));
     }
   }
 
@@ -165,7 +168,7 @@ final class FuzzRun {
       throw new UserError(file + ": " + e.getMessage(), e);
     }
     var violated = subject.violated().stream().filter(it -> !target.reachesGoal(it)).findFirst();
-    var trace = target.view(violated.orElse("nothing is wrong"), Causes.UNKNOWN, schedule);
+    var trace = target.view(violated.orElse("no violation"), Causes.UNKNOWN, schedule);
     new FormatOptions().print(trace::diagram, command.out());
     return violated.isPresent();
   }

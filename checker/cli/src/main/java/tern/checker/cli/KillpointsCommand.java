@@ -84,7 +84,8 @@ final class KillpointsCommand extends Subcommand {
             .filter(pair -> importer == null || pair.importer() == importer)
             .toList();
     if (pairs.isEmpty()) {
-      throw new UserError("no rank is killed with --exporter 0 and --importer 0");
+      throw new UserError(
+          "--exporter 0 with --importer 0 crashes no rank; give a kill point for at least one of them");
     }
     return pairs;
   }
@@ -103,7 +104,8 @@ final class KillpointsCommand extends Subcommand {
           chosen.file().name() + ": killpoints needs MaxFailures = 0 and MaxStops = 0");
     }
     if (chosen.head().set().keySet().stream().anyMatch(changed -> changed.startsWith("Kill"))) {
-      throw new UserError("say where ranks are killed with --exporter and --importer");
+      throw new UserError(
+          "killpoints does not accept --set Kill...; choose kill points with --exporter and --importer");
     }
   }
 

@@ -42,10 +42,10 @@ final class LargeOptions {
   /// The cluster, if one is asked for.
   Optional<Size> size() {
     if (ranks == null && (directories != null || clients != null || checkEvery != null)) {
-      throw new UserError("--directories, --clients and --check-every go with --ranks");
+      throw new UserError("--directories, --clients and --check-every require --ranks");
     }
     if (checkEvery() < 0) {
-      throw new UserError("--check-every must be at least 0: " + checkEvery);
+      throw new UserError("--check-every must be at least 0, but is " + checkEvery);
     }
     return Optional.ofNullable(ranks)
         .map(it ->

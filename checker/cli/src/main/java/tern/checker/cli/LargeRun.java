@@ -45,7 +45,7 @@ record LargeRun(CephBinding ceph, int checkEvery, FuzzCommand command) {
   }
 
   private void add(String name, LargeTrace trace, FuzzReport report) {
-    var walked = "(from %,d)".formatted(trace.events().size());
+    var walked = "(shrunk from %,d)".formatted(trace.events().size());
     trace.reduce();
     var events = trace.events();
     var repair = trace.repair(Findings.of(ModelOptions.spec()).all());

@@ -113,7 +113,7 @@ public final class Main {
     try {
       run(args);
     } catch (OutOfMemoryError _) {
-      System.err.println("tern: out of memory: set TERN_OPTS=-Xmx... to more");
+      System.err.println("tern: out of memory; enlarge the heap with TERN_OPTS=-Xmx...");
       Cleanup.exit(BROKEN);
     }
   }
@@ -156,7 +156,8 @@ public final class Main {
               : Stream.concat(Stream.of(DEFAULT_COMMAND), Stream.of(args)).toArray(String[]::new);
       return FilesInUse.during(() -> tern.execute(words));
     } catch (OutOfMemoryError _) {
-      return fail(tern, "out of memory: set TERN_OPTS=-Xmx... to more, or take a smaller model");
+      return fail(
+          tern, "out of memory; enlarge the heap with TERN_OPTS=-Xmx..., or use a smaller model");
     } catch (StackOverflowError e) {
       return ((Main) tern.getCommand()).failure(tern, e);
     }
@@ -180,7 +181,7 @@ public final class Main {
           case UserError _, BadTrace _, CheckpointException _, StopException _ ->
               String.valueOf(e.getMessage());
           case StackOverflowError _ ->
-              "the input is nested too deep: make it flatter, or set TERN_OPTS=-Xss... to more";
+              "the input is nested too deeply; simplify it, or enlarge the stack with TERN_OPTS=-Xss...";
           default -> "internal error: " + e + (debug ? "" : " (run with --debug for details)");
         });
   }
@@ -192,7 +193,7 @@ public final class Main {
       message = unmatched(command, unmatched.getUnmatched().getFirst());
     } else if (e instanceof UnmatchedArgumentException
         && String.valueOf(message).contains("'--class-path")) {
-      message = "this command takes no class; " + BindingCommand.FOR_CLASSES;
+      message = "this command does not accept a class; " + BindingCommand.FOR_CLASSES;
     }
     return message + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
   }
@@ -200,7 +201,7 @@ public final class Main {
   /// What is wrong with a word that a command does not expect.
   static String unmatched(CommandLine command, String word) {
 
-    return (command.getSubcommands().isEmpty() ? "one argument too many: " : "no such command: ")
+    return (command.getSubcommands().isEmpty() ? "unexpected argument: " : "no such command: ")
         + word
         + Nearest.suggestion(word, command.getSubcommands().keySet());
   }

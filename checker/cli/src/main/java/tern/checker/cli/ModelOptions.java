@@ -110,7 +110,7 @@ public final class ModelOptions {
       if (agrees(former, trace)) {
         note(
             Plain.of(
-                "%s is a trace of an earlier sound: read as %s"
+                "%s was written when the protocol sound had fewer repairs; reading it as %s"
                     .formatted(trace.file(), former.protocol())));
         return former;
       }
@@ -130,7 +130,7 @@ public final class ModelOptions {
     if (!left.isEmpty() && !told) {
       told = true;
       note(
-          "%s: not checked here, only TLC can check %s: see tern check %s"
+          "%s: skipping %s, which only TLC can check; run tern check %s"
               .formatted(
                   left.getFirst().place(), chosen.file().properties().names(), quoted(name)));
     }
@@ -166,7 +166,7 @@ public final class ModelOptions {
     if (ClassPath.isClassName(name, false) && !ModelFile.isThere(directory(), name)) {
       throw new UserError(
           name
-              + " is a class, and this command is for models of Ceph's protocol; "
+              + " is a class, but this command accepts only models of Ceph's protocol; "
               + BindingCommand.FOR_CLASSES);
     }
     FilesInUse.reading(directory().resolve("manifest.json")); // for what is known of the model
@@ -190,7 +190,7 @@ public final class ModelOptions {
     var small = chooseForSpec("handover", trace);
     var head = small.head();
     if (head.set().containsKey("Shape")) {
-      throw new UserError(size + " is generated: it takes no other Shape");
+      throw new UserError(size + " is a generated cluster, so its Shape cannot be set");
     }
     var bounds = Size.budgets();
     for (var kind : Budget.Kind.values()) {

@@ -27,17 +27,20 @@ record ModuleFile(Path module, String name) {
   static ModuleFile of(Path file) {
     var matcher = FILE.matcher(OutputFile.name(file));
     if (!matcher.matches()) {
-      throw new UserError(file + " is no name for a TLA+ module: letters, digits and _, then .tla");
+      throw new UserError(
+          file
+              + " is not a valid name for a TLA+ module; use letters, digits and _, followed by .tla");
     }
     var name = matcher.group(1);
     if (!ModuleNames.isName(name)) {
       throw new UserError(
-          "%s is no name for a TLA+ module: %s is none in TLA+".formatted(file, name));
+          "%s is not a valid name for a TLA+ module: %s is not a TLA+ identifier; choose another name"
+              .formatted(file, name));
     }
     var module = new ModuleFile(file, name);
     if (ModuleNames.taken(ModelOptions.spec()).contains(name) && !module.isTrace()) {
       throw new UserError(
-          "cannot write %s: TLC would read it for the module %s that the spec or TLC has; choose another name"
+          "cannot write %s: it would hide the module %s of the spec or of TLC; choose another name"
               .formatted(file, name));
     }
     return module;
@@ -71,7 +74,7 @@ record ModuleFile(Path module, String name) {
     var file = configuration();
     if (Files.exists(file) && !isOfTrace(TextFiles.peek(file))) {
       throw new UserError(
-          "cannot write %s: %s goes with it, and what is there is not of Tern's writing; choose another name"
+          "cannot write %s: this would overwrite %s, which Tern did not generate; choose another name"
               .formatted(module, file));
     }
   }

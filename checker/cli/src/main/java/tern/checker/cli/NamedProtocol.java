@@ -45,14 +45,15 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
   private static void change(EnumSet<Repair> repairs, String text, Repair repair, boolean out) {
     if (out ? !repairs.remove(repair) : !repairs.add(repair)) {
       throw new UserError(
-          "%s: %s is %s".formatted(text, repair, out ? "not in force" : "in force already"));
+          "%s: %s is %s"
+              .formatted(text, repair, out ? "already switched off" : "already switched on"));
     }
   }
 
   private static UserError unknown(String text, String name) {
     var known = Stream.concat(Stream.of("seed", "sound"), Repairs.NAMES.stream()).toList();
     return new UserError(
-        "%s: %s is no protocol and no repair%s: expected %s"
+        "%s: %s is neither a protocol nor a repair%s; expected %s"
             .formatted(
                 text, name.isEmpty() ? "\"\"" : name, Nearest.suggestion(name, known), GRAMMAR));
   }

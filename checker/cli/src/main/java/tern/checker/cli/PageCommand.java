@@ -69,15 +69,17 @@ final class PageCommand extends Subcommand {
     if (serve) {
       allowOnly("--serve", "--port");
       if (name != null) {
-        throw new UserError("--serve takes no model: choose one in the page's free play");
+        throw new UserError(
+            "--serve does not accept a model; choose the model in the page's free play");
       }
       port.serve(out());
     }
-    refuse("--port"::equals, "%s needs --serve");
+    refuse("--port"::equals, "%s requires --serve");
     OutputFile.checkAny(output);
     if (name == null) {
       refuse(
-          option -> !option.equals("--output"), "%1$s goes with a model: tern page MODEL %1$s ...");
+          option -> !option.equals("--output"),
+          "%1$s requires a model, as in tern page MODEL %1$s ...");
     }
     var page = name == null ? PageFile.lessons() : PageFile.of(view(models.choose(name)));
     if (output == null) {
@@ -105,9 +107,9 @@ final class PageCommand extends Subcommand {
     int found = titles.stream().map(PageCommand::tight).toList().indexOf(tight(step));
     if (found < 0) {
       throw new UserError(
-          "--steps: step %d, %s, is not enabled; enabled: %s"
+          "--steps: step %d, %s, is not enabled; enabled steps: %s"
               .formatted(
-                  number, step.strip(), titles.isEmpty() ? "nothing" : String.join(", ", titles)));
+                  number, step.strip(), titles.isEmpty() ? "none" : String.join(", ", titles)));
     }
     return enabled.get(found);
   }

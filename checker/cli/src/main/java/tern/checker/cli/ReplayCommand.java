@@ -78,7 +78,7 @@ final class ReplayCommand extends BindingCommand {
       written.write();
     }
     if (files.size() > 1 && !json) {
-      out().println(agreeing + " of " + files.size() + " traces are the kernel's");
+      out().println(agreeing + " of " + files.size() + " traces match the kernel");
     }
     return agreeing == files.size();
   }
@@ -88,7 +88,7 @@ final class ReplayCommand extends BindingCommand {
     var trace = opened.trace();
     var binding = opened.binding();
     if (binding == null) {
-      throw new UserError(file + " does not say of which model it is: add --model MODEL");
+      throw new UserError(file + " does not name its model; add --model MODEL");
     }
     var outcome = binding.replay(trace);
     if (json) {
@@ -113,9 +113,7 @@ final class ReplayCommand extends BindingCommand {
     var path = KernelMachine.path(behaviour.withoutStuttering());
     if (behaviour.repeated().isPresent() && Breach.at(chosen.model(), path).isEmpty()) {
       throw new UserError(
-          file
-              + " tells what is repeated for ever, which no test can wait for: --as-test takes"
-              + " traces that end");
+          file + " is a liveness counterexample, which never ends; --as-test needs a finite trace");
     }
   }
 
@@ -123,7 +121,7 @@ final class ReplayCommand extends BindingCommand {
     if (!(outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences))) {
       var steps = Units.count(outcome.behaviour().moves().size(), "step");
       return List.of(
-          "%s: %s, %s, all of them the %s's%s"
+          "%s: %s, %s, all allowed by the %s%s"
               .formatted(
                   trace.file(),
                   binding.title(),
@@ -151,8 +149,8 @@ final class ReplayCommand extends BindingCommand {
     }
     int steps = behaviour.repeated().getAsInt();
     return steps == 0
-        ? "; then nothing happens any more"
-        : "; steps %d to %d are repeated for ever"
+        ? "; no further step follows"
+        : "; steps %d to %d repeat forever"
             .formatted(behaviour.stem() + 1, behaviour.moves().size());
   }
 

@@ -121,7 +121,7 @@ final class RunCommand extends Subcommand {
   private boolean led(String finding) throws IOException {
     allowOnly("--lead", "--protocol --repair --directory --json");
     if (name != null) {
-      throw new UserError("a finding has its own model: leave " + name + " out");
+      throw new UserError("--lead uses the model of the finding; remove " + name);
     }
     return new RunLeads(repairs(Protocol.SEED), json, out()).run(RunLeads.chosen(finding), home());
   }
@@ -135,17 +135,18 @@ final class RunCommand extends Subcommand {
   private Plan plan() {
     if (name == null) {
       if (trace != null) {
-        throw new UserError("--trace needs a model: tern run back-recovers --trace FILE");
+        throw new UserError("--trace requires a model, as in tern run back-recovers --trace FILE");
       }
       return options.plan(options.shape(), repairs(Protocol.SOUND));
     }
     refuse(
         List.of("--ranks", "--clients", "--dirfrags", "--mkdir")::contains,
-        "%s does not go with a model");
+        "%s cannot be combined with a model; remove the option or the model");
     var model = new ModelOptions().choose(name).model();
     if (!model.kills().isEmpty() || model.shape().settings().injectSessionRace()) {
       throw new UserError(
-          name + " has kill points or holds imports back, which tern run does not do");
+          name
+              + " uses kill points or delays imports, which tern run does not support; choose another model");
     }
     return options.plan(model.shape(), repairs(Protocol.SOUND).addAll(model.repairs()));
   }
@@ -194,12 +195,12 @@ final class RunCommand extends Subcommand {
       return Cleanup.temporaryDirectory();
     }
     if (Files.isRegularFile(directory)) {
-      throw new UserError(directory + " is a file: --directory takes a new or empty directory");
+      throw new UserError(directory + " is a file; --directory needs a new or empty directory");
     }
     try (var inside = Files.list(Files.createDirectories(directory))) {
       if (inside.findAny().isPresent()) {
         throw new UserError(
-            directory + " is not empty: --directory takes a new or empty directory");
+            directory + " is not empty; --directory needs a new or empty directory");
       }
     }
     return directory.toAbsolutePath();

@@ -59,7 +59,7 @@ record RunLeads(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
     }
     if (!json) {
       print(
-          "Came true on real processes: %d of %d, %s."
+          "Findings reproduced on Tern's processes: %d of %d, %s."
               .formatted(happened, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
     }
     return expected;

@@ -126,7 +126,7 @@ final class RunOptions {
     if (setup.names().distinct().size() < setup.names().size()
         || !setup.names().forAll(name -> name.matches("[\\w-]{1,64}"))) {
       throw new UserError(
-          "each process needs a name of its own, of letters and digits: "
+          "process names must be unique and have 1 to 64 letters, digits, _ or -; rename the model's ranks or clients: "
               + setup.names().mkString(", "));
     }
     return new Plan(

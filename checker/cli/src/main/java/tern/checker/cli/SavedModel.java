@@ -97,7 +97,7 @@ record SavedModel(CephBinding chosen, boolean current) {
       var before = saved.get(constant.getKey());
       if (!constant.getValue().equals(before)) {
         throw new UserError(
-            "%s is of another model: %s is %s there, not %s"
+            "%s belongs to a different model: %s is %s in the checkpoint, not %s; resume with the original model and options"
                 .formatted(
                     path,
                     constant.getKey(),

@@ -73,6 +73,6 @@ abstract class Subcommand implements Callable<Integer> {
   void allowOnly(String option, String others) {
     refuse(
         given -> !List.of((option + " " + others).split(" ")).contains(given),
-        option + " goes without %s; it takes " + others.replace(" ", ", "));
+        option + " cannot be combined with %s; it accepts only " + others.replace(" ", ", "));
   }
 }

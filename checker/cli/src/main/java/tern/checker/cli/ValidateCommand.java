@@ -70,7 +70,8 @@ final class ValidateCommand extends Subcommand {
   boolean run() {
     if (file.toFile().length() > MOST_BYTES) {
       throw new UserError(
-          "%s is larger than %s: validate its beginning".formatted(file, Units.bytes(MOST_BYTES)));
+          "%s is larger than the limit of %s; validate a prefix of the log"
+              .formatted(file, Units.bytes(MOST_BYTES)));
     }
     return validate(TraceFile.parsePartial(file.toString(), TextFiles.read(file)));
   }
@@ -78,7 +79,7 @@ final class ValidateCommand extends Subcommand {
   private boolean validate(Trace trace) {
     var name = model != null ? model : trace.head().model();
     if (name == null) {
-      throw new UserError(trace.place() + ": no model is named: add --model MODEL");
+      throw new UserError(trace.place() + ": the log does not name its model; add --model MODEL");
     }
     var size = Size.named(name);
     if (trace.steps().isEmpty()) {
@@ -87,13 +88,14 @@ final class ValidateCommand extends Subcommand {
     for (var step : trace.steps()) {
       if (size.isPresent() && (step.call() == null || step.state() != null)) {
         throw new UserError(
-            trace.place(step) + ": in a generated cluster each line has an action and no state");
+            trace.place(step)
+                + ": in the log of a generated cluster, each line must have an action and no state");
       }
     }
     boolean withSpec = !kernelOnly && size.isEmpty();
     if (withSpec && trace.steps().size() > SpecValidator.MOST_STEPS) {
       throw new UserError(
-          "%s has %,d steps, and TLC is asked about %,d at most: add --kernel-only"
+          "%s has %,d steps, but TLC validates at most %,d; add --kernel-only"
               .formatted(file, trace.steps().size(), SpecValidator.MOST_STEPS));
     }
     var chosen =
@@ -125,7 +127,7 @@ final class ValidateCommand extends Subcommand {
                   chosen.protocol(),
                   validator.steps(),
                   withSpec ? "kernel and spec" : "the kernel",
-                  aborts.map(it -> "; the last aborts on assertion " + it).orElse(""));
+                  aborts.map(it -> "; the last step aborts on assertion " + it).orElse(""));
       mismatch
           .map(this::lines)
           .orElse(List.of(valid))
@@ -151,9 +153,9 @@ final class ValidateCommand extends Subcommand {
         .forEach(it -> lines.add("  " + it));
     if (mismatch.step() > 0) {
       lines.add(
-          "  allowed there: "
+          "  steps allowed here: "
               + (mismatch.allowed().isEmpty()
-                  ? "nothing"
+                  ? "none"
                   : String.join(", ", some(mismatch.allowed()))));
     }
     return lines;
