@@ -95,7 +95,7 @@ abstract class BindingCommand extends Subcommand {
     refuseClassOptions();
     var trace = TraceFile.parse(file.toString(), text);
     name = model != null ? model : trace.head().model();
-    return new OpenTrace(trace, name == null ? null : models.chooseAsWritten(name, trace));
+    return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace));
   }
 
   /// Loads a class, after refusing every option that only Ceph's models have. So a command that is
@@ -123,7 +123,9 @@ abstract class BindingCommand extends Subcommand {
   /// whether nothing is violated.
   boolean print(CommandResult result, FormatOptions formats) {
     var trace =
-        json || formats.forReader() ? Optional.<TraceView>empty() : result.counterexample().get();
+        json || formats.printsDiagram()
+            ? Optional.<TraceView>empty()
+            : result.counterexample().get();
     if (json) {
       print(result.json().get().toString());
     } else if (trace.isPresent()) {

@@ -115,7 +115,7 @@ final class CheckpointOptions {
       if (checkpoints != null) {
         checkpoints.saveNow();
       }
-      return goOn().map(command -> ". " + command).orElse("");
+      return resumeHint().map(command -> ". " + command).orElse("");
     });
   }
 
@@ -137,7 +137,7 @@ final class CheckpointOptions {
   }
 
   /// How to go on from what was saved. A file in which nothing is, is of no use: it goes.
-  Optional<String> goOn() {
+  Optional<String> resumeHint() {
     if (file != null && file.isEmpty()) {
       file.delete();
       return Optional.empty();
@@ -145,12 +145,12 @@ final class CheckpointOptions {
     return Optional.ofNullable(checkpoints)
         .map(saved ->
             path()
-                + holds(saved.states())
+                + describeContents(saved.states())
                 + ". To continue: tern explore --resume "
                 + TraceHead.quoted(path().toString()));
   }
 
-  private static String holds(int states) {
+  private static String describeContents(int states) {
     return states == 0 ? " is unchanged" : " holds %,d states".formatted(states);
   }
 

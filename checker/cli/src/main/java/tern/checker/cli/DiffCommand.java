@@ -127,7 +127,7 @@ final class DiffCommand extends BindingCommand {
     var changes = diff.changes();
     if (json) {
       print(report.json(left::behaviour));
-    } else if (alone && !formats.forReader() && !changes.isEmpty()) {
+    } else if (alone && !formats.printsDiagram() && !changes.isEmpty()) {
       formats.print(left.view(changes.getFirst(), right, labels, true), out());
     } else if (alone) {
       print(report.lines());

@@ -39,7 +39,7 @@ import tern.words.format.Dot;
     })
 final class ExploreCommand extends BindingCommand {
   /// More than any machine has use for.
-  private static final int MOST_THREADS = 1024;
+  private static final int MAX_THREADS = 1024;
 
   @Parameters(
       paramLabel = "MODEL",
@@ -65,26 +65,26 @@ final class ExploreCommand extends BindingCommand {
   private int threads = CORES;
 
   @Mixin private ExploreLimits limits = new ExploreLimits();
-  @Mixin private CheckpointOptions saving = new CheckpointOptions();
+  @Mixin private CheckpointOptions checkpointOptions = new CheckpointOptions();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
   boolean run() {
-    Units.within("--threads", threads, 1, MOST_THREADS);
+    Units.within("--threads", threads, 1, MAX_THREADS);
     formats.check(json);
     OutputFile.checkAny(dot);
-    var saved = saving.check(name);
+    var saved = checkpointOptions.check(name);
     if (saved.isEmpty() || isClass(name)) {
       return explore(bind(models, name));
     }
     refuseClassOptions();
     var _ = limits.limits(Limits.NONE); // a bad limit must not set an old checkpoint aside
-    return explore(saving.resume(models, name, saved.get()));
+    return explore(checkpointOptions.resume(models, name, saved.get()));
   }
 
   private <S, N, E> boolean explore(Binding<S, N, E> binding) {
-    var within = limits.limits(binding.limits());
+    var effectiveLimits = limits.limits(binding.limits());
     if (dot != null) {
       var tooLarge = "%s has more than %d states, too many for --dot; lower a bound with --set";
       OutputFile.write(
@@ -93,9 +93,9 @@ final class ExploreCommand extends BindingCommand {
               .dot()
               .orElseThrow(() -> new UserError(tooLarge.formatted(binding.name(), Dot.MOST))));
     }
-    saving.begin(binding, err());
+    checkpointOptions.begin(binding, err());
     var size = binding.expectedSize();
-    if (size.isPresent() && !json && formats.forReader()) {
+    if (size.isPresent() && !json && formats.printsDiagram()) {
       print(
           "Expected for %s %s: %,d states, %,d transitions, depth %d"
               .formatted(
@@ -106,37 +106,41 @@ final class ExploreCommand extends BindingCommand {
                   size.get().depth()));
     }
     long begin = System.nanoTime();
-    var graph = graph(binding, binding.system(), within);
+    var graph = graph(binding, binding.system(), effectiveLimits);
     boolean holds =
-        print(binding.evaluate(graph, within, (System.nanoTime() - begin) / 1e9), formats);
+        print(binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9), formats);
     if (graph.stopped().isPresent() && !json) {
       var why = graph.stopped().get();
-      (formats.forReader() ? out() : err())
+      (formats.printsDiagram() ? out() : err())
           .println(
-              "%nStopped by %s. %s".formatted(limits.words(why), onward(binding, why, within)));
+              "%nStopped by %s. %s"
+                  .formatted(
+                      limits.limitName(why), continuationHint(binding, why, effectiveLimits)));
     }
     return holds;
   }
 
   private <S, N, M, E> StateGraph<S, E> graph(
-      Binding<S, N, E> binding, NodeSystem<S, N, M, E> system, Limits within) {
+      Binding<S, N, E> binding, NodeSystem<S, N, M, E> system, Limits effectiveLimits) {
     var expected = binding.expectedSize().stream().mapToLong(Binding.Size::states).findFirst();
     try (var progress = new Progress()) {
       var line = new ExploreLine(progress, binding.name(), expected);
-      var checkpoints = saving.<N, M, E>checkpoints(progress, err());
+      var checkpoints = checkpointOptions.<N, M, E>checkpoints(progress, err());
       return checkpoints == null
-          ? new Explorer(threads).explore(system, binding.questions(), within, line)
-          : new Explorer(threads).explore(system, binding.questions(), within, line, checkpoints);
+          ? new Explorer(threads).explore(system, binding.questions(), effectiveLimits, line)
+          : new Explorer(threads)
+              .explore(system, binding.questions(), effectiveLimits, line, checkpoints);
     } catch (OutOfMemoryError e) {
-      throw new UserError("out of memory. " + onward(binding, Stop.MEMORY, within), e);
+      throw new UserError(
+          "out of memory. " + continuationHint(binding, Stop.MEMORY, effectiveLimits), e);
     }
   }
 
   /// Returns a sentence on how to continue after a limit was reached.
-  private String onward(Binding<?, ?, ?> binding, Stop why, Limits reached) {
-    var further = " " + limits.further(why, reached);
-    return saving
-        .goOn()
+  private String continuationHint(Binding<?, ?, ?> binding, Stop why, Limits reached) {
+    var further = " " + limits.raisedOption(why, reached);
+    return checkpointOptions
+        .resumeHint()
         .map(command -> why == Stop.MEMORY ? command + further : command)
         .orElse("To explore further: tern explore " + binding.arguments() + further);
   }

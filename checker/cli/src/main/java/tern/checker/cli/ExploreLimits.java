@@ -9,7 +9,7 @@ import tern.tla.UserError;
 
 /// Where an exploration is to stop: the options of `explore` that say so.
 final class ExploreLimits {
-  private static final long LEAST_MEMORY = 256L << 20;
+  private static final long MIN_MEMORY = 256L << 20;
 
   @Option(
       names = "--max-states",
@@ -35,7 +35,7 @@ final class ExploreLimits {
     if (states < 1) {
       throw new UserError("--max-states must be at least 1, but is " + states);
     }
-    if (maxMemory != null && maxMemory < LEAST_MEMORY) {
+    if (maxMemory != null && maxMemory < MIN_MEMORY) {
       throw new UserError("--max-memory must be at least 256m");
     }
     return new Limits(
@@ -49,11 +49,11 @@ final class ExploreLimits {
   }
 
   /// The option that lets an exploration go further than where it stopped.
-  String further(Stop why, Limits reached) {
+  String raisedOption(Stop why, Limits reached) {
     return switch (why) {
       case STATES -> "--max-states " + (int) Math.min(2L * reached.states(), Integer.MAX_VALUE);
       case TIME -> "--time " + 2 * Math.max(1, reached.time().toSeconds()) + "s";
-      case MEMORY -> "--max-memory " + (Math.max(2 * memory(), LEAST_MEMORY) >> 20) + "m";
+      case MEMORY -> "--max-memory " + (Math.max(2 * memory(), MIN_MEMORY) >> 20) + "m";
     };
   }
 
@@ -62,7 +62,7 @@ final class ExploreLimits {
   }
 
   /// The limit that it met, in words.
-  String words(Stop why) {
+  String limitName(Stop why) {
     return switch (why) {
       case STATES -> "--max-states";
       case TIME -> "--time";

@@ -12,14 +12,14 @@ import tern.tla.Progress;
 final class ExploreLine implements ExploreProgress {
   private final Progress progress;
   private final String name;
-  private final OptionalLong all;
+  private final OptionalLong expectedStates;
   private @Nullable Pace pace;
 
   /// @param all how many states there are, if somebody knows
-  ExploreLine(Progress progress, String name, OptionalLong all) {
+  ExploreLine(Progress progress, String name, OptionalLong expectedStates) {
     this.progress = progress;
     this.name = name;
-    this.all = all;
+    this.expectedStates = expectedStates;
   }
 
   @Override
@@ -33,7 +33,7 @@ final class ExploreLine implements ExploreProgress {
     }
     var line = new StringBuilder();
     line.append("%s: %,d states".formatted(name, states));
-    all.ifPresent(all -> line.append(" (%d%%)".formatted(100L * states / all)));
+    expectedStates.ifPresent(total -> line.append(" (%d%%)".formatted(100L * states / total)));
     line.append(", %,.0f per second".formatted(pace.rate(states, now)));
     line.append(", %,d queued, depth %d".formatted(waiting, depth));
     ResidentSet.now().ifPresent(bytes -> line.append(", ").append(Units.bytes(bytes)));

@@ -54,7 +54,7 @@ final class FormatOptions {
   }
 
   /// Whether it is told to a reader, who may be told more beside it.
-  boolean forReader() {
+  boolean printsDiagram() {
     return format == TraceFormat.TERMINAL && output == null;
   }
 
@@ -79,9 +79,9 @@ final class FormatOptions {
   }
 
   /// The same when there is no trace to tell, but a table: it would not be what was asked for.
-  void checkTable(String more) {
-    if (!forReader()) {
-      throw new UserError("--format and --output apply only to a single trace; " + more);
+  void checkTable(String advice) {
+    if (!printsDiagram()) {
+      throw new UserError("--format and --output apply only to a single trace; " + advice);
     }
   }
 
@@ -121,7 +121,7 @@ final class FormatOptions {
       case SHIVIZ -> print(_ -> ((CephTrace) trace).text(format), out);
       case TLA -> module().write(((CephTrace) trace).account());
     }
-    if (forReader() && trace.violates() && command != null && !hinted) {
+    if (printsDiagram() && trace.violates() && command != null && !hinted) {
       PageHint.again(command);
     }
     hinted = true; // the page shows only the first trace of a command

@@ -40,7 +40,7 @@ import tern.tla.trace.TraceHead;
       "  tern fuzz --findings",
     })
 final class FuzzCommand extends BindingCommand {
-  private static final int MOST_SCALE = 1_000_000;
+  private static final int MAX_SCALE = 1_000_000;
 
   @Parameters(
       paramLabel = "MODEL",
@@ -80,7 +80,7 @@ final class FuzzCommand extends BindingCommand {
               + "off).")
   private boolean findings;
 
-  @Mixin private LargeOptions large = new LargeOptions();
+  @Mixin private GeneratedClusterOptions large = new GeneratedClusterOptions();
 
   @Mixin FuzzOptions options = new FuzzOptions();
 
@@ -88,7 +88,7 @@ final class FuzzCommand extends BindingCommand {
 
   @Override
   boolean run() {
-    Units.within("--scale", scale, 1, MOST_SCALE);
+    Units.within("--scale", scale, 1, MAX_SCALE);
     if (findings) {
       allowOnly("--findings", "--events --scheduler --json");
       return benchmark();
@@ -129,7 +129,8 @@ final class FuzzCommand extends BindingCommand {
         "--ranks",
         "--directories --clients --check-every --protocol --repair --set --time --events --random-seed --steps --until --output --log --json");
     var _ = options.output();
-    return new LargeRun(models.generate(size, TraceHead.UNKNOWN), large.checkEvery(), this)
+    return new GeneratedClusterRun(
+            models.generate(size, TraceHead.UNKNOWN), large.checkEvery(), this)
         .run(log);
   }
 

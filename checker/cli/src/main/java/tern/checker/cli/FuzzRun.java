@@ -54,10 +54,10 @@ final class FuzzRun {
     var campaign = new Campaign(target.subject(), plan, corpus.orElse(null));
     var triage = target.triage();
     var report = new FuzzReport(binding, plan, command, campaign::events);
-    var late = plan.clock();
+    var outOfTime = plan.clock();
     campaign.run(hits -> {
       for (var hit : hits) {
-        if (!target.reachesGoal(hit.name()) && !isDone() && isWanted(hit.name(), late)) {
+        if (!target.reachesGoal(hit.name()) && !isDone() && isWanted(hit.name(), outOfTime)) {
           triage.add(hit).ifPresent(found -> publish(found, campaign, report));
         }
       }
@@ -78,9 +78,10 @@ final class FuzzRun {
   }
 
   /// After the time limit, a new property is still reported, but no further cause of a known one.
-  private boolean isWanted(String name, BooleanSupplier late) {
+  private boolean isWanted(String name, BooleanSupplier outOfTime) {
     return situation.isEmpty()
-        ? !late.getAsBoolean() || traces.keySet().stream().noneMatch(it -> it.name().equals(name))
+        ? !outOfTime.getAsBoolean()
+            || traces.keySet().stream().noneMatch(it -> it.name().equals(name))
         : name.equals(situation);
   }
 

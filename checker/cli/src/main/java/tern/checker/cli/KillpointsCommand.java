@@ -67,7 +67,7 @@ final class KillpointsCommand extends Subcommand {
   boolean run() {
     var pairs = pairs();
     var chosen = models.choose(name);
-    requireQuietModel(chosen);
+    requireSuitableModel(chosen);
     var matrix = explore(chosen, pairs);
     var pins = pins(chosen);
     var text = new MatrixText(name, chosen.protocol(), chosen.model(), matrix, pins);
@@ -91,7 +91,7 @@ final class KillpointsCommand extends Subcommand {
   }
 
   /// Whoever dies must have died at a point, and which tree is spoken of must be clear.
-  private static void requireQuietModel(CephBinding chosen) {
+  private static void requireSuitableModel(CephBinding chosen) {
     Model model = chosen.model();
     var bounds = model.bounds();
     if (model.rules().exports().size() != 1 || bounds.exports() != 1) {

@@ -85,7 +85,7 @@ public final class Main {
   private static final String DEFAULT_COMMAND = "check";
 
   /// Options of `tern` itself that are answered without a command.
-  private static final Set<String> ANSWERED = Set.of("-h", "--help", "-V", "--version");
+  private static final Set<String> STANDALONE_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
   @Option(
       names = {"-h", "--help"},
@@ -166,7 +166,8 @@ public final class Main {
   private static boolean namesCommand(CommandLine tern, String[] args) {
     return (args.length > 0 && !args[0].startsWith("-"))
         || Arrays.stream(args)
-            .anyMatch(arg -> ANSWERED.contains(arg) || tern.getSubcommands().containsKey(arg));
+            .anyMatch(
+                arg -> STANDALONE_OPTIONS.contains(arg) || tern.getSubcommands().containsKey(arg));
   }
 
   private int failure(CommandLine command, Throwable e) {

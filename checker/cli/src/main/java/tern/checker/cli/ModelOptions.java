@@ -56,7 +56,7 @@ public final class ModelOptions {
   @Spec(Target.MIXEE)
   private @Nullable CommandSpec command;
 
-  private boolean told;
+  private boolean uncheckedNoted;
 
   /// Where the spec is.
   public static Path spec() {
@@ -95,7 +95,7 @@ public final class ModelOptions {
 
   /// The same for a trace that an earlier Tern may have written, when `sound` had fewer repairs. If
   /// only such a protocol has its steps, and the options ask for none, that is taken, with a note.
-  CephBinding chooseAsWritten(String name, Trace trace) {
+  CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = choose(name, trace);
     TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());
     var head = trace.head();
@@ -126,13 +126,13 @@ public final class ModelOptions {
   /// which only the kernel runs. What it cannot check is said once.
   CephBinding choose(String name, TraceHead trace) {
     var chosen = chooseForSpec(name, trace);
-    var left = chosen.file().properties().all();
-    if (!left.isEmpty() && !told) {
-      told = true;
+    var tlcOnly = chosen.file().properties().all();
+    if (!tlcOnly.isEmpty() && !uncheckedNoted) {
+      uncheckedNoted = true;
       note(
           "%s: skipping %s, which only TLC can check; run tern check %s"
               .formatted(
-                  left.getFirst().place(), chosen.file().properties().names(), quoted(name)));
+                  tlcOnly.getFirst().place(), chosen.file().properties().names(), quoted(name)));
     }
     return chosen;
   }
@@ -147,17 +147,17 @@ public final class ModelOptions {
   }
 
   private static String quoted(String name) {
-    return TraceHead.quoted(unlikeOption(name));
+    return TraceHead.quoted(escapeLeadingDash(name));
   }
 
   /// A file whose name looks like an option, as it can stand anywhere on a command line.
-  private static String unlikeOption(String name) {
+  private static String escapeLeadingDash(String name) {
     return name.startsWith("-") ? "./" + name : name;
   }
 
   /// Omits the note on properties that only TLC can check, for a command that runs TLC.
   ModelOptions withTlc() {
-    told = true;
+    uncheckedNoted = true;
     return this;
   }
 
@@ -181,7 +181,11 @@ public final class ModelOptions {
             protocol == Protocol.SOUND ? Repairs.NAMES : extra);
     var head =
         new TraceHead(
-            unlikeOption(name), protocol.toString(), List.copyOf(extra), changes, trace.violates());
+            escapeLeadingDash(name),
+            protocol.toString(),
+            List.copyOf(extra),
+            changes,
+            trace.violates());
     return new CephBinding(file, config, file.model(config), head);
   }
 

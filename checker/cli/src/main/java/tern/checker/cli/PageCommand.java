@@ -96,15 +96,19 @@ final class PageCommand extends Subcommand {
     for (var step : steps.split(";", -1)) {
       if (!step.isBlank()) {
         var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
-        moves.add(among(machine.moves(state), step, moves.size() + 1));
+        moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
       }
     }
     return chosen.view(new Behaviour(machine.initial(), moves), "", List.of());
   }
 
-  private static Behaviour.Move among(List<Behaviour.Move> enabled, String step, int number) {
+  private static Behaviour.Move findEnabled(List<Behaviour.Move> enabled, String step, int number) {
     var titles = enabled.stream().map(move -> String.valueOf(move.call())).toList();
-    int found = titles.stream().map(PageCommand::tight).toList().indexOf(tight(step));
+    int found =
+        titles.stream()
+            .map(PageCommand::withoutWhitespace)
+            .toList()
+            .indexOf(withoutWhitespace(step));
     if (found < 0) {
       throw new UserError(
           "--steps: step %d, %s, is not enabled; enabled steps: %s"
@@ -114,7 +118,7 @@ final class PageCommand extends Subcommand {
     return enabled.get(found);
   }
 
-  private static String tight(String title) {
+  private static String withoutWhitespace(String title) {
     return title.replaceAll("\\s", "");
   }
 }

@@ -40,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
       "  tern replay cancel.ndjson --as-test src/test/java/org/example/CancelTest.java",
     })
 final class ReplayCommand extends BindingCommand {
-  private static final int MOST = 20;
+  private static final int MAX_DIFFERENCES = 20;
 
   @Parameters(arity = "1..*", paramLabel = "FILE", description = "The trace files.")
   private List<Path> files = List.of();
@@ -93,7 +93,7 @@ final class ReplayCommand extends BindingCommand {
     var outcome = binding.replay(trace);
     if (json) {
       print(json(trace, binding, outcome).toString());
-    } else if (formats.forReader()) {
+    } else if (formats.printsDiagram()) {
       lines(trace, binding, outcome).forEach(line -> print(Plain.of(line)));
       if (files.size() == 1 && Browser.isWatched() && binding.view(trace, outcome).violates()) {
         PageHint.again(spec);
@@ -131,14 +131,14 @@ final class ReplayCommand extends BindingCommand {
     }
     var lines = new ArrayList<String>();
     lines.add("%s:%d: %s, step %d: %s".formatted(trace.file(), line, binding.title(), step, what));
-    for (var it : differences.subList(0, Math.min(MOST, differences.size()))) {
+    for (var it : differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size()))) {
       var place = it.path().isEmpty() ? "the state" : it.path();
       lines.add(
           "  %s: expected %s, got %s"
               .formatted(place, text(it.left(), "nothing"), text(it.right(), "nothing")));
     }
-    if (differences.size() > MOST) {
-      lines.add("  ... and " + (differences.size() - MOST) + " more");
+    if (differences.size() > MAX_DIFFERENCES) {
+      lines.add("  ... and " + (differences.size() - MAX_DIFFERENCES) + " more");
     }
     return lines;
   }

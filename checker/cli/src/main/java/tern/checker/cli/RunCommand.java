@@ -107,7 +107,7 @@ final class RunCommand extends Subcommand {
   @Override
   boolean run() {
     try {
-      return lead == null ? free() : led(lead);
+      return lead == null ? runWorkload() : runFindings(lead);
     } catch (IOException e) {
       throw new UserError(
           "cannot write to %s: %s"
@@ -118,16 +118,17 @@ final class RunCommand extends Subcommand {
     }
   }
 
-  private boolean led(String finding) throws IOException {
+  private boolean runFindings(String finding) throws IOException {
     allowOnly("--lead", "--protocol --repair --directory --json");
     if (name != null) {
       throw new UserError("--lead uses the model of the finding; remove " + name);
     }
-    return new RunLeads(repairs(Protocol.SEED), json, out()).run(RunLeads.chosen(finding), home());
+    return new FindingsRun(repairs(Protocol.SEED), json, out())
+        .run(FindingsRun.chosen(finding), home());
   }
 
-  private TreeSet<Repair> repairs(Protocol usual) {
-    return (protocol == null ? usual : protocol) == Protocol.SOUND
+  private TreeSet<Repair> repairs(Protocol defaultProtocol) {
+    return (protocol == null ? defaultProtocol : protocol) == Protocol.SOUND
         ? TreeSet.of(Repair.values())
         : TreeSet.ofAll(repairs);
   }
@@ -151,7 +152,7 @@ final class RunCommand extends Subcommand {
     return options.plan(model.shape(), repairs(Protocol.SOUND).addAll(model.repairs()));
   }
 
-  private boolean free() throws IOException {
+  private boolean runWorkload() throws IOException {
     var plan = plan();
     OutputFile.checkAny(trace);
     var home = home();

@@ -16,7 +16,7 @@ import tern.tla.UserError;
 
 /// The cluster, the load and the failures of `tern run`.
 final class RunOptions {
-  private static final int MOST_ROUNDS = 10_000;
+  private static final int MAX_ROUNDS = 10_000;
 
   @Option(
       names = "--ranks",
@@ -142,6 +142,6 @@ final class RunOptions {
   }
 
   private static int rounds(String option, int value) {
-    return within(option, value, 0, MOST_ROUNDS);
+    return within(option, value, 0, MAX_ROUNDS);
   }
 }

@@ -59,9 +59,9 @@ abstract class Subcommand implements Callable<Integer> {
   /// Throws a [UserError] for the first given option that is `unfit`.
   ///
   /// @param message the format of the error, with `%s` for the option
-  void refuse(Predicate<String> unfit, String message) {
+  void refuse(Predicate<String> forbidden, String message) {
     for (var option : givenOptions()) {
-      if (unfit.test(option)) {
+      if (forbidden.test(option)) {
         throw new UserError(message.formatted(option));
       }
     }

@@ -40,8 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
     },
     footer = {"  tern validate mds.ndjson", "  tern validate long.ndjson --kernel-only"})
 final class ValidateCommand extends Subcommand {
-  private static final int MOST_SHOWN = 20;
-  private static final long MOST_BYTES = 256L << 20;
+  private static final int MAX_SHOWN = 20;
+  private static final long MAX_BYTES = 256L << 20;
 
   @Parameters(paramLabel = "FILE", description = "The log, a trace file of at most 256 MiB.")
   private Path file = Path.of("");
@@ -68,10 +68,10 @@ final class ValidateCommand extends Subcommand {
 
   @Override
   boolean run() {
-    if (file.toFile().length() > MOST_BYTES) {
+    if (file.toFile().length() > MAX_BYTES) {
       throw new UserError(
           "%s is larger than the limit of %s; validate a prefix of the log"
-              .formatted(file, Units.bytes(MOST_BYTES)));
+              .formatted(file, Units.bytes(MAX_BYTES)));
     }
     return validate(TraceFile.parsePartial(file.toString(), TextFiles.read(file)));
   }
@@ -103,7 +103,7 @@ final class ValidateCommand extends Subcommand {
             .orElseGet(() -> models.choose(name, trace));
     var validator = new Validator(chosen.model(), trace);
     var mismatch =
-        validator.run().or(() -> withSpec ? askSpec(chosen, validator) : Optional.empty());
+        validator.run().or(() -> withSpec ? validateOnSpec(chosen, validator) : Optional.empty());
     var aborts = Breach.deaths(validator.last()).stream().findFirst().map(Object::toString);
     if (json) {
       var object =
@@ -136,7 +136,7 @@ final class ValidateCommand extends Subcommand {
     return mismatch.isEmpty();
   }
 
-  private Optional<Mismatch> askSpec(CephBinding chosen, Validator validator) {
+  private Optional<Mismatch> validateOnSpec(CephBinding chosen, Validator validator) {
     var root = RootModule.of(ModelOptions.spec(), null, chosen.config().definitions());
     try (var service = SpecService.open(tlc.jar(), root.with(chosen.config().text()), CORES)) {
       return SpecValidator.run(service, chosen.model(), validator.explanation());
@@ -149,24 +149,24 @@ final class ValidateCommand extends Subcommand {
     var lines = new ArrayList<String>();
     lines.add(
         "%s:%d: step %d: %s".formatted(file, mismatch.line(), mismatch.step(), mismatch.what()));
-    some(mismatch.differences().stream().map(it -> it + " (trace vs model)").toList())
+    truncated(mismatch.differences().stream().map(it -> it + " (trace vs model)").toList())
         .forEach(it -> lines.add("  " + it));
     if (mismatch.step() > 0) {
       lines.add(
           "  steps allowed here: "
               + (mismatch.allowed().isEmpty()
                   ? "none"
-                  : String.join(", ", some(mismatch.allowed()))));
+                  : String.join(", ", truncated(mismatch.allowed()))));
     }
     return lines;
   }
 
-  private static List<String> some(List<String> all) {
-    return all.size() <= MOST_SHOWN
+  private static List<String> truncated(List<String> all) {
+    return all.size() <= MAX_SHOWN
         ? all
         : Stream.concat(
-                all.stream().limit(MOST_SHOWN),
-                Stream.of("and %,d more".formatted(all.size() - MOST_SHOWN)))
+                all.stream().limit(MAX_SHOWN),
+                Stream.of("and %,d more".formatted(all.size() - MAX_SHOWN)))
             .toList();
   }
 

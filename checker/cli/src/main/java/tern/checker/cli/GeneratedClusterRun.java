@@ -15,7 +15,7 @@ import tern.tla.trace.NdjsonTrace;
 /// A run of `fuzz` on a generated cluster.
 ///
 /// @param checkEvery the number of steps of a rank between two checks of the invariants
-record LargeRun(CephBinding ceph, int checkEvery, FuzzCommand command) {
+record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command) {
   /// Fuzzes and reports; returns whether something was found.
   ///
   /// @param log the file for the longest walk, or null

@@ -9,7 +9,7 @@ import tern.checker.large.Size;
 import tern.tla.UserError;
 
 /// `fuzz --ranks`: the options of a generated cluster.
-final class LargeOptions {
+final class GeneratedClusterOptions {
   @Option(
       names = "--ranks",
       paramLabel = "N",

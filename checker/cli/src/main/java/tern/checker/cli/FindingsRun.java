@@ -18,7 +18,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 ///
 /// @param repairs those in force beyond what the trace of a finding has
 /// @param json whether each ending is a JSON object
-record RunLeads(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
+record FindingsRun(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
   /// The finding of a name, or all.
   static List<Finding> chosen(String name) {
     var findings = Findings.of(ModelOptions.spec());
@@ -30,7 +30,7 @@ record RunLeads(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
     var jvm = WarmStart.of(Jvm.of(true), 4 * findings.size());
     var spec = ModelOptions.spec();
     boolean expected = true;
-    int happened = 0;
+    int reproducedCount = 0;
     for (var finding : findings) {
       var model = Witness.model(spec, finding);
       var events =
@@ -44,15 +44,15 @@ record RunLeads(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
               home.resolve(finding.name()),
               jvm,
               findings.size() == 1 && !json ? this::print : _ -> {});
-      boolean cameTrue = ending.violated().contains(finding.property());
-      happened += cameTrue ? 1 : 0;
-      expected &= ending.faithful() && cameTrue != repairs.contains(finding.repair());
+      boolean reproduced = ending.violated().contains(finding.property());
+      reproducedCount += reproduced ? 1 : 0;
+      expected &= ending.faithful() && reproduced != repairs.contains(finding.repair());
       print(
           json
               ? JsonNodeFactory.instance
                   .objectNode()
                   .put("finding", finding.name())
-                  .put("cameTrue", cameTrue)
+                  .put("cameTrue", reproduced)
                   .put("ending", ending.words())
                   .toString()
               : finding.name() + ": " + ending.words());
@@ -60,7 +60,8 @@ record RunLeads(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
     if (!json) {
       print(
           "Findings reproduced on Tern's processes: %d of %d, %s."
-              .formatted(happened, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
+              .formatted(
+                  reproducedCount, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
     }
     return expected;
   }
