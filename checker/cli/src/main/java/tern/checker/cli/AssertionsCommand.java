@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import tern.kernel.Assertion;
 import tern.kernel.journal.Entry;
 
-/// `tern assertions`.
+/// The command `tern assertions`, which lists the Ceph assertions that can fail in the model.
 @Command(
     name = "assertions",
     description = {

@@ -72,7 +72,7 @@ abstract class BindingCommand extends Subcommand {
         word, classPath != null || (System.getenv(VARIABLE) != null && word.matches("\\p{Lu}.*")));
   }
 
-  /// Returns the model or class with this name, as the options configure it.
+  /// Returns the named model or class, configured by the command-line options.
   Binding<?, ?, ?> bind(ModelOptions models, String name) {
     if (isClass(name)) {
       return load(name, models.set.over(Map.of()));
@@ -81,7 +81,8 @@ abstract class BindingCommand extends Subcommand {
     return models.choose(name);
   }
 
-  /// Reads a trace, and binds `model` or else the model or class that the trace names.
+  /// Reads a trace and binds its model or class. A non-null `model` overrides the name in the
+  /// trace.
   OpenTrace open(ModelOptions models, Path file, @Nullable String model) {
     var text = TextFiles.read(file);
     var header = MODEL.matcher(text);
@@ -98,8 +99,8 @@ abstract class BindingCommand extends Subcommand {
     return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace));
   }
 
-  /// Loads a class, after refusing every option that only Ceph's models have. So a command that is
-  /// given such an option may cast its binding to [CephBinding].
+  /// Loads a user's class, after rejecting every option that applies only to Ceph's models. A
+  /// command that was given such an option can therefore safely cast its binding to [CephBinding].
   ClassBinding load(String name, SortedMap<String, String> components) {
     var refusal = " applies only to models of Ceph's protocol, but " + name + " is a class";
     refuse(ONLY_FOR_CEPH.asMatchPredicate(), "%s" + refusal);
@@ -119,8 +120,8 @@ abstract class BindingCommand extends Subcommand {
         "%s applies only to a protocol written in Java; name a class, such as org.example.Commit, or remove the option");
   }
 
-  /// Prints a result as JSON, as text, or as its counterexample in the chosen format. Returns
-  /// whether nothing is violated.
+  /// Prints a result as JSON, as text, or as its counterexample in the chosen format. Returns true
+  /// if no property is violated.
   boolean print(CommandResult result, FormatOptions formats) {
     var trace =
         json || formats.printsDiagram()
@@ -142,7 +143,7 @@ abstract class BindingCommand extends Subcommand {
     return result.holds().getAsBoolean();
   }
 
-  /// Refuses a class among several models.
+  /// Throws a [UserError] if `names` has several entries and one of them is a class.
   void requireSingleClass(List<String> names) {
     if (names.size() > 1 && names.stream().anyMatch(this::isClass)) {
       throw new UserError(

@@ -36,7 +36,8 @@ import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// `tern check`: the main job.
+/// The command `tern check`, which model-checks spec and kernel and compares them with each other
+/// and with the manifest.
 @Command(
     name = "check",
     description = {

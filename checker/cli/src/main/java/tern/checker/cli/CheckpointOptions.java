@@ -22,7 +22,7 @@ import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// Where an exploration is saved, and gone on from: the options of `explore` that say so.
+/// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 final class CheckpointOptions {
   @Option(
       names = "--checkpoint",
@@ -102,8 +102,8 @@ final class CheckpointOptions {
     return model.chosen();
   }
 
-  /// Begins the file of a model that is to be explored from its beginning; `err` is told if that is
-  /// not what was asked for.
+  /// Prepares to explore: creates the checkpoint file if a new one is needed, and arranges a final
+  /// save on interruption. Prints a note to `err` if an outdated checkpoint could not be resumed.
   void begin(Binding<?, ?, ?> binding, PrintWriter err) {
     if (!note.isEmpty()) {
       err.println("tern: " + note);
@@ -119,7 +119,8 @@ final class CheckpointOptions {
     });
   }
 
-  /// What saves the exploration, null if nothing is to. A signal makes it save once more.
+  /// Returns the object that saves the exploration periodically, or null if there is no checkpoint
+  /// file.
   @SuppressWarnings("unchecked") // only Ceph's models take the options of this class
   <N, M, E> @Nullable Checkpoints<N, M, E> checkpoints(Progress progress, PrintWriter err) {
     if (file != null) {
@@ -136,7 +137,8 @@ final class CheckpointOptions {
     return (Checkpoints<N, M, E>) checkpoints;
   }
 
-  /// How to go on from what was saved. A file in which nothing is, is of no use: it goes.
+  /// Returns a sentence with the command that resumes the exploration. Returns empty if nothing was
+  /// saved, and deletes the checkpoint file if it is empty.
   Optional<String> resumeHint() {
     if (file != null && file.isEmpty()) {
       file.delete();

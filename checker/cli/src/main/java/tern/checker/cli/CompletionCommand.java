@@ -3,7 +3,7 @@ package tern.checker.cli;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 
-/// `tern completion`.
+/// The command `tern completion`, which prints a shell completion script.
 @Command(
     name = "completion",
     description = {

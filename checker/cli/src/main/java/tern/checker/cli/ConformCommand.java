@@ -5,7 +5,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tern.checker.engine.Limits;
 
-/// `tern conform`: the equality of spec and kernel alone.
+/// The command `tern conform`, which compares the state graphs of spec and kernel.
 @Command(
     name = "conform",
     description = {

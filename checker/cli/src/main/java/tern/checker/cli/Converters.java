@@ -13,14 +13,15 @@ import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
 
-/// Reads the values of options, with messages that do not mention Java's types.
+/// Parsers for option values, with error messages that do not mention Java types.
 final class Converters {
   private static final Pattern TIME = Pattern.compile("\\d{1,6}[smh]");
   private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([mgMG])");
 
   private Converters() {}
 
-  /// Reads a size in bytes as the JVM does, such as `512m` or `8g`.
+  /// A parser for memory sizes in the JVM's notation, such as `512m` or `8g`. The result is in
+  /// bytes.
   static final class Size implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
@@ -33,7 +34,8 @@ final class Converters {
     }
   }
 
-  /// Registers a converter for each type that options have, except [Size].
+  /// Registers the converters for all option types. [Size] is not registered, because an option
+  /// must select it explicitly.
   static void register(CommandLine tern) {
     ITypeConverter<Integer> number =
         explained(Integer::valueOf, "whole number up to %,d".formatted(Integer.MAX_VALUE));

@@ -16,7 +16,7 @@ import tern.checker.userclass.ClassBinding;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// `tern diff`: what a repair changes.
+/// The command `tern diff`, which compares the state graphs of two variants of a protocol.
 @Command(
     name = "diff",
     description = {
@@ -104,7 +104,8 @@ final class DiffCommand extends BindingCommand {
         "expected two classes, or one class and two lists of components, such as org.example.Commit managers=2 managers=3");
   }
 
-  /// Loads the class with these components: `NAME=VALUE`, separated by commas.
+  /// Loads the class named by the first argument, with the record components in `changes`, a
+  /// comma-separated list of `NAME=VALUE`.
   private ClassBinding variant(String changes) {
     var components = set.over(Map.of());
     Stream.of(changes.split(",", -1)).forEach(change -> TraceHead.addChange(components, change));

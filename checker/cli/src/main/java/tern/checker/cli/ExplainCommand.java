@@ -31,7 +31,8 @@ import tern.words.why.Ending;
 import tern.words.why.Endings;
 import tern.words.why.Reduction;
 
-/// `tern explain`: a trace as a sequence diagram.
+/// The command `tern explain`, which shows a trace as a sequence diagram, reduces it or converts
+/// it.
 @Command(
     name = "explain",
     description = {
@@ -142,7 +143,7 @@ final class ExplainCommand extends BindingCommand {
     return !formats.format().isForAnyModel() || reduce || fewestFaults || waiting.wanted();
   }
 
-  /// Explains a trace with the options that only Ceph's models have.
+  /// Explains a trace using the options that apply only to Ceph's models, such as `--reduce`.
   private void analyse(CephBinding ceph, Behaviour replayed) {
     var behaviour = replayed;
     var notes = new ArrayList<String>();
@@ -167,7 +168,8 @@ final class ExplainCommand extends BindingCommand {
     formats.print(ceph.view(behaviour, ending.with(notes)), out());
   }
 
-  /// Returns a sentence on the fewest faults that lead to the violation at the end of a behaviour.
+  /// Returns a sentence that gives the minimum number of faults needed to reach the violation at
+  /// the end of `behaviour`.
   static String fewestFaults(CephBinding ceph, Behaviour behaviour, Ending ending) {
     var model = ceph.model();
     var breaches = Breach.at(model, KernelMachine.path(behaviour));

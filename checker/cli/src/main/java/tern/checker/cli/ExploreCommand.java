@@ -18,7 +18,7 @@ import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.words.format.Dot;
 
-/// `tern explore`: the explorer alone.
+/// The command `tern explore`, which checks the safety properties of a model in Java, without TLC.
 @Command(
     name = "explore",
     description = {
@@ -38,7 +38,7 @@ import tern.words.format.Dot;
       "  tern explore --resume bound.ckpt",
     })
 final class ExploreCommand extends BindingCommand {
-  /// More than any machine has use for.
+  /// The upper limit for `--threads`, chosen to exceed any useful value.
   private static final int MAX_THREADS = 1024;
 
   @Parameters(
@@ -79,7 +79,7 @@ final class ExploreCommand extends BindingCommand {
       return explore(bind(models, name));
     }
     refuseClassOptions();
-    var _ = limits.limits(Limits.NONE); // a bad limit must not set an old checkpoint aside
+    var _ = limits.limits(Limits.NONE); // validate before renaming an old checkpoint
     return explore(checkpointOptions.resume(models, name, saved.get()));
   }
 

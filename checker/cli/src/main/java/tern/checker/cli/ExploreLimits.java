@@ -7,7 +7,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
 import tern.tla.UserError;
 
-/// Where an exploration is to stop: the options of `explore` that say so.
+/// The options of `tern explore` that limit the number of states, the time and the memory.
 final class ExploreLimits {
   private static final long MIN_MEMORY = 256L << 20;
 
@@ -29,7 +29,8 @@ final class ExploreLimits {
               + "stop before the heap, 70%% of the machine's memory, is full).")
   private @Nullable Long maxMemory;
 
-  /// Returns the limits that the user gave, with `defaults` for the states and the time.
+  /// Returns the limits that the user gave. A missing limit on states or time is taken from
+  /// `defaults`.
   Limits limits(Limits defaults) {
     int states = maxStates == null ? defaults.states() : maxStates;
     if (states < 1) {
@@ -42,13 +43,13 @@ final class ExploreLimits {
         states, time.limits(defaults).time(), maxMemory == null ? memory() : heap(maxMemory));
   }
 
-  /// What is left of so much memory for the heap. `checker/tern` reckons the same, so that the heap
-  /// cannot become larger.
+  /// Returns the number of bytes available to the heap if the whole process may use `memory` bytes.
+  /// The launcher `checker/tern` uses the same formula to set the JVM's maximum heap size.
   private static long heap(long memory) {
     return memory - memory / 16 - (160L << 20);
   }
 
-  /// The option that lets an exploration go further than where it stopped.
+  /// Returns a command-line option that doubles the limit that stopped the exploration.
   String raisedOption(Stop why, Limits reached) {
     return switch (why) {
       case STATES -> "--max-states " + (int) Math.min(2L * reached.states(), Integer.MAX_VALUE);
@@ -61,7 +62,7 @@ final class ExploreLimits {
     return maxMemory == null ? Runtime.getRuntime().maxMemory() : maxMemory;
   }
 
-  /// The limit that it met, in words.
+  /// Returns the name of the limit that stopped the exploration, for use in a message.
   String limitName(Stop why) {
     return switch (why) {
       case STATES -> "--max-states";

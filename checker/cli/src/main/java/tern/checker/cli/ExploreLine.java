@@ -8,14 +8,16 @@ import tern.checker.check.Units;
 import tern.checker.engine.ExploreProgress;
 import tern.tla.Progress;
 
-/// How far an exploration has come, in one line on the terminal.
+/// The terminal line that shows the progress of an exploration.
 final class ExploreLine implements ExploreProgress {
   private final Progress progress;
   private final String name;
   private final OptionalLong expectedStates;
   private @Nullable Pace pace;
 
-  /// @param all how many states there are, if somebody knows
+  /// Creates the progress line for the model `name`.
+  ///
+  /// @param expectedStates the total number of states, if known
   ExploreLine(Progress progress, String name, OptionalLong expectedStates) {
     this.progress = progress;
     this.name = name;

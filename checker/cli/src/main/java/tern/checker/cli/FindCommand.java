@@ -21,7 +21,8 @@ import tern.words.situation.Situation;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `tern find`: the shortest way to a situation.
+/// The command `tern find`, which searches for a shortest trace to a state that satisfies a
+/// predicate.
 @Command(
     name = "find",
     description = {

@@ -28,7 +28,8 @@ import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHead;
 import tern.words.why.Endings;
 
-/// `tern findings`: what the seed gets wrong.
+/// The command `tern findings`, which lists, shows or regenerates the counterexamples found in the
+/// model of Ceph Nautilus.
 @Command(
     name = "findings",
     description = {

@@ -14,18 +14,19 @@ import tern.checker.run.WarmStart;
 import tern.kernel.Repair;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// `tern run --lead`: findings on real processes.
+/// A run of `tern run --lead`, which makes real processes follow the traces of findings.
 ///
-/// @param repairs those in force beyond what the trace of a finding has
-/// @param json whether each ending is a JSON object
+/// @param repairs the repairs to switch on in addition to those in each finding's trace
+/// @param json whether to print each outcome as a JSON object
 record FindingsRun(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
-  /// The finding of a name, or all.
+  /// Returns the named finding, or every finding if `name` is `all`.
   static List<Finding> chosen(String name) {
     var findings = Findings.of(ModelOptions.spec());
     return name.equals("all") ? findings.all() : List.of(findings.named(name));
   }
 
-  /// Whether each comes true exactly if its repair is not in force.
+  /// Runs the trace of each finding, and prints its outcome. Returns whether the processes always
+  /// matched the model, and each finding was reproduced if and only if its repair was off.
   boolean run(List<Finding> findings, Path home) throws IOException {
     var jvm = WarmStart.of(Jvm.of(true), 4 * findings.size());
     var spec = ModelOptions.spec();

@@ -8,18 +8,18 @@ import tern.checker.check.Case;
 import tern.checker.model.Manifest;
 import tern.checker.model.Seconds;
 
-/// How long a check is likely to take, from what each model took once.
+/// Estimates the duration of `tern check` from the times recorded in `spec/models/seconds.json`.
 final class Forecast {
-  /// Each model was measured under both protocols.
+  /// The number of protocols. A model's recorded time is the sum over all protocols.
   private static final double PROTOCOLS = Manifest.Protocol.values().length;
 
   private static final int MINUTE = 60;
 
   private Forecast() {}
 
-  /// A line about it; empty where nothing has been measured.
+  /// Returns a line with the estimated duration of `cases`, or empty if no times are recorded.
   ///
-  /// @param cores how many cases run at a time
+  /// @param cores the number of cases that run in parallel
   static Optional<String> of(Path spec, List<Case> cases, int cores) {
     var measured = spec.resolve("models/seconds.json");
     if (!Files.isRegularFile(measured)) {

@@ -17,7 +17,7 @@ import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.words.format.TraceFormat;
 
-/// How a trace is told: the options of every command that tells one.
+/// The options `--format`, `--output` and `--width` of the commands that print a trace.
 final class FormatOptions {
   @Option(
       names = "--format",
@@ -53,12 +53,13 @@ final class FormatOptions {
     return format;
   }
 
-  /// Whether it is told to a reader, who may be told more beside it.
+  /// Whether the trace goes to standard output as a text diagram, so that other text may accompany
+  /// it.
   boolean printsDiagram() {
     return format == TraceFormat.TERMINAL && output == null;
   }
 
-  /// Says what is wrong with the options, before anything takes long.
+  /// Rejects invalid option values with a [UserError], before any slow work begins.
   void check() {
     if (width != null && width < Paper.LEAST) {
       throw new UserError("--width must be at least " + Paper.LEAST + ", but is " + width);
@@ -70,7 +71,7 @@ final class FormatOptions {
     }
   }
 
-  /// Also refuses these options together with `--json`, if that is given.
+  /// Runs [#check()] and, if `json` is true, also [#checkJson()].
   void check(boolean json) {
     check();
     if (json) {
@@ -78,21 +79,23 @@ final class FormatOptions {
     }
   }
 
-  /// The same when there is no trace to tell, but a table: it would not be what was asked for.
+  /// Rejects `--format` and `--output` when the command prints a table instead of a single trace.
+  ///
+  /// @param advice the end of the error message, which explains how to select a single trace
   void checkTable(String advice) {
     if (!printsDiagram()) {
       throw new UserError("--format and --output apply only to a single trace; " + advice);
     }
   }
 
-  /// The same for a command that prints JSON instead.
+  /// Rejects `--format`, `--output` and `--width` when the command prints JSON.
   void checkJson() {
     if (format != TraceFormat.TERMINAL || output != null || width != null) {
       throw new UserError("--json cannot be combined with --format, --output or --width");
     }
   }
 
-  /// The same for a text that has no other format.
+  /// Rejects `--format` when `option` selects a report that exists only as text.
   void checkText(String option) {
     if (format != TraceFormat.TERMINAL) {
       throw new UserError(
@@ -100,7 +103,8 @@ final class FormatOptions {
     }
   }
 
-  /// Prints such a text.
+  /// Renders a text at the chosen width, and prints it to `out` or writes it to the `--output`
+  /// file.
   void print(Function<Paper, String> text, PrintWriter out) {
     if (output == null) {
       out.print(text.apply(paper()));
@@ -127,7 +131,8 @@ final class FormatOptions {
     hinted = true; // the page shows only the first trace of a command
   }
 
-  /// The module, which has the name of its file.
+  /// Returns the TLA+ module file that `--output` names; throws a [UserError] if that option is
+  /// missing.
   private ModuleFile module() {
     if (output == null) {
       throw new UserError("--format tla writes two files; add --output FILE.tla");
@@ -135,7 +140,8 @@ final class FormatOptions {
     return ModuleFile.of(output);
   }
 
-  /// What stdout is: `checker/tern` tells the width of a terminal by the property `tern.paper`.
+  /// Returns the width and colour support of standard output. If that is a terminal, the launcher
+  /// `checker/tern` passes its width in the system property `tern.paper`.
   Paper paper() {
     int terminal = Integer.getInteger("tern.paper", 0);
     int columns = terminal == 0 ? Paper.PLAIN.width() : terminal;

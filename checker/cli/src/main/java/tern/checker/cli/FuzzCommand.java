@@ -25,7 +25,7 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// `tern fuzz`: message orders at random.
+/// The command `tern fuzz`, which takes steps in random orders and shrinks each violation.
 @Command(
     name = "fuzz",
     description = {
@@ -96,13 +96,14 @@ final class FuzzCommand extends BindingCommand {
     OutputFile.checkAny(log);
     try {
       return !large.size().map(this::findsInCluster).orElseGet(this::findsInModels);
-    } catch (UncheckedIOException e) { // from the corpus
+    } catch (UncheckedIOException e) { // thrown when the corpus cannot be read or written
       throw new UserError(
           e.getMessage() + ": " + TextFiles.reason(Objects.requireNonNull(e.getCause())), e);
     }
   }
 
-  /// Fuzzes for the named findings, or for all; returns whether the median run finds each.
+  /// Benchmarks the fuzzer on the named findings, or on all findings if none is named. Returns
+  /// whether the median run reaches each finding.
   private boolean benchmark() {
     var strategy = options.plan(1, Plan.STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
@@ -147,7 +148,7 @@ final class FuzzCommand extends BindingCommand {
     }
     var plan = options.plan(names.size(), Plan.STEPS);
     var situation = String.join(" ", words.subList(names.size(), words.size()));
-    // Every mistake is reported before the first model takes its time.
+    // Bind all models first, so that bad input is reported before any fuzzing starts.
     var runs = new ArrayDeque<FuzzRun>();
     for (var name : new LinkedHashSet<>(names)) {
       var binding = bind(models, name);
@@ -170,7 +171,8 @@ final class FuzzCommand extends BindingCommand {
     return found;
   }
 
-  /// The words before the situation, which has a blank in it or is several words.
+  /// Returns the arguments that name models. The remaining arguments form the situation, which is
+  /// recognised by having several words.
   private List<String> names() {
     if (words.isEmpty()) {
       throw new UserError(

@@ -19,7 +19,7 @@ import tern.harness.Fault;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// The options of `fuzz` that mean the same for every protocol.
+/// The options of `tern fuzz` that apply to every protocol.
 final class FuzzOptions {
   private static final Duration TIME = Duration.ofSeconds(30);
 
@@ -108,7 +108,10 @@ final class FuzzOptions {
               + "(default: print the diagram).")
   private @Nullable Path output;
 
-  /// The plan for one of so many models; `longest` is the default for `--steps`.
+  /// Returns the fuzzing plan for one model.
+  ///
+  /// @param models the number of models that share the time limit
+  /// @param longest the default for `--steps`
   Plan plan(int models, int longest) {
     seed = seed == null ? Plan.drawSeed() : seed;
     var all = Objects.requireNonNullElse(time, events == null ? TIME : Limits.NONE.time());
@@ -139,8 +142,8 @@ final class FuzzOptions {
 
   /// Returns the model's subdirectory of the corpus, which is named after a hash of its settings.
   ///
-  /// @param keys the settings as each release has written them, latest first. The first whose
-  ///   directory exists is used; if there is none, the first one's is created.
+  /// @param keys the settings in the format of each release, latest first. The first key whose
+  ///   directory exists is used; if none exists, the directory of the first key is created.
   Optional<Path> corpus(String model, List<?> keys) {
     if (corpus == null) {
       return Optional.empty();
@@ -156,12 +159,12 @@ final class FuzzOptions {
             candidates.stream().filter(Files::exists).findFirst().orElse(candidates.getFirst())));
   }
 
-  /// Where violations go, created if it is missing.
+  /// Returns the `--output` directory, if given, and creates it if it is missing.
   Optional<Path> output() {
     return Optional.ofNullable(output).map(FuzzOptions::directory);
   }
 
-  /// The name of the files of a violation.
+  /// Joins `words` with hyphens into a safe base name for the files of a violation.
   static String fileName(String... words) {
     return String.join(" ", words).strip().replaceAll("\\W+", "-");
   }

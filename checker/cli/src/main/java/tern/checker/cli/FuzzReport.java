@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The report of one run of the fuzzer, as text or JSON. Lines that depend on the clock go to the
 /// standard error, so that the standard output of a run can be repeated.
 final class FuzzReport {
-  /// The report as JSON, to which a run adds the fields that only it has.
+  /// The report as JSON. Callers add the fields that are specific to their kind of run.
   final ObjectNode json = JsonNodeFactory.instance.objectNode();
 
   private final FuzzOptions options;
@@ -47,12 +47,12 @@ final class FuzzReport {
     json.put("randomSeed", plan.seed()).put("threads", plan.threads());
   }
 
-  /// Shows the rate and `status` on the terminal.
+  /// Shows the number of steps per second and `status` in the terminal's progress line.
   void show(Supplier<String> status) {
     progress.show(() -> rate() + ", " + status.get());
   }
 
-  /// Prints the time and the rate of the run.
+  /// Removes the progress line, and prints the elapsed time and the number of steps per second.
   void stopClock() {
     progress.close();
     if (events.getAsLong() > 0) {

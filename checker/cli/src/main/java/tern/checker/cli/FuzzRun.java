@@ -26,7 +26,7 @@ import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// A run of `fuzz` on one model or class.
+/// A run of `tern fuzz` on one model or class.
 final class FuzzRun {
   private final Binding<?, ?, ?> binding;
   private final String situation;
@@ -36,6 +36,8 @@ final class FuzzRun {
   private final Map<Found, TraceView> traces = new LinkedHashMap<>();
   private final Map<Found, Path> files = new HashMap<>();
 
+  /// Prepares the run.
+  ///
   /// @param situation the predicate to look for instead of violations; empty for none
   /// @param scale the number of network faults that a trace may have
   FuzzRun(Binding<?, ?, ?> binding, String situation, int scale, FuzzCommand command) {
@@ -46,7 +48,7 @@ final class FuzzRun {
     this.target = binding.fuzz(situation, options.faults(), scale);
   }
 
-  /// Fuzzes and reports; returns whether something was found.
+  /// Runs the fuzzer and prints its report. Returns whether a violation or the situation was found.
   ///
   /// @param log the file for the longest walk, or null
   boolean run(Plan plan, @Nullable Path log) {
@@ -77,7 +79,8 @@ final class FuzzRun {
     return found;
   }
 
-  /// After the time limit, a new property is still reported, but no further cause of a known one.
+  /// Whether a hit on the property or situation `name` should be shrunk and reported. After the
+  /// time limit, only properties that have not been reported yet qualify.
   private boolean isWanted(String name, BooleanSupplier outOfTime) {
     return situation.isEmpty()
         ? !outOfTime.getAsBoolean()
@@ -140,7 +143,8 @@ final class FuzzRun {
     json.put("event", found.hit().events()).put("shortest", found.shortest());
   }
 
-  /// Writes the pages last, because the first one may have to be built, and that can fail.
+  /// Writes an HTML page for each violation. This comes last, because the page's code may have to
+  /// be built first, and that build can fail.
   private void writePages() {
     try {
       traces.forEach((found, trace) -> {
@@ -157,7 +161,8 @@ final class FuzzRun {
     }
   }
 
-  /// Takes the steps that a file names, one on each line; returns whether they end in a violation.
+  /// Replays the steps in `file`, one per line, and prints their diagram. Returns whether they end
+  /// in a violation.
   boolean replay(Path file) {
     var schedule =
         TextFiles.read(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();

@@ -8,7 +8,7 @@ import tern.checker.large.LargeFuzz;
 import tern.checker.large.Size;
 import tern.tla.UserError;
 
-/// `fuzz --ranks`: the options of a generated cluster.
+/// The options of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.
 final class GeneratedClusterOptions {
   @Option(
       names = "--ranks",
@@ -39,7 +39,8 @@ final class GeneratedClusterOptions {
               + ").")
   private @Nullable Integer checkEvery;
 
-  /// The cluster, if one is asked for.
+  /// Validates the options and returns the size of the cluster, or empty if `--ranks` was not
+  /// given.
   Optional<Size> size() {
     if (ranks == null && (directories != null || clients != null || checkEvery != null)) {
       throw new UserError("--directories, --clients and --check-every require --ranks");

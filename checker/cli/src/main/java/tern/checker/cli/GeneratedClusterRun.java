@@ -16,7 +16,7 @@ import tern.tla.trace.NdjsonTrace;
 ///
 /// @param checkEvery the number of steps of a rank between two checks of the invariants
 record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command) {
-  /// Fuzzes and reports; returns whether something was found.
+  /// Runs the fuzzer and prints its report. Returns whether a violation was found.
   ///
   /// @param log the file for the longest walk, or null
   boolean run(@Nullable Path log) {

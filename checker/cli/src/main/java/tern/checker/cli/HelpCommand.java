@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.tla.UserError;
 
-/// `tern help`.
+/// The command `tern help`, which lists the commands or describes one command.
 @Command(
     name = "help",
     description = {

@@ -14,7 +14,8 @@ import tern.harness.Paper;
 
 /// Arranges the help: commands in groups, and options by topic.
 final class HelpLayout {
-  /// Each group's heading, then its commands. A command in no group is listed in the last one.
+  /// The command groups, each as a heading followed by its commands. A command in no group is
+  /// listed in the last group.
   private static final List<String> GROUPS =
       List.of(
           "Verify: check explore find liveness fuzz",
@@ -24,7 +25,8 @@ final class HelpLayout {
           "Advanced: conform diff killpoints",
           "Other: help version completion serve");
 
-  /// Each topic's heading, then its options. An option with no topic is listed in the first one.
+  /// The option topics, each as a heading followed by its options. An option in no topic is listed
+  /// in the first topic.
   private static final List<String> TOPICS =
       List.of(
           "Options:",

@@ -15,8 +15,8 @@ import tern.kernel.cluster.Model;
 import tern.tla.Progress;
 import tern.tla.UserError;
 
-/// `tern killpoints`: what becomes of a tree whose exporter or importer dies in the midst of a
-/// step.
+/// The command `tern killpoints`, which shows who owns a subtree after its exporter or importer
+/// crashes in the middle of a step.
 @Command(
     name = "killpoints",
     description = {
@@ -90,7 +90,8 @@ final class KillpointsCommand extends Subcommand {
     return pairs;
   }
 
-  /// Whoever dies must have died at a point, and which tree is spoken of must be clear.
+  /// Rejects a model unless it has exactly one export and no other failures or stops. Every crash
+  /// must happen at a kill point, and the subtree to report on must be unambiguous.
   private static void requireSuitableModel(CephBinding chosen) {
     Model model = chosen.model();
     var bounds = model.bounds();
@@ -121,8 +122,8 @@ final class KillpointsCommand extends Subcommand {
     }
   }
 
-  /// What is pinned of the model as it is in its file, under the seed's protocol or with all
-  /// repairs.
+  /// Returns the expected results from `spec/killpoints.json`. They exist only for the unmodified
+  /// default model, under `seed` or `sound`; otherwise returns [KillPins#NONE].
   private KillPins pins(CephBinding chosen) {
     boolean changed = !chosen.head().set().isEmpty() || !chosen.head().repairs().isEmpty();
     return changed || !name.equals(MODEL)

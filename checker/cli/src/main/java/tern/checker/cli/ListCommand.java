@@ -16,10 +16,10 @@ abstract class ListCommand extends Subcommand {
       description = "Print the list as JSON, one entry per line (default: text).")
   private boolean json;
 
-  /// A name and what it stands for.
+  /// One entry of the list.
   ///
-  /// @param sentence what a reader is told
-  /// @param more what programs are told besides, by field
+  /// @param sentence the description of the name
+  /// @param more additional fields for the JSON output, by field name
   record Entry(String name, String sentence, Map<String, String> more) {}
 
   /// Returns the entries in the order in which they are printed.
@@ -40,7 +40,8 @@ abstract class ListCommand extends Subcommand {
     return object.toString();
   }
 
-  /// In lines as wide as the terminal; elsewhere in one line, so that `grep` finds all of it.
+  /// Formats an entry. On a terminal the text is wrapped; otherwise it is one line, so that `grep`
+  /// prints the whole entry.
   private static List<String> text(Entry entry, int indent) {
     var text = Plain.of(entry.name()) + " ".repeat(indent - entry.name().length());
     int columns = Integer.getInteger("tern.paper", 0);

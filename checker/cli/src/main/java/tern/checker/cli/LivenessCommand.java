@@ -17,7 +17,7 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
 import tern.tla.trace.TraceHead;
 
-/// `tern liveness`: what must come about in time.
+/// The command `tern liveness`, which checks liveness properties under weak fairness.
 @Command(
     name = "liveness",
     description = {
@@ -99,8 +99,8 @@ final class LivenessCommand extends BindingCommand {
     return reports.stream().allMatch(LivenessReport::holds);
   }
 
-  /// Returns the named models; or else the small ones, under both protocols unless one is asked
-  /// for.
+  /// Returns the named models. If none is named, returns the small models, under both protocols
+  /// unless `--protocol` or `--repair` is given.
   private List<CephBinding> chosen() {
     if (!names.isEmpty()) {
       return names.stream().map(models::choose).toList();

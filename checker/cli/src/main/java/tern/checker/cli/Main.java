@@ -24,9 +24,9 @@ import tern.tla.UserError;
 import tern.tla.config.Nearest;
 import tern.tla.trace.BadTrace;
 
-/// `checker/tern`: finds the command, and turns every failure into one line.
+/// The entry point of `tern`. It runs the requested command, and reports any failure in one line.
 ///
-/// A command is a [Subcommand] in this package, with a line in `subcommands`.
+/// To add a command, write a [Subcommand] in this package and list it in `subcommands`.
 @Command(
     name = "tern",
     version = "tern " + Main.VERSION,
@@ -71,20 +71,20 @@ import tern.tla.trace.BadTrace;
       "spec and kernel.",
     })
 public final class Main {
-  /// All is as expected.
+  /// The exit code for a result that is as expected.
   public static final int HOLDS = 0;
 
-  /// A violation or a difference was found.
+  /// The exit code for a violation or a difference.
   public static final int VIOLATED = 1;
 
-  /// The input is bad or the environment broken.
+  /// The exit code for bad input or a broken environment.
   public static final int BROKEN = 2;
 
   static final String VERSION = "1.0";
 
   private static final String DEFAULT_COMMAND = "check";
 
-  /// Options of `tern` itself that are answered without a command.
+  /// The options that `tern` handles itself, without running the default command.
   private static final Set<String> STANDALONE_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
   @Option(
@@ -92,14 +92,14 @@ public final class Main {
       usageHelp = true,
       scope = ScopeType.INHERIT,
       description = "Show this help.")
-  @SuppressWarnings("unused") // picocli acts on it
+  @SuppressWarnings("unused") // read by picocli
   private boolean help;
 
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
       description = "Show the version.")
-  @SuppressWarnings("unused") // picocli acts on it
+  @SuppressWarnings("unused") // read by picocli
   private boolean version;
 
   @Option(
@@ -128,7 +128,7 @@ public final class Main {
     Cleanup.exit(lost == null ? status : fail(tern, "cannot write the output: " + lost));
   }
 
-  /// The command line, with its error handling in place.
+  /// Creates the command-line parser, with all commands and error handlers installed.
   static CommandLine commandLine() {
     var main = new Main();
     var tern = new CommandLine(main);
@@ -199,7 +199,7 @@ public final class Main {
     return message + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
   }
 
-  /// What is wrong with a word that a command does not expect.
+  /// Returns the error message for an argument or subcommand that `command` does not accept.
   static String unmatched(CommandLine command, String word) {
 
     return (command.getSubcommands().isEmpty() ? "unexpected argument: " : "no such command: ")

@@ -33,7 +33,7 @@ import tern.words.format.InForce;
 import tern.words.story.KernelMachine;
 import tern.words.why.TraceClaims;
 
-/// Under which protocol and within which bounds: the options of every command that takes a model.
+/// The options `--protocol`, `--repair` and `--set` of the commands that take a model.
 public final class ModelOptions {
   @Option(
       names = "--protocol",
@@ -58,17 +58,17 @@ public final class ModelOptions {
 
   private boolean uncheckedNoted;
 
-  /// Where the spec is.
+  /// Returns the directory of the TLA+ spec.
   public static Path spec() {
     return Installation.spec();
   }
 
-  /// Where the models are.
+  /// Returns the directory of the models' `.cfg` files.
   public static Path directory() {
     return Installation.models();
   }
 
-  /// The names of the models that are taken when none is named.
+  /// Returns the names of the manifest's small models, which commands use if no model is named.
   static List<String> smallModels() {
     return Installation.manifest().models().stream()
         .filter(entry -> entry.size() == Manifest.Size.DEFAULT)
@@ -76,15 +76,15 @@ public final class ModelOptions {
         .toList();
   }
 
-  /// The model with this name, or in this file, with what the options say.
+  /// Returns the model with the given name or file path, with the options applied.
   CephBinding choose(String name) {
     return choose(name, TraceHead.UNKNOWN);
   }
 
-  /// The model of a trace; what the options say comes on top of what the trace says.
+  /// Returns the model of a trace, with the options applied on top of the trace's header.
   CephBinding choose(String name, Trace trace) {
     if (!name.equals(trace.head().model()) || ModelFile.isThere(directory(), name)) {
-      choose(name); // what is wrong with it, or on the command line, is not the trace's fault
+      choose(name); // report errors in the model or the options without blaming the trace
     }
     try {
       return choose(name, trace.head());
@@ -93,8 +93,9 @@ public final class ModelOptions {
     }
   }
 
-  /// The same for a trace that an earlier Tern may have written, when `sound` had fewer repairs. If
-  /// only such a protocol has its steps, and the options ask for none, that is taken, with a note.
+  /// Returns the model of a trace that an earlier release may have written, when `sound` had fewer
+  /// repairs. If `--protocol` is not given and only an earlier set of repairs allows the trace's
+  /// steps, uses that set and prints a note.
   CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = choose(name, trace);
     TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());
@@ -122,8 +123,8 @@ public final class ModelOptions {
     return Replay.run(trace, new KernelMachine(chosen.model())) instanceof Replay.Agreement;
   }
 
-  /// The model with what the options say on top of what the head of a trace says, for a command in
-  /// which only the kernel runs. What it cannot check is said once.
+  /// Returns the model with the options applied on top of the header of a trace. If the model names
+  /// properties that only TLC can check, prints a note, at most once per command.
   CephBinding choose(String name, TraceHead trace) {
     var chosen = chooseForSpec(name, trace);
     var tlcOnly = chosen.file().properties().all();
@@ -150,7 +151,8 @@ public final class ModelOptions {
     return TraceHead.quoted(escapeLeadingDash(name));
   }
 
-  /// A file whose name looks like an option, as it can stand anywhere on a command line.
+  /// Prefixes `./` to a file name that begins with a dash, so that it is not mistaken for an
+  /// option.
   private static String escapeLeadingDash(String name) {
     return name.startsWith("-") ? "./" + name : name;
   }
@@ -169,7 +171,7 @@ public final class ModelOptions {
               + " is a class, but this command accepts only models of Ceph's protocol; "
               + BindingCommand.FOR_CLASSES);
     }
-    FilesInUse.reading(directory().resolve("manifest.json")); // for what is known of the model
+    FilesInUse.reading(directory().resolve("manifest.json")); // read later for the expected results
     var file = ModelFile.find(directory(), name);
     var protocol = this.protocol == null ? protocol(trace) : this.protocol;
     var changes = set.over(trace.set());
@@ -189,7 +191,8 @@ public final class ModelOptions {
     return new CephBinding(file, config, file.model(config), head);
   }
 
-  /// A generated cluster, which has no file: its constants are read as those of the smallest model.
+  /// Returns a generated cluster of the given size. It has no `.cfg` file, so the options are
+  /// parsed as constants of the model `handover`.
   CephBinding generate(Size size, TraceHead trace) {
     var small = chooseForSpec("handover", trace);
     var head = small.head();

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import tern.checker.model.Installation;
 import tern.kernel.journal.Entry;
 
-/// `tern models`.
+/// The command `tern models`, which lists the models of the manifest.
 @Command(
     name = "models",
     description = {

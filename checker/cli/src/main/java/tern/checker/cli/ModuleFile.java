@@ -17,13 +17,14 @@ import tern.words.format.Account;
 import tern.words.format.TraceFormat;
 import tern.words.format.TraceModule;
 
-/// A trace as a TLA+ module in the making: `NAME.tla`, and beside it the `NAME.cfg` that TLC is to
-/// check it with.
+/// The output files of `--format tla`: the trace as a module `NAME.tla`, and beside it the
+/// `NAME.cfg` with which TLC checks that module.
 record ModuleFile(Path module, String name) {
   private static final Pattern FILE = Pattern.compile("(\\w+)\\.tla");
   private static final Specification TRACE = new Specification("TraceSpec");
 
-  /// The module that a file is to hold; a [UserError] says why it cannot have that name.
+  /// Returns the module to be written to `file`; throws a [UserError] if the file name is not a
+  /// usable module name.
   static ModuleFile of(Path file) {
     var matcher = FILE.matcher(OutputFile.name(file));
     if (!matcher.matches()) {
@@ -50,7 +51,8 @@ record ModuleFile(Path module, String name) {
     return module.resolveSibling(name + ".cfg");
   }
 
-  /// Takes both files for the option, before anything takes long.
+  /// Reserves both files as outputs and checks that they can be written, before any slow work
+  /// begins.
   void check() {
     OutputFile.check(module);
     OutputFile.check(configuration());
@@ -69,7 +71,8 @@ record ModuleFile(Path module, String name) {
     OutputFile.write(texts);
   }
 
-  /// Nobody has named the configuration: it may only replace one that was written for a trace.
+  /// Throws a [UserError] if the `.cfg` file exists and Tern did not generate it. The user named
+  /// only the `.tla` file, and does not expect another file to be overwritten.
   private void requireReplaceable() {
     var file = configuration();
     if (Files.exists(file) && !isOfTrace(TextFiles.peek(file))) {
@@ -79,17 +82,18 @@ record ModuleFile(Path module, String name) {
     }
   }
 
-  /// Whether the file holds a trace already: one among the modules of the spec may be written anew.
+  /// Whether the module file already holds a generated trace. Such a file may be overwritten even
+  /// if it lies among the spec's modules.
   private boolean isTrace() {
     return Files.isRegularFile(module)
         && TextFiles.peek(module).contains("\nTraceSpec == TraceInit ");
   }
 
-  /// Whether a text is a configuration as Tern writes it for a trace: a model over the behaviours
-  /// of the trace, with one property, and nothing added by hand.
+  /// Whether `text` is a `.cfg` file that Tern generated for a trace: it specifies `TraceSpec`, has
+  /// exactly one property, and has no manual additions.
   static boolean isOfTrace(String text) {
     try {
-      var plain = text.replace("Shape <- TernShape", "Shape = \"\""); // one that the module has
+      var plain = text.replace("Shape <- TernShape", "Shape = \"\""); // defined in the trace module
       var config = Config.parse("", plain);
       return config.behaviours().equals(TRACE)
           && config.constants().containsKey("Shape")

@@ -12,11 +12,11 @@ import tern.tla.UserError;
 import tern.tla.config.Nearest;
 import tern.tla.trace.TraceHead;
 
-/// A protocol as one word: `seed`, `sound`, `seed+MatchCancel`, `sound-MatchCancel`; `MatchCancel`
-/// is the seed with that repair.
+/// A protocol written as one word, such as `seed`, `sound`, `seed+MatchCancel` or
+/// `sound-MatchCancel`. A bare repair name means `seed` with that repair.
 ///
-/// @param text as it was written
-/// @param repairs the repairs in force
+/// @param text the word as the user wrote it
+/// @param repairs the repairs that are switched on
 record NamedProtocol(String text, EnumSet<Repair> repairs) {
   static final String GRAMMAR =
       "seed or sound, optionally with repairs added or removed, as in seed+MatchCancel or sound-MatchCancel";
@@ -58,7 +58,7 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
                 text, name.isEmpty() ? "\"\"" : name, Nearest.suggestion(name, known), GRAMMAR));
   }
 
-  /// What a trace under it says of itself.
+  /// Returns a trace header for this protocol, with the constants in `set` and no model name.
   TraceHead head(SortedMap<String, String> set) {
     boolean all = repairs.size() == Repair.values().length;
     var protocol = all ? Protocol.SOUND : Protocol.SEED;

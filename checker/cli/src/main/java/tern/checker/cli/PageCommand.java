@@ -17,7 +17,7 @@ import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.words.story.KernelMachine;
 
-/// `tern page`: the page as one file.
+/// The command `tern page`, which writes the browser lessons as one HTML file, or serves them.
 @Command(
     name = "page",
     description = {

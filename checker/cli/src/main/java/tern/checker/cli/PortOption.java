@@ -15,7 +15,7 @@ final class PortOption {
       description = "Serve the page on PORT; 0 selects any free port (default: ${DEFAULT-VALUE}).")
   private int port = 8376;
 
-  /// Serves the page and opens it. Only a signal ends this method.
+  /// Serves the page and opens it in a browser. Blocks until a signal ends the process.
   void serve(PrintWriter out) {
     try (var server = PageServer.start(Units.within("--port", port, 0, 65_535))) {
       Browser.open(server.address(), out);

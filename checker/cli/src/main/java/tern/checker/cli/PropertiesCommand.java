@@ -9,7 +9,7 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.journal.Entry;
 
-/// `tern properties`.
+/// The command `tern properties`, which lists the properties and goals of the spec.
 @Command(
     name = "properties",
     description = {

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import tern.kernel.Repair;
 import tern.kernel.journal.Entry;
 
-/// `tern repairs`.
+/// The command `tern repairs`, which lists the repairs to the model of Ceph Nautilus.
 @Command(
     name = "repairs",
     description = {

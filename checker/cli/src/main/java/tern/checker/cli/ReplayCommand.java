@@ -25,7 +25,7 @@ import tern.words.story.KernelMachine;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `tern replay`: traces against the kernel.
+/// The command `tern replay`, which checks that the kernel allows every step of a trace.
 @Command(
     name = "replay",
     description = {
@@ -108,7 +108,8 @@ final class ReplayCommand extends BindingCommand {
     return outcome instanceof Replay.Agreement;
   }
 
-  /// A test ends with a state, and can say what is wrong there, but not what is repeated for ever.
+  /// Rejects a liveness counterexample for `--as-test`, unless it also ends in a safety violation.
+  /// A generated test can check a final state, but not an infinite behaviour.
   static void requireEnd(Path file, CephBinding chosen, Behaviour behaviour) {
     var path = KernelMachine.path(behaviour.withoutStuttering());
     if (behaviour.repeated().isPresent() && Breach.at(chosen.model(), path).isEmpty()) {
@@ -166,7 +167,7 @@ final class ReplayCommand extends BindingCommand {
     if (outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences)) {
       var array =
           json.put("line", line).put("step", step).put("what", what).putArray("differences");
-      // Programs rely on both words: the first for Ceph's models, the second for classes.
+      // Scripts rely on these exact values: "nothing" for Ceph's models, "null" for classes.
       var missing = json.has("protocol") ? "nothing" : "null";
       for (var it : differences) {
         array

@@ -31,7 +31,7 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// `tern run`: the kernel in real servers.
+/// The command `tern run`, which runs the kernel in real processes under load and failures.
 @Command(
     name = "run",
     description = {

@@ -14,7 +14,7 @@ import tern.runtime.daemon.Fault;
 import tern.runtime.daemon.Setup;
 import tern.tla.UserError;
 
-/// The cluster, the load and the failures of `tern run`.
+/// The options of `tern run` that describe the cluster, the load and the failures.
 final class RunOptions {
   private static final int MAX_ROUNDS = 10_000;
 

@@ -16,10 +16,11 @@ import tern.tla.config.Excerpt;
 import tern.tla.trace.TraceHead;
 import tern.words.codec.ModelCodec;
 
-/// Which model a checkpoint is of, as the checkpoint tells it.
+/// The model of a checkpoint, rebuilt from the metadata that the checkpoint stores.
 ///
 /// @param chosen the model
-/// @param current whether its states are those of this version; else they have to be found anew
+/// @param current whether this version of Tern can reuse the saved states; if not, the exploration
+///   must start again
 record SavedModel(CephBinding chosen, boolean current) {
   private static final String CODE = "code";
   private static final String CONSTANTS = "constants";
@@ -28,7 +29,7 @@ record SavedModel(CephBinding chosen, boolean current) {
   private static final String REPAIRS = "repairs";
   private static final String SET = "set";
 
-  /// What a checkpoint of `chosen` is to tell.
+  /// Returns the metadata that identifies `chosen` and this version's code in a checkpoint.
   static SortedMap<String, String> identity(CephBinding chosen) {
     var head = chosen.head();
     var identity = new TreeMap<String, String>();
@@ -60,12 +61,12 @@ record SavedModel(CephBinding chosen, boolean current) {
     return lines.isEmpty() ? List.of() : Arrays.asList(lines.split("\n", -1));
   }
 
-  /// The model that a checkpoint is of; a [UserError] says why it is another one than the command
-  /// line says, or than it was.
+  /// Returns the model of a checkpoint. Throws a [UserError] if the command line or an edited model
+  /// file gives constants that differ from the saved ones.
   ///
-  /// @param name of the model, or nothing
-  /// @param path of the checkpoint
-  /// @param saved what it tells
+  /// @param name the model named on the command line; empty if there is none
+  /// @param path the checkpoint file
+  /// @param saved the checkpoint's metadata
   static SavedModel choose(
       ModelOptions models, String name, Path path, SortedMap<String, String> saved) {
     var head =

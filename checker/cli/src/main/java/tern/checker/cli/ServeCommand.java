@@ -3,7 +3,7 @@ package tern.checker.cli;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `tern serve`: the page from a server on this machine.
+/// The command `tern serve`, which serves the browser lessons on the loopback interface.
 @Command(
     name = "serve",
     description = {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Option;
 import tern.tla.trace.TraceHead;
 
-/// Other values for constants: the option of every command that takes a model within other bounds.
+/// The option `--set`, which overrides constants of a model or record components of a user's class.
 final class SetOption {
   @Option(
       names = "--set",

@@ -56,7 +56,7 @@ abstract class Subcommand implements Callable<Integer> {
         .toList();
   }
 
-  /// Throws a [UserError] for the first given option that is `unfit`.
+  /// Throws a [UserError] for the first option on the command line that matches `forbidden`.
   ///
   /// @param message the format of the error, with `%s` for the option
   void refuse(Predicate<String> forbidden, String message) {
@@ -67,7 +67,7 @@ abstract class Subcommand implements Callable<Integer> {
     }
   }
 
-  /// Refuses every option that has no effect together with `option`.
+  /// Throws a [UserError] if the command line has any option except `option` and `others`.
   ///
   /// @param others the options that are allowed, separated by spaces
   void allowOnly(String option, String others) {

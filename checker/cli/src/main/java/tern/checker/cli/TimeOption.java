@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import tern.checker.check.Deadline;
 import tern.checker.engine.Limits;
 
-/// How much time there is: the option of every command that must come to an end.
+/// The option `--time`, which limits the total running time of a command.
 final class TimeOption {
   @Option(
       names = "--time",
@@ -15,7 +15,7 @@ final class TimeOption {
           "Stop after TIME in total, such as 90s, 10m or 2h (default: no limit; 10m to explore a class).")
   private @Nullable Duration time;
 
-  /// The end of that, from now.
+  /// Returns the deadline at which the time limit expires, counted from this call.
   Deadline deadline() {
     return Deadline.in(limits(Limits.NONE).time());
   }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import tern.checker.tlc.TlcJar;
 import tern.tla.FilesInUse;
 
-/// Which TLC runs: the option of every command that needs it.
+/// The option `--tlc`, which selects the TLC jar to run.
 public final class TlcOption {
   @Option(
       names = "--tlc",

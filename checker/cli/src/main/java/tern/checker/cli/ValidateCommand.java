@@ -28,7 +28,8 @@ import tern.words.format.TraceFile;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `tern validate`: the log of another implementation against kernel and spec.
+/// The command `tern validate`, which checks a partial log of another implementation against kernel
+/// and spec.
 @Command(
     name = "validate",
     description = {

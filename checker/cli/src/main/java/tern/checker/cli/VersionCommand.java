@@ -2,7 +2,7 @@ package tern.checker.cli;
 
 import picocli.CommandLine.Command;
 
-/// `tern version`.
+/// The command `tern version`, which prints the versions of Tern and the JDK.
 @Command(
     name = "version",
     description = {

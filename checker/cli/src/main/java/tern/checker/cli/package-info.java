@@ -1,4 +1,4 @@
-/// The command line: one class a command, and what they share.
+/// The command line: one class for each command, and the options that commands share.
 ///
 /// Internal: this package may change with any release.
 @NullMarked
