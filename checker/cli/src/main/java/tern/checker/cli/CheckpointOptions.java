@@ -42,9 +42,9 @@ final class CheckpointOptions {
       names = "--resume",
       paramLabel = "FILE",
       description =
-          "Continue from the checkpoint FILE, which names its model, and keep saving to FILE. "
-              + "If another version of Tern wrote FILE, rename it and start again (default: start "
-              + "from the initial state).")
+          "Continue from the checkpoint FILE, which names its model, and keep saving to FILE. A"
+              + " checkpoint from another version of Tern is kept under a new name, and the "
+              + "exploration starts again (default: start from the initial state).")
   private @Nullable Path resume;
 
   private String note = "";

@@ -34,8 +34,8 @@ import tern.words.format.Dot;
       "  tern explore attempts --protocol sound",
       "  tern explore cancel --set MaxStops=0 --dot cancel.dot",
       "  tern explore handover --set MaxPins=4 --max-states 1000000 --time 5m",
-      "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint bound.ckpt",
-      "  tern explore --resume bound.ckpt",
+      "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint b.ckpt",
+      "  tern explore --resume b.ckpt",
     })
 final class ExploreCommand extends BindingCommand {
   /// The upper limit for `--threads`, chosen to exceed any useful value.

@@ -34,10 +34,10 @@ import tern.words.why.Endings;
     name = "findings",
     description = {
       "Lists the bugs found in the model of Ceph Nautilus, or shows one.",
-      "The list begins with the findings judged most likely. It gives the Ceph component, "
-          + "the symptom that an operator would see, and the status in later Ceph releases. The "
-          + "command then replays each trace, and checks that each repair is necessary. Tern has "
-          + "not reproduced the findings on a Ceph cluster.",
+      "The list is sorted by likelihood, as estimated by a language model. It gives the "
+          + "Ceph component, the symptom that an operator would see, and the status in later Ceph"
+          + " releases. The command then replays each trace, and checks that each repair is "
+          + "necessary. Tern has not reproduced the findings on a Ceph cluster.",
       "With NAME, shows the trace of one finding, its preconditions and its estimated likelihood.",
       "Exit code: 0 the results match spec/findings.json; 1 a repair is not necessary as "
           + "that file claims; 2 bad input.",

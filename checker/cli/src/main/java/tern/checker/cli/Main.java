@@ -32,8 +32,8 @@ import tern.tla.trace.BadTrace;
     version = "tern " + Main.VERSION,
     description =
         "Checks a model of the subtree-migration protocol of Ceph's metadata server (MDS). "
-            + "The model has a TLA+ specification (the spec) and an equivalent Java function (the "
-            + "kernel).",
+            + "The model is written twice: as a TLA+ specification (the spec) and as a pure Java "
+            + "function (the kernel).",
     subcommands = {
       CheckCommand.class,
       ExploreCommand.class,
@@ -66,7 +66,7 @@ import tern.tla.trace.BadTrace;
       "  tern findings unknown-cancel  show a counterexample as a sequence diagram",
       "  tern page                     open the lessons in a browser",
       "",
-      "tern help COMMAND lists the options of a command. tern alone runs tern check.",
+      "For a command's options, run tern help COMMAND. The default command is check.",
       "docs/conformance.md describes the jqwik properties that replay traces between",
       "spec and kernel.",
     })

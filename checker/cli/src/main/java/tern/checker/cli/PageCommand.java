@@ -22,8 +22,8 @@ import tern.words.story.KernelMachine;
     name = "page",
     description = {
       "Opens interactive lessons and free play in a browser.",
-      "Writes them as one HTML file. The kernel runs in the browser, so the file needs no "
-          + "server and no network.",
+      "Writes the page as one HTML file. The kernel runs in the browser, so the file needs "
+          + "no server and no network. In free play, you choose each step of a model.",
       "Exit code: 0 the file was written; 2 bad input.",
     },
     footer = {
