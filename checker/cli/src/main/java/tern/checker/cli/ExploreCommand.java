@@ -86,12 +86,14 @@ final class ExploreCommand extends BindingCommand {
   private <S, N, E> boolean explore(Binding<S, N, E> binding) {
     var effectiveLimits = limits.limits(binding.limits());
     if (dot != null) {
-      var tooLarge = "%s has more than %d states, too many for --dot; lower a bound with --set";
       OutputFile.write(
           dot,
           binding
               .dot()
-              .orElseThrow(() -> new UserError(tooLarge.formatted(binding.name(), Dot.MOST))));
+              .orElseThrow(() ->
+                  new UserError(
+                      "%s has more than %d states, too many for --dot; lower a bound with --set"
+                          .formatted(binding.name(), Dot.MOST))));
     }
     checkpointOptions.begin(binding, err());
     var size = binding.expectedSize();
