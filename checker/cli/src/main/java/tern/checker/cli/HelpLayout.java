@@ -3,6 +3,8 @@ package tern.checker.cli;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -61,12 +63,13 @@ final class HelpLayout {
       var names = members(group);
       if (group.equals(GROUPS.getLast())) {
         names =
-            commands.keySet().stream()
-                .filter(name -> !(commands.get(name).getCommand() instanceof ToolCommand))
+            commands.entrySet().stream()
+                .filter(entry -> !(entry.getValue().getCommand() instanceof ToolCommand))
+                .map(Map.Entry::getKey)
                 .toList();
       }
       text.append(heading(group));
-      names.forEach(name -> text.append(row(commands.remove(name))));
+      names.forEach(name -> text.append(row(Objects.requireNonNull(commands.remove(name)))));
     }
     if (all && !commands.isEmpty()) {
       text.append(heading("For Tern's maintainers:"));
