@@ -35,7 +35,9 @@ public final class BuiltPage {
     var built = home.resolve("checker/page/target/page");
     if (!Files.isRegularFile(built.resolve(FILE))) {
       throw new UserError(
-          "the page is missing in " + home + ": in a clone, checker/tern page builds it");
+          "the browser page was not found in "
+              + home
+              + "; in a clone, run checker/tern page to build it");
     }
     return built;
   }

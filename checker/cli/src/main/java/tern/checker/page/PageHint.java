@@ -32,7 +32,7 @@ public final class PageHint {
   /// Prints the command with these arguments, unless they are empty.
   public static void print(String command, PrintWriter out) {
     if (Browser.isWatched() && !command.isEmpty()) {
-      out.println("To step through it in a browser:");
+      out.println("To step through the trace in a browser:");
       out.println(Plain.of("  " + Installation.COMMAND + " " + command));
       out.flush();
     }

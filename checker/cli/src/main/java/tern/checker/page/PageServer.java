@@ -71,7 +71,7 @@ public final class PageServer implements AutoCloseable {
       return page;
     } catch (IOException e) {
       throw new UserError(
-          "cannot listen on port %d (%s): name another with --port, or 0 for any"
+          "cannot listen on port %d (%s): choose another with --port, or use --port 0 for any free port"
               .formatted(port, TextFiles.reason(e)),
           e);
     }
@@ -112,14 +112,14 @@ public final class PageServer implements AutoCloseable {
       var name = path.equals("/") ? INDEX : path;
       var file = files.get(name);
       if (!isOwn(exchange.getRequestHeaders())) {
-        refuse(exchange, 403, "This server answers only its own page");
+        refuse(exchange, 403, "This server accepts requests only from its own page");
       } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-        refuse(exchange, 405, "Nothing can be sent to this server");
+        refuse(exchange, 405, "This server accepts only GET and HEAD");
       } else if (live != null && name.equals("/live.json")) {
         send(exchange, 200, "application/json", live.get());
       } else if (file == null) {
-        refuse(exchange, 404, "There is no such file");
+        refuse(exchange, 404, "File not found");
       } else {
         send(
             exchange,

@@ -65,7 +65,7 @@ public record ClassBinding(
     var type = classPath.load(name);
     if (!NodeSystem.class.isAssignableFrom(type)) {
       throw new UserError(
-          name + " is no protocol: it implements neither StateMachine nor NodeSystem");
+          name + " is not a protocol: it must implement StateMachine or NodeSystem");
     }
     var protocol = (NodeSystem<Object, Object, Object, Object>) Components.create(name, type, set);
     var _ = Check.of(protocol); // says whether it is pure
@@ -239,7 +239,7 @@ public record ClassBinding(
         throw new BadTrace(
             file,
             step.line(),
-            "no state of %s: the variables are %s, not %s"
+            "not a state of %s: the trace has the variables %s, but the class has %s"
                 .formatted(name, String.join(", ", given), String.join(", ", variables)));
       }
     }
@@ -279,10 +279,10 @@ public record ClassBinding(
       boolean first) {
     var lines = new ArrayList<String>();
     if (change.instead().isPresent()) {
-      lines.add("Under %s instead:".formatted(labels.getLast()));
+      lines.add("Under %s, the last step gives different values:".formatted(labels.getLast()));
       for (var it :
           Diff.between((Value) change.way().last(), (Value) change.instead().get().next())) {
-        lines.add("  • %s: %s".formatted(it.path(), it.right() == null ? "nothing" : it.right()));
+        lines.add("  • %s: %s".formatted(it.path(), it.right() == null ? "absent" : it.right()));
       }
     }
     var under = change.kind() == Change.Kind.NEW ? (ClassBinding) other : this;

@@ -49,7 +49,7 @@ record ClassConformance(ClassBinding binding, SpecFile module, List<String> prop
               MismatchStory.tell(mismatch, "class", ActionCall::toString), states);
         }
         case Outcome.Alone _, Outcome.Unfinished _ ->
-            throw new UserError("it did not end in time: give more with --time");
+            throw new UserError("the comparison ran out of time; raise the limit with --time");
       };
     } catch (TlcException e) {
       throw new UserError(module.path() + ": " + e.getMessage(), e);
@@ -62,7 +62,9 @@ record ClassConformance(ClassBinding binding, SpecFile module, List<String> prop
     properties.forEach(json.putArray("properties")::add);
     var agreed =
         properties.isEmpty()
-            ? "No property was compared: " + module.name() + " defines none of the same name"
+            ? "No property was compared: "
+                + module.name()
+                + " defines none of the class's properties"
             : "In every state they agree on " + String.join(", ", new TreeSet<>(properties));
     var verdict =
         "have the same state graph: %,d states, %,d steps".formatted(it.states(), it.transitions());

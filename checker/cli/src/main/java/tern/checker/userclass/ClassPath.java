@@ -68,7 +68,7 @@ public record ClassPath(String text, List<Path> entries) {
         // It may be nested in another one.
       } catch (UnsupportedClassVersionError e) {
         throw new UserError(
-            "%s was compiled for a newer Java than this one, which is %s"
+            "%s was compiled for a newer Java than the running Java %s"
                 .formatted(name, Runtime.version().feature()),
             e);
       } catch (NoClassDefFoundError e) {
@@ -85,7 +85,7 @@ public record ClassPath(String text, List<Path> entries) {
     var message = String.valueOf(e.getMessage());
     return message.contains("wrong name")
         ? new UserError(
-            "%s does not begin where the packages do: there is no class %s in it"
+            "%s is not the root of a package tree with the class %s; check --class-path and the package name"
                 .formatted(shown(), name),
             e)
         : UserCodeErrors.on(name, e);
@@ -108,7 +108,7 @@ public record ClassPath(String text, List<Path> entries) {
     var missing = entries.stream().filter(entry -> !Files.exists(entry)).findFirst();
     return missing
         .map(entry -> ": " + entry + " does not exist")
-        .orElse(": compile it, and say with --class-path where it is");
+        .orElse("; compile the class, and give its location with --class-path");
   }
 
   private URL[] urls() {
@@ -117,7 +117,7 @@ public record ClassPath(String text, List<Path> entries) {
       try {
         urls[i] = entries.get(i).toUri().toURL();
       } catch (MalformedURLException e) {
-        throw new UserError(entries.get(i) + " cannot be on a class path", e);
+        throw new UserError(entries.get(i) + " is not a valid class path entry", e);
       }
     }
     return urls;

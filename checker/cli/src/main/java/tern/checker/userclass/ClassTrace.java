@@ -112,7 +112,7 @@ record ClassTrace(
   public String itf() {
     if (!(path.initial() instanceof Record)) {
       throw new UserError(
-          "--format itf needs states that are records, and those of "
+          "--format itf needs states that are records, but the states of "
               + binding.name()
               + " are not");
     }

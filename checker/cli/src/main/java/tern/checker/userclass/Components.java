@@ -29,7 +29,7 @@ final class Components {
   /// @param name of the class, as it was given
   static Object create(String name, Class<?> type, Map<String, String> values) {
     if (type.isInterface() || Modifier.isAbstract(type.getModifiers())) {
-      throw new UserError(name + " is abstract: name a class that extends it");
+      throw new UserError(name + " is abstract: name a concrete subclass");
     }
     return new Components(name, type, values).create();
   }
@@ -75,11 +75,11 @@ final class Components {
 
   private static String there(List<RecordComponent> components) {
     return components.isEmpty()
-        ? ", nor any other"
+        ? "; the class has no record components"
         : components.stream()
             .map(
                 component -> component.getName() + " (" + component.getType().getSimpleName() + ")")
-            .collect(joining(", ", "; its components are ", ""));
+            .collect(joining(", ", "; valid names: ", ""));
   }
 
   private Object value(RecordComponent component) {
@@ -89,7 +89,7 @@ final class Components {
       try {
         return Integer.valueOf(text);
       } catch (NumberFormatException _) {
-        throw wrong(component, text, "a whole number");
+        throw wrong(component, text, "an integer");
       }
     }
     if (wanted == boolean.class || wanted == Boolean.class) {
@@ -104,7 +104,7 @@ final class Components {
     var constants = wanted.getEnumConstants();
     if (constants == null) {
       throw new UserError(
-          "%s: --set cannot give %s, a %s, only an int, a boolean, a String or an enum: add a constructor without parameters"
+          "%s: cannot set %s of type %s, because --set supports only int, boolean, String and enums; add a constructor without parameters"
               .formatted(name, component.getName(), wanted.getSimpleName()));
     }
     return Arrays.stream(constants)
@@ -132,7 +132,7 @@ final class Components {
     } catch (InvocationTargetException e) {
       throw UserCodeErrors.on(name, e.getCause() == null ? e : e.getCause());
     } catch (ReflectiveOperationException e) {
-      throw new UserError(name + " cannot be made: " + e.getMessage(), e);
+      throw new UserError("cannot instantiate " + name + ": " + e.getMessage(), e);
     } catch (LinkageError e) {
       throw UserCodeErrors.on(name, e);
     }

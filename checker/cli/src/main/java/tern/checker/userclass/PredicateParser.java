@@ -48,7 +48,7 @@ final class PredicateParser {
     var parser = new PredicateParser(text, variables, properties);
     var predicate = parser.either();
     if (parser.next() < text.length()) {
-      throw parser.expected("and, or, or the end");
+      throw parser.expected("'and', 'or' or the end");
     }
     return predicate;
   }
@@ -83,7 +83,7 @@ final class PredicateParser {
     if (property != null) {
       boolean fails = acceptWord("fails");
       if (!fails && !acceptWord("holds")) {
-        throw expected("fails or holds");
+        throw expected("'fails' or 'holds'");
       }
       return view -> property.test(view.state()) != fails;
     }
@@ -112,8 +112,9 @@ final class PredicateParser {
     }
     if (!variables.contains(name)) {
       throw new UserError(
-          "no variable %s%s; a string is written \"%s\""
-              .formatted(OneLine.name(name), Nearest.hint(name, variables, "the spec has"), name));
+          "no variable %s%s (for a string, write \"%s\")"
+              .formatted(
+                  OneLine.name(name), Nearest.hint(name, variables, "the state record has"), name));
     }
     StateView.Term term = view -> view.variable(name);
     while (true) {

@@ -43,21 +43,21 @@ final class Relations {
     if (set instanceof SetOf elements) {
       return elements.contains(element);
     }
-    throw new UserError(set + " is no set");
+    throw new UserError(set + " is not a set");
   }
 
   private static int number(Value value) {
     if (value instanceof Int number) {
       return number.number();
     }
-    throw new UserError(value + " is no number");
+    throw new UserError(value + " is not a number");
   }
 
   static boolean truth(Value value) {
     if (value instanceof Bool bool) {
       return bool.truth();
     }
-    throw new UserError(value + " is neither TRUE nor FALSE: compare it with something");
+    throw new UserError(value + " is not a boolean: compare it with a value");
   }
 
   /// `function[key]`
@@ -73,6 +73,6 @@ final class Relations {
           default -> Optional.<Value>empty();
         };
     return found.orElseThrow(
-        () -> new UserError("there is nothing at %s in %s".formatted(key, function)));
+        () -> new UserError("no key, index or field %s in %s".formatted(key, function)));
   }
 }

@@ -26,7 +26,7 @@ record SpecFile(Path path) {
 
   /// Returns the message for a module that was not found.
   static String missing(ClassBinding protocol) {
-    return "no %s for %s in src/main/tla, beside its source or class, or in the working directory: say with --spec where it is"
+    return "no %s for %s in src/main/tla, beside its source or class, or in the working directory; give its path with --spec"
         .formatted(fileName(protocol), protocol.name());
   }
 

@@ -53,7 +53,7 @@ public final class UserCodeErrors {
 
   private static String what(Throwable cause) {
     if (cause instanceof NoClassDefFoundError) {
-      return "it needs the class %s, which is not on the class path"
+      return "the required class %s is not on the class path"
           .formatted(String.valueOf(cause.getMessage()).replace('/', '.'));
     }
     var message = cause.getMessage();

@@ -26,7 +26,7 @@ final class WrongSpec {
       var ours = names(java);
       if (!theirs.equals(ours)) {
         throw new UserError(
-            "%s: the variables are %s, the components of %s's state %s"
+            "%s: the spec has the variables %s, but the state of %s has the components %s"
                 .formatted(
                     module.variables(),
                     String.join(", ", theirs),
@@ -39,7 +39,7 @@ final class WrongSpec {
         var action = step.action().name();
         if (step.side() == Side.SPEC && !actions.contains(action)) {
           throw new UserError(
-              "%s: no event of %s is called %s%s"
+              "%s: %s has no event named %s%s"
                   .formatted(
                       module.place(action),
                       protocol.name(),
@@ -48,7 +48,7 @@ final class WrongSpec {
         }
         if (step.side() == Side.KERNEL && !module.defines(action)) {
           throw new UserError(
-              "%s: no action is called %s, which %s takes"
+              "%s: the spec has no action named %s, which is an event of %s"
                   .formatted(module.place("Next"), action, protocol.name()));
         }
       }

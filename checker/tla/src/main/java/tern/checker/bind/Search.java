@@ -28,7 +28,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
       var path = graph.witness(0);
       if (path.isEmpty() && !graph.complete()) {
         throw new UserError(
-            "%s: no such state among the first %,d, and there are more"
+            "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds"
                 .formatted(name, graph.expanded()));
       }
       return new Search<>(path, graph.expanded());
@@ -49,7 +49,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
     var graph = explore(name, system, questions, limits);
     if (!graph.complete()) {
       throw new UserError(
-          "%s: %,d states and no end: bound what grows, such as counters and lists, or give more with --time"
+          "%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time"
               .formatted(name, graph.expanded()));
     }
     return graph;
@@ -62,6 +62,6 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
   private static ExploreProgress line(String name, Progress progress) {
     return (states, waiting, _, depth) ->
         progress.show(
-            () -> "%s: %,d states, %,d to go, depth %d".formatted(name, states, waiting, depth));
+            () -> "%s: %,d states, %,d queued, depth %d".formatted(name, states, waiting, depth));
   }
 }
