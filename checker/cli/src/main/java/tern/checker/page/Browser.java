@@ -49,7 +49,7 @@ public final class Browser {
     if (!isWatched()) {
       return;
     }
-    var usual = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
+    var opener = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
     try {
       // The shell ends at once, so that the browser is no child that ends with Tern.
       new ProcessBuilder(
@@ -57,7 +57,7 @@ public final class Browser {
               "-c",
               "${BROWSER:-$1} \"$2\" >/dev/null 2>&1 &",
               "sh",
-              usual,
+              opener,
               address.toString())
           .start()
           .onExit()

@@ -47,18 +47,18 @@ public final class BuiltPage {
     builder.environment().put(Cleanup.CHILD, "1");
     try {
       var process = Cleanup.start(builder);
-      var complaint = "the page could not be built";
-      try (var said = process.inputReader(UTF_8)) {
-        for (var line = said.readLine(); line != null; line = said.readLine()) {
+      var error = "the page could not be built";
+      try (var output = process.inputReader(UTF_8)) {
+        for (var line = output.readLine(); line != null; line = output.readLine()) {
           if (line.startsWith(PREFIX)) {
-            complaint = line.substring(PREFIX.length());
+            error = line.substring(PREFIX.length());
           } else {
             System.err.println(line);
           }
         }
       }
       if (process.onExit().join().exitValue() != 0) {
-        throw new UserError(complaint);
+        throw new UserError(error);
       }
     } catch (IOException e) {
       throw new UserError("cannot build the page: " + TextFiles.reason(e), e);

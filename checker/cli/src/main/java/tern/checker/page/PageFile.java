@@ -19,8 +19,8 @@ public final class PageFile {
   }
 
   /// The page with other JSON in one of its places.
-  public static String with(String page, String place, String json) {
-    var open = "<script type=\"application/json\" id=\"%s\">".formatted(place);
+  public static String with(String page, String id, String json) {
+    var open = "<script type=\"application/json\" id=\"%s\">".formatted(id);
     // Within a script, only `<` can be taken for a tag.
     var text = open + json.replace("<", "\\u003c") + "</script>";
     return page.replaceFirst(open + "[^<]*</script>", Matcher.quoteReplacement(text));

@@ -111,7 +111,7 @@ public final class PageServer implements AutoCloseable {
       var path = exchange.getRequestURI().getRawPath();
       var name = path.equals("/") ? INDEX : path;
       var file = files.get(name);
-      if (!isOwn(exchange.getRequestHeaders())) {
+      if (!isSameOrigin(exchange.getRequestHeaders())) {
         refuse(exchange, 403, "This server accepts requests only from its own page");
       } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
@@ -131,7 +131,7 @@ public final class PageServer implements AutoCloseable {
   }
 
   /// Another site can make a browser ask, under its own name or with its own origin.
-  private boolean isOwn(Headers request) {
+  private boolean isSameOrigin(Headers request) {
     int port = server.getAddress().getPort();
     var suffix = port == 80 ? "" : ":" + port;
     var host = String.valueOf(request.getFirst("Host"));

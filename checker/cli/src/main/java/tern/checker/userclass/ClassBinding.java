@@ -88,7 +88,7 @@ public record ClassBinding(
   }
 
   /// Whether it has several initial states, so that a trace has to say which.
-  boolean mayBeginElsewhere() {
+  boolean hasSeveralInitialStates() {
     return system.starts().size() > 1;
   }
 
@@ -230,11 +230,11 @@ public record ClassBinding(
 
   /// Parses a trace; throws a [BadTrace] unless its states have the variables of this class.
   public Trace parse(String file, String text) {
-    var variables = WrongSpec.names(ClassSteps.state(initial()));
+    var variables = WrongSpec.variables(ClassSteps.state(initial()));
     var spec = new TraceSpec(Forms.of(initial().getClass()), ClassSteps.actions(this)::contains);
     var trace = TraceReader.parse(file, text, spec);
     for (var step : trace.steps()) {
-      var given = step.state() == null ? variables : WrongSpec.names(step.state());
+      var given = step.state() == null ? variables : WrongSpec.variables(step.state());
       if (!given.equals(variables)) {
         throw new BadTrace(
             file,

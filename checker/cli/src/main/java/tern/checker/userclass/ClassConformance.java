@@ -39,12 +39,13 @@ record ClassConformance(ClassBinding binding, SpecFile module, List<String> prop
     var conformance = new Conformance<>(graph, new ByName<>(), (_, _) -> !deadline.isOver());
     var compared =
         new ClassConformance(binding, module, shared.stream().map(Question::name).toList());
-    try (var apart = ApartFromClasses.of(module.path());
-        var run = TlcRun.start(tlc, new TlcSpec(apart.module(), config), conformance)) {
+    try (var isolated = ApartFromClasses.of(module.path());
+        var run = TlcRun.start(tlc, new TlcSpec(isolated.module(), config), conformance)) {
       return switch (conformance.outcome(run.await().verdict())) {
         case Outcome.Equal(var certificate) -> compared.equal(certificate);
         case Outcome.Different(var mismatch, int states) -> {
-          WrongSpec.refuse(mismatch, binding, ClassSteps.actions(binding, graph), module);
+          WrongSpec.rejectIfNamesDiffer(
+              mismatch, binding, ClassSteps.actions(binding, graph), module);
           yield compared.different(
               MismatchStory.tell(mismatch, "class", ActionCall::toString), states);
         }
@@ -71,10 +72,10 @@ record ClassConformance(ClassBinding binding, SpecFile module, List<String> prop
     return result(true, json, verdict, List.of(agreed, "graph hash " + it.graphHash()));
   }
 
-  private CommandResult different(List<String> story, int states) {
+  private CommandResult different(List<String> explanation, int states) {
     var json = json(states);
-    story.forEach(json.putArray("story")::add);
-    return result(false, json, "differ, after %,d equal states".formatted(states), story);
+    explanation.forEach(json.putArray("story")::add);
+    return result(false, json, "differ, after %,d equal states".formatted(states), explanation);
   }
 
   private ObjectNode json(long states) {

@@ -74,7 +74,7 @@ public record ClassPath(String text, List<Path> entries) {
       } catch (NoClassDefFoundError e) {
         throw missing(name, e);
       } catch (LinkageError e) {
-        throw UserCodeErrors.on(name, e);
+        throw UserCodeErrors.toUserError(name, e);
       }
     }
     throw new UserError("no class %s in %s%s".formatted(name, shown(), hint()));
@@ -88,7 +88,7 @@ public record ClassPath(String text, List<Path> entries) {
             "%s is not the root of a package tree with the class %s; check --class-path and the package name"
                 .formatted(shown(), name),
             e)
-        : UserCodeErrors.on(name, e);
+        : UserCodeErrors.toUserError(name, e);
   }
 
   /// The same name with one more class around the innermost one; empty if there is none.

@@ -105,7 +105,7 @@ record ClassTrace(
   @Override
   public String ndjson() {
     return NdjsonTrace.write(
-        binding.head(), behaviour(), binding.mayBeginElsewhere() || length() == 0);
+        binding.head(), behaviour(), binding.hasSeveralInitialStates() || length() == 0);
   }
 
   @Override

@@ -46,34 +46,34 @@ final class Components {
                     name,
                     OneLine.name(given),
                     Nearest.to(given, names).isEmpty()
-                        ? there(components)
+                        ? validNames(components)
                         : Nearest.suggestion(given, names)));
       }
     }
-    if (values.isEmpty() && hasDefaults()) {
-      return call(List.of(), List.of());
+    if (values.isEmpty() && hasNoArgConstructor()) {
+      return construct(List.of(), List.of());
     }
     for (var component : components) {
       if (!values.containsKey(component.getName())) {
         throw new UserError(
-            "%s needs --set %s=...%s".formatted(name, component.getName(), there(components)));
+            "%s needs --set %s=...%s".formatted(name, component.getName(), validNames(components)));
       }
     }
     if (components.isEmpty() && !type.isRecord()) {
       throw new UserError(
           name + " has no constructor without parameters: add one, or make it a record");
     }
-    return call(
+    return construct(
         components.stream().<Class<?>>map(RecordComponent::getType).toList(),
         components.stream().map(this::value).toList());
   }
 
-  private boolean hasDefaults() {
+  private boolean hasNoArgConstructor() {
     return Arrays.stream(type.getDeclaredConstructors())
         .anyMatch(constructor -> constructor.getParameterCount() == 0);
   }
 
-  private static String there(List<RecordComponent> components) {
+  private static String validNames(List<RecordComponent> components) {
     return components.isEmpty()
         ? "; the class has no record components"
         : components.stream()
@@ -89,12 +89,12 @@ final class Components {
       try {
         return Integer.valueOf(text);
       } catch (NumberFormatException _) {
-        throw wrong(component, text, "an integer");
+        throw invalidValue(component, text, "an integer");
       }
     }
     if (wanted == boolean.class || wanted == Boolean.class) {
       if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-        throw wrong(component, text, "true or false");
+        throw invalidValue(component, text, "true or false");
       }
       return Boolean.valueOf(text);
     }
@@ -112,29 +112,29 @@ final class Components {
             constant.toString().equals(text) || ((Enum<?>) constant).name().equals(text))
         .findFirst()
         .orElseThrow(() ->
-            wrong(
+            invalidValue(
                 component,
                 text,
                 Arrays.stream(constants).map(Object::toString).collect(joining(" or "))));
   }
 
-  private UserError wrong(RecordComponent component, String text, String expected) {
+  private UserError invalidValue(RecordComponent component, String text, String expected) {
     return new UserError(
         "%s: --set %s=%s: expected %s"
             .formatted(name, component.getName(), OneLine.name(text), expected));
   }
 
-  private Object call(List<Class<?>> types, List<Object> arguments) {
+  private Object construct(List<Class<?>> types, List<Object> arguments) {
     try {
       Constructor<?> constructor = type.getDeclaredConstructor(types.toArray(new Class<?>[0]));
       constructor.setAccessible(true); // records of tests are seldom public
       return constructor.newInstance(arguments.toArray());
     } catch (InvocationTargetException e) {
-      throw UserCodeErrors.on(name, e.getCause() == null ? e : e.getCause());
+      throw UserCodeErrors.toUserError(name, e.getCause() == null ? e : e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new UserError("cannot instantiate " + name + ": " + e.getMessage(), e);
     } catch (LinkageError e) {
-      throw UserCodeErrors.on(name, e);
+      throw UserCodeErrors.toUserError(name, e);
     }
   }
 }

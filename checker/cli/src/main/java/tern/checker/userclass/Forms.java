@@ -16,7 +16,7 @@ import tern.tla.trace.Form;
 final class Forms {
   private static final String TAG = "type";
 
-  private final Set<Class<?>> open = new HashSet<>();
+  private final Set<Class<?>> visiting = new HashSet<>();
 
   private Forms() {}
 
@@ -27,11 +27,11 @@ final class Forms {
 
   private Form.RecordOf record(Class<?> type) {
     var fields = new TreeMap<String, Form>();
-    if (type.isRecord() && open.add(type)) {
+    if (type.isRecord() && visiting.add(type)) {
       for (var component : type.getRecordComponents()) {
         fields.put(component.getName(), form(component.getGenericType()));
       }
-      open.remove(type);
+      visiting.remove(type);
     }
     return new Form.RecordOf(fields);
   }

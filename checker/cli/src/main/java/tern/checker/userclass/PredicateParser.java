@@ -14,9 +14,9 @@ import tern.tla.trace.ValueReader;
 /// Reads a predicate on states, which are written as the spec has them.
 ///
 /// ```text
-/// predicate = claim | ( predicate ) | not predicate
+/// predicate = atom | ( predicate ) | not predicate
 ///           | predicate and predicate | predicate or predicate
-/// claim     = term (= | # | < | > | <= | >= | \in | \notin) term | term | PROPERTY (fails | holds)
+/// atom      = term (= | # | < | > | <= | >= | \in | \notin) term | term | PROPERTY (fails | holds)
 /// term      = VARIABLE { "[" term "]" | "." FIELD } | value
 /// ```
 ///
@@ -25,7 +25,7 @@ final class PredicateParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
   private static final List<String> RELATIONS =
       List.of("\\notin", "\\in", "/=", "<=", "=<", ">=", "=", "#", "<", ">");
-  private static final Set<String> TRUTHS = Set.of("TRUE", "FALSE");
+  private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
 
   private final String text;
   private final ValueReader values;
@@ -46,39 +46,39 @@ final class PredicateParser {
   static Predicate<StateView> parse(
       String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
     var parser = new PredicateParser(text, variables, properties);
-    var predicate = parser.either();
-    if (parser.next() < text.length()) {
+    var predicate = parser.disjunction();
+    if (parser.skipWhitespace() < text.length()) {
       throw parser.expected("'and', 'or' or the end");
     }
     return predicate;
   }
 
-  private Predicate<StateView> either() {
-    var predicate = both();
+  private Predicate<StateView> disjunction() {
+    var predicate = conjunction();
     while (accept("\\/") || acceptWord("or")) {
-      predicate = predicate.or(both());
+      predicate = predicate.or(conjunction());
     }
     return predicate;
   }
 
-  private Predicate<StateView> both() {
-    var predicate = single();
+  private Predicate<StateView> conjunction() {
+    var predicate = unary();
     while (accept("/\\") || acceptWord("and")) {
-      predicate = predicate.and(single());
+      predicate = predicate.and(unary());
     }
     return predicate;
   }
 
-  private Predicate<StateView> single() {
+  private Predicate<StateView> unary() {
     if (accept("~") || acceptWord("not")) {
-      return single().negate();
+      return unary().negate();
     }
     if (accept("(")) {
-      var predicate = either();
+      var predicate = disjunction();
       expect(")");
       return predicate;
     }
-    int start = next();
+    int start = skipWhitespace();
     var property = properties.get(name());
     if (property != null) {
       boolean fails = acceptWord("fails");
@@ -88,10 +88,10 @@ final class PredicateParser {
       return view -> property.test(view.state()) != fails;
     }
     position = start;
-    return claim();
+    return comparison();
   }
 
-  private Predicate<StateView> claim() {
+  private Predicate<StateView> comparison() {
     var left = term();
     for (var relation : RELATIONS) {
       if (accept(relation)) {
@@ -103,9 +103,9 @@ final class PredicateParser {
   }
 
   private StateView.Term term() {
-    int start = next();
+    int start = skipWhitespace();
     var name = name();
-    if (name.isEmpty() || TRUTHS.contains(name)) {
+    if (name.isEmpty() || BOOLEANS.contains(name)) {
       position = start;
       var value = value();
       return _ -> value;
@@ -124,7 +124,7 @@ final class PredicateParser {
         expect("]");
         term = view -> Relations.at(function.of(view), key.of(view));
       } else if (accept(".")) {
-        next();
+        skipWhitespace();
         var field = Value.of(name());
         term = view -> Relations.at(function.of(view), field);
       } else {
@@ -134,7 +134,7 @@ final class PredicateParser {
   }
 
   private Value value() {
-    if (next() == text.length()) {
+    if (skipWhitespace() == text.length()) {
       throw expected("a value");
     }
     try {
@@ -148,7 +148,7 @@ final class PredicateParser {
     }
   }
 
-  private int next() {
+  private int skipWhitespace() {
     while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
       position++;
     }
@@ -156,7 +156,7 @@ final class PredicateParser {
   }
 
   private String name() {
-    var name = NAME.matcher(text).region(next(), text.length());
+    var name = NAME.matcher(text).region(skipWhitespace(), text.length());
     if (!name.lookingAt()) {
       return "";
     }
@@ -165,7 +165,7 @@ final class PredicateParser {
   }
 
   private boolean accept(String token) {
-    if (text.startsWith(token, next())) {
+    if (text.startsWith(token, skipWhitespace())) {
       position += token.length();
       return true;
     }
@@ -173,7 +173,7 @@ final class PredicateParser {
   }
 
   private boolean acceptWord(String word) {
-    int start = next();
+    int start = skipWhitespace();
     if (name().equals(word)) {
       return true;
     }
@@ -188,7 +188,7 @@ final class PredicateParser {
   }
 
   private UserError expected(String what) {
-    int at = next();
+    int at = skipWhitespace();
     var rest = OneLine.name(text.substring(at));
     return new UserError(at("expected " + what + ", found " + (rest.isEmpty() ? "the end" : rest)));
   }

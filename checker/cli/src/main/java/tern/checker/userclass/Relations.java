@@ -66,10 +66,10 @@ final class Relations {
         switch (function) {
           case Fn fn -> fn.get(key);
           case Tuple tuple
-              when key instanceof Int place
-                  && place.number() >= 1
-                  && place.number() <= tuple.size() ->
-              Optional.of(tuple.at(place.number()));
+              when key instanceof Int index
+                  && index.number() >= 1
+                  && index.number() <= tuple.size() ->
+              Optional.of(tuple.at(index.number()));
           default -> Optional.<Value>empty();
         };
     return found.orElseThrow(

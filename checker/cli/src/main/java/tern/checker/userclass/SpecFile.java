@@ -72,13 +72,13 @@ record SpecFile(Path path) {
   }
 
   /// Where an operator is defined, as `FILE:LINE`; the file if that is not known.
-  String place(String operator) {
+  String locationOf(String operator) {
     var found = find("^\\s*" + Pattern.quote(operator) + "\\b[^=\n]*==");
     return found == null ? path.toString() : found;
   }
 
   /// Where the variables are declared.
-  String variables() {
+  String locationOfVariables() {
     var found = find("^\\s*VARIABLES?\\b");
     return found == null ? path.toString() : found;
   }
@@ -94,9 +94,9 @@ record SpecFile(Path path) {
     if (extended.find()) {
       for (var module : extended.group(1).split("\\s*,\\s*", -1)) {
         var file = path.resolveSibling(module + SUFFIX);
-        var there = Files.isRegularFile(file) ? new SpecFile(file).find(regex) : null;
-        if (there != null) {
-          return there;
+        var location = Files.isRegularFile(file) ? new SpecFile(file).find(regex) : null;
+        if (location != null) {
+          return location;
         }
       }
     }

@@ -33,8 +33,8 @@ public final class UserCodeErrors {
       if (e instanceof ExplorationException
           || e instanceof LinkageError
           || e instanceof StackOverflowError
-          || place(name, e).isPresent()) {
-        throw on(name, e);
+          || location(name, e).isPresent()) {
+        throw toUserError(name, e);
       }
       if (e instanceof UnboundedException || e instanceof IllegalArgumentException) {
         throw new UserError(name + ": " + e.getMessage(), e);
@@ -43,15 +43,15 @@ public final class UserCodeErrors {
     }
   }
 
-  static UserError on(String name, Throwable failure) {
+  static UserError toUserError(String name, Throwable failure) {
     boolean wrapped =
         failure instanceof ExplorationException || failure instanceof ExceptionInInitializerError;
     var cause = wrapped && failure.getCause() != null ? failure.getCause() : failure;
-    var what = place(name, cause).orElse(name) + ": " + what(cause);
-    return new UserError(what + path(failure), failure);
+    var message = location(name, cause).orElse(name) + ": " + describe(cause);
+    return new UserError(message + path(failure), failure);
   }
 
-  private static String what(Throwable cause) {
+  private static String describe(Throwable cause) {
     if (cause instanceof NoClassDefFoundError) {
       return "the required class %s is not on the class path"
           .formatted(String.valueOf(cause.getMessage()).replace('/', '.'));
@@ -73,14 +73,14 @@ public final class UserCodeErrors {
   }
 
   /// The innermost line of the user's own sources: of the package of the class or below it.
-  private static Optional<String> place(String name, Throwable cause) {
-    var own = CLASS.matcher(name).replaceFirst("");
+  private static Optional<String> location(String name, Throwable cause) {
+    var packagePrefix = CLASS.matcher(name).replaceFirst("");
     return Arrays.stream(cause.getStackTrace())
         .filter(frame -> frame.getLineNumber() > 0)
         .filter(frame ->
-            own.isEmpty()
+            packagePrefix.isEmpty()
                 ? frame.getClassName().indexOf('.') < 0
-                : frame.getClassName().startsWith(own))
+                : frame.getClassName().startsWith(packagePrefix))
         .findFirst()
         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
   }

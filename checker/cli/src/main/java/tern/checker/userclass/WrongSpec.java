@@ -19,19 +19,19 @@ final class WrongSpec {
   /// Throws a [UserError] that says where, if the difference is such a one.
   ///
   /// @param actions the names that events of the protocol have
-  static void refuse(
+  static void rejectIfNamesDiffer(
       Mismatch mismatch, ClassBinding protocol, Set<String> actions, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {
-      var theirs = names(spec.getFirst());
-      var ours = names(java);
-      if (!theirs.equals(ours)) {
+      var specVariables = variables(spec.getFirst());
+      var classVariables = variables(java);
+      if (!specVariables.equals(classVariables)) {
         throw new UserError(
             "%s: the spec has the variables %s, but the state of %s has the components %s"
                 .formatted(
-                    module.variables(),
-                    String.join(", ", theirs),
+                    module.locationOfVariables(),
+                    String.join(", ", specVariables),
                     protocol.name(),
-                    String.join(", ", ours)));
+                    String.join(", ", classVariables)));
       }
     }
     if (mismatch instanceof Mismatch.Steps(_, _, var extra)) {
@@ -41,7 +41,7 @@ final class WrongSpec {
           throw new UserError(
               "%s: %s has no event named %s%s"
                   .formatted(
-                      module.place(action),
+                      module.locationOf(action),
                       protocol.name(),
                       action,
                       Nearest.hint(action, actions, protocol.name() + " has")));
@@ -49,14 +49,14 @@ final class WrongSpec {
         if (step.side() == Side.KERNEL && !module.defines(action)) {
           throw new UserError(
               "%s: the spec has no action named %s, which is an event of %s"
-                  .formatted(module.place("Next"), action, protocol.name()));
+                  .formatted(module.locationOf("Next"), action, protocol.name()));
         }
       }
     }
   }
 
   /// The variables of a state.
-  static Set<String> names(Value state) {
+  static Set<String> variables(Value state) {
     return state instanceof Fn record
         ? record.keys().stream()
             .map(key -> key instanceof Str name ? name.text() : key.toString())

@@ -24,7 +24,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
       String name, NodeSystem<S, N, ?, E> system, Predicate<S> goal, Limits limits) {
     try (var progress = new Progress()) {
       var question = Question.<S, N>ofState("goal", Question.Kind.REACH, goal);
-      var graph = explorer().search(system, question, limits, line(name, progress));
+      var graph = explorer().search(system, question, limits, progressLine(name, progress));
       var path = graph.witness(0);
       if (path.isEmpty() && !graph.complete()) {
         throw new UserError(
@@ -39,7 +39,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
   public static <S, N, E> StateGraph<S, E> explore(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
     try (var progress = new Progress()) {
-      return explorer().explore(system, questions, limits, line(name, progress));
+      return explorer().explore(system, questions, limits, progressLine(name, progress));
     }
   }
 
@@ -59,9 +59,9 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
     return new Explorer(Runtime.getRuntime().availableProcessors());
   }
 
-  private static ExploreProgress line(String name, Progress progress) {
-    return (states, waiting, _, depth) ->
+  private static ExploreProgress progressLine(String name, Progress progress) {
+    return (states, queued, _, depth) ->
         progress.show(
-            () -> "%s: %,d states, %,d queued, depth %d".formatted(name, states, waiting, depth));
+            () -> "%s: %,d states, %,d queued, depth %d".formatted(name, states, queued, depth));
   }
 }
