@@ -3,7 +3,7 @@ package tern.tla;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/// SHA-256 without a checked exception.
+/// Creates SHA-256 digests without declaring a checked exception.
 public final class Sha256 {
   private Sha256() {}
 

@@ -17,10 +17,11 @@ import tern.kernel.session.Call;
 import tern.words.codec.Anatomy;
 import tern.words.codec.JavaType;
 
-/// Writes down what [Anatomy] finds by reflection, as the source of a class with the same methods:
-/// a browser has no reflection.
+/// Generates a replacement for [Anatomy] that has the same methods but uses no reflection, which is
+/// not available in the browser.
 final class AnatomySource {
-  /// What is asked for by name; all else is found from here.
+  /// The types from which generation starts. Every other type is reached through their components
+  /// and subtypes.
   private static final List<Class<?>> ROOTS =
       List.of(Cluster.class, Event.class, Message.class, Call.class, Budget.class, Shape.class);
 
@@ -29,7 +30,7 @@ final class AnatomySource {
 
   private AnatomySource() {}
 
-  /// The source of the class `Anatomy` in a package.
+  /// Returns the source of the generated class `Anatomy`, in the package `name`.
   static String in(String name) {
     var source = new AnatomySource();
     ROOTS.forEach(source::add);

@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 
-/// Brings a page before its reader.
+/// Saves HTML pages and opens them in the user's browser.
 public final class Browser {
   private Browser() {}
 
-  /// Whether a person reads the standard output: `checker/tern` then sets the property
-  /// `tern.paper`.
+  /// Whether standard output is a terminal. The launcher `checker/tern` signals this by setting the
+  /// system property `tern.paper`.
   public static boolean isWatched() {
     return System.getProperty("tern.paper") != null;
   }
 
-  /// Writes a page to `output`. Without one it goes to a pipe as it is, and on a terminal to a new
-  /// file, which is opened.
+  /// Writes a page to `output`. If `output` is null, saves the page to a new file and opens it when
+  /// standard output is a terminal, and otherwise prints it.
   public static void deliver(String page, @Nullable Path output, PrintWriter out) {
     if (output != null) {
       OutputFile.write(output, page);
@@ -32,7 +32,8 @@ public final class Browser {
     }
   }
 
-  /// Writes a page to the working directory, under a name that no other file has.
+  /// Saves a page in the working directory and opens it. Adds a number to `name` rather than
+  /// overwrite a file with different content.
   public static void saveAndOpen(String page, String name, PrintWriter out) {
     var file = Path.of(name + ".html");
     for (int i = 2; Files.exists(file) && !TextFiles.peek(file).equals(page); i++) {
@@ -42,7 +43,8 @@ public final class Browser {
     open(file.toUri(), out);
   }
 
-  /// Prints an address, and on a terminal opens it with `$BROWSER` or the system's own browser.
+  /// Prints an address and, on a terminal, opens it with `$BROWSER` or the system's default
+  /// browser.
   public static void open(URI address, PrintWriter out) {
     out.println("The page is at " + address);
     out.flush();
@@ -51,7 +53,8 @@ public final class Browser {
     }
     var opener = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
     try {
-      // The shell ends at once, so that the browser is no child that ends with Tern.
+      // The shell starts the browser in the background and exits, so that the browser outlives
+      // Tern.
       new ProcessBuilder(
               "sh",
               "-c",
@@ -63,7 +66,7 @@ public final class Browser {
           .onExit()
           .join();
     } catch (IOException _) {
-      // The address is printed.
+      // The user can still open the address that was printed.
     }
   }
 }

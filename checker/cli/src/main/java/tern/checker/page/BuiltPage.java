@@ -10,19 +10,20 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Where the page is. In a clone, the launcher builds it when it is first needed.
+/// Locates the built browser page. In a clone, the launcher builds the page on first use.
 public final class BuiltPage {
-  /// The page as one file.
+  /// The name of the self-contained HTML file.
   public static final String FILE = "tern.html";
 
-  /// The directory with the same as files for a server.
+  /// The name of the directory that holds the page as separate files, for a web server.
   public static final String SITE = "site";
 
   private static final String PREFIX = "tern: ";
 
   private BuiltPage() {}
 
-  /// The directory that has both; a [UserError] says why there is none.
+  /// Returns the directory that contains [#FILE] and [#SITE], building them if needed. Throws a
+  /// [UserError] if they are missing and cannot be built.
   static Path directory() {
     var home = Installation.home();
     if (Files.isRegularFile(home.resolve("page").resolve(FILE))) {

@@ -4,11 +4,11 @@ import java.util.regex.Matcher;
 import tern.checker.bind.TraceView;
 import tern.tla.TextFiles;
 
-/// The page as one file, with a place for what is to be shown.
+/// Produces the browser page as one HTML file, optionally with embedded data such as a trace.
 public final class PageFile {
   private PageFile() {}
 
-  /// The page that begins with the lessons.
+  /// Returns the page without a trace, which opens on the lessons.
   public static String lessons() {
     return TextFiles.read(BuiltPage.directory().resolve(BuiltPage.FILE));
   }
@@ -18,10 +18,11 @@ public final class PageFile {
     return with(lessons(), "trace", trace.page().toString());
   }
 
-  /// The page with other JSON in one of its places.
+  /// Returns `page` with `json` as the content of the JSON `script` element that has the given
+  /// `id`.
   public static String with(String page, String id, String json) {
     var open = "<script type=\"application/json\" id=\"%s\">".formatted(id);
-    // Within a script, only `<` can be taken for a tag.
+    // Escaping `<` is enough to keep the JSON from closing the script element.
     var text = open + json.replace("<", "\\u003c") + "</script>";
     return page.replaceFirst(open + "[^<]*</script>", Matcher.quoteReplacement(text));
   }

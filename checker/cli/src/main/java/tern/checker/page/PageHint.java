@@ -7,12 +7,12 @@ import tern.checker.model.Installation;
 import tern.harness.Plain;
 import tern.tla.trace.TraceHead;
 
-/// The command that opens a counterexample in a browser. It is printed on a terminal only.
+/// Prints the command that opens a counterexample in a browser, if standard output is a terminal.
 public final class PageHint {
 
   private PageHint() {}
 
-  /// The running command once more, in the other format.
+  /// Prints the running command with `--format html` in place of its own format.
   public static void again(CommandSpec command) {
     var words = new ArrayList<String>();
     var given = command.root().commandLine().getParseResult().expandedArgs().iterator();
@@ -29,7 +29,7 @@ public final class PageHint {
     print(String.join(" ", words), command.commandLine().getOut());
   }
 
-  /// Prints the command with these arguments, unless they are empty.
+  /// Prints the hint for `tern` with the arguments `command`; does nothing if they are empty.
   public static void print(String command, PrintWriter out) {
     if (Browser.isWatched() && !command.isEmpty()) {
       out.println("To step through the trace in a browser:");

@@ -23,15 +23,16 @@ import tern.tla.Sha256;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Serves the page to this machine alone. Its files are read once at the start: a request names an
-/// entry of that table, never a path.
+/// Serves the browser page on the loopback interface. All files are read into a map at startup, so
+/// a request never reaches the file system.
 public final class PageServer implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String INDEX = "/index.html";
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
 
-  /// The only script that cannot be a file of its own.
+  /// Matches the import map, the only script that must be inline. The content security policy
+  /// allows it by its hash.
   private static final Pattern IMPORT_MAP =
       Pattern.compile("<script type=\"importmap\">([^<]*)</script>");
 
@@ -49,12 +50,13 @@ public final class PageServer implements AutoCloseable {
     this.server = server;
   }
 
-  /// Starts one; port 0 is any that is free.
+  /// Starts a server. Port 0 selects any free port.
   public static PageServer start(int port) {
     return start(port, null);
   }
 
-  /// Starts one on any port that also serves `/live.json`, which is computed for each request.
+  /// Starts a server on any free port that also serves `/live.json`, calling `json` for each
+  /// request.
   public static PageServer live(Supplier<String> json) {
     return start(0, json);
   }
@@ -101,7 +103,7 @@ public final class PageServer implements AutoCloseable {
         + " frame-ancestors 'none'";
   }
 
-  /// Where the page is.
+  /// Returns the URL of the page.
   public URI address() {
     return URI.create("http://" + LOOPBACK + ":" + server.getAddress().getPort() + "/");
   }
@@ -130,7 +132,8 @@ public final class PageServer implements AutoCloseable {
     }
   }
 
-  /// Another site can make a browser ask, under its own name or with its own origin.
+  /// Whether the `Host` and `Origin` headers name this server. This rejects requests that another
+  /// website makes through the user's browser, including by DNS rebinding.
   private boolean isSameOrigin(Headers request) {
     int port = server.getAddress().getPort();
     var suffix = port == 80 ? "" : ":" + port;
@@ -163,7 +166,7 @@ public final class PageServer implements AutoCloseable {
 
   @Override
   public void close() {
-    // The answer with the verdict may be on its way.
+    // Wait up to a second, since the live response with the final verdict may still be in flight.
     server.stop(live == null ? 0 : 1);
   }
 }

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Writes the sources that the build of the page makes.
+/// Generates the Java sources that the build of the browser page needs.
 public final class PageSources {
   private static final String PACKAGE = "tern.page.instead";
 
   private PageSources() {}
 
-  /// Writes them to the directory that is the only argument.
+  /// Writes the generated sources under the directory `args[0]`.
   public static void main(String[] args) throws IOException {
     var directory = Path.of(args[0], PACKAGE.split("\\."));
     Files.createDirectories(directory);

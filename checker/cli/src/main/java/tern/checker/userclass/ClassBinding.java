@@ -44,11 +44,12 @@ import tern.tla.trace.TraceSpec;
 import tern.words.format.Dot;
 import tern.words.why.Ending;
 
-/// A protocol that is a class of the user's.
+/// The [Binding] for a protocol that a user has written as a Java class.
 ///
-/// @param name of the class, as it was given
-/// @param set the values of its components
-/// @param system the protocol itself; nobody here knows its types
+/// @param name the class name as given on the command line
+/// @param set the values of the class's record components, from `--set`
+/// @param system the instance of the class; its type arguments are unknown, so they appear as
+///   `Object`
 public record ClassBinding(
     String name,
     ClassPath classPath,
@@ -60,7 +61,7 @@ public record ClassBinding(
     set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
   }
 
-  @SuppressWarnings("unchecked") // its values go from one of its functions to another
+  @SuppressWarnings("unchecked") // values are only passed between the class's own methods
   public static ClassBinding load(String name, ClassPath classPath, SortedMap<String, String> set) {
     var type = classPath.load(name);
     if (!NodeSystem.class.isAssignableFrom(type)) {
@@ -68,7 +69,7 @@ public record ClassBinding(
           name + " is not a protocol: it must implement StateMachine or NodeSystem");
     }
     var protocol = (NodeSystem<Object, Object, Object, Object>) Components.create(name, type, set);
-    var _ = Check.of(protocol); // says whether it is pure
+    var _ = Check.of(protocol); // throws if the protocol is not pure
     return new ClassBinding(name, classPath, set, protocol);
   }
 
@@ -77,22 +78,23 @@ public record ClassBinding(
     return system instanceof Promises<?> promises ? promises.module() : "";
   }
 
-  /// Its name without the package.
+  /// Returns the class name without its package.
   String simpleName() {
     return system.getClass().getSimpleName();
   }
 
-  /// The state that it begins in, or the first of several.
+  /// Returns the initial state, or the first if there are several.
   Object initial() {
     return new Walk<>(system).state();
   }
 
-  /// Whether it has several initial states, so that a trace has to say which.
+  /// Whether the protocol has several initial states, in which case a trace must record its first
+  /// state.
   boolean hasSeveralInitialStates() {
     return system.starts().size() > 1;
   }
 
-  @SuppressWarnings("unchecked") // a protocol makes promises about its own states
+  @SuppressWarnings("unchecked") // a protocol's properties test its own state type
   List<Property<Object>> properties() {
     return system instanceof Promises<?> promises
         ? ((Promises<Object>) promises).properties()
@@ -151,7 +153,7 @@ public record ClassBinding(
     return state -> predicate.test(new StateView(state));
   }
 
-  /// Also checks the liveness properties, if the graph is complete.
+  /// Returns the verdicts on the class's properties, including liveness if the graph is complete.
   @Override
   public CommandResult evaluate(StateGraph<Object, Object> graph, Limits limits, double seconds) {
     return new ClassResult(this, properties(), Check.of(system).within(limits).evaluate(graph))
@@ -185,7 +187,8 @@ public record ClassBinding(
     return ClassConformance.run(this, SpecFile.of(this, module), tlc, time);
   }
 
-  /// Translates states and events to the values of the spec, so that two classes can be compared.
+  /// Returns the state graph with states and events translated to TLA+ values, so that the graphs
+  /// of two classes can be compared.
   @Override
   public StateGraph<Object, Object> comparableGraph(Limits limits) {
     var translated = TranslatedGraph.of(Binding.super.comparableGraph(limits));
@@ -198,7 +201,8 @@ public record ClassBinding(
         ClassSteps.state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
   }
 
-  /// Draws initial states in bold, and states that violate an invariant in red.
+  /// Returns the state graph in DOT format, with initial states in bold and states that violate an
+  /// invariant in red.
   @Override
   public Optional<String> dot() {
     var graph = Search.explore(name, system, List.of(), new Limits(Dot.MOST, limits().time()));

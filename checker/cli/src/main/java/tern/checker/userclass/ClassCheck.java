@@ -20,8 +20,8 @@ import tern.harness.Property;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `tern check` on a user's class: checks its properties, then compares it with its TLA+ spec if it
-/// has one.
+/// Implements `tern check` for a user's class: checks its properties, then compares it with its
+/// TLA+ spec if it has one.
 public final class ClassCheck {
   private final ClassBinding binding;
   private final CommandResult explored;
@@ -31,8 +31,8 @@ public final class ClassCheck {
 
   /// Runs the check.
   ///
-  /// @param tlc null to skip the comparison
-  /// @param module the spec, or null to look for it
+  /// @param tlc the TLC to run, or null to skip the comparison with the spec
+  /// @param module the TLA+ file, or null to search the default locations
   public ClassCheck(
       ClassBinding binding, Limits limits, @Nullable TlcJar tlc, @Nullable Path module) {
     long begin = System.nanoTime();
@@ -53,7 +53,7 @@ public final class ClassCheck {
     this.seconds = (System.nanoTime() - begin) / 1e9;
   }
 
-  /// Returns the result, which has no trace in another format.
+  /// Returns the combined result of both checks. Counterexamples appear only in its text and JSON.
   public CommandResult result() {
     return new CommandResult(
         () -> explored.holds().getAsBoolean() && !differs(),
@@ -96,8 +96,8 @@ public final class ClassCheck {
         : json.put("equal", !differs()).set("comparison", compared.json().get());
   }
 
-  /// Returns a JUnit XML report, with a test case for each property, each failure and the
-  /// comparison.
+  /// Returns a JUnit XML report with a test case for each property, one for each other failure of
+  /// the protocol, and one for the comparison with the spec.
   public String junitXml() {
     var json = explored.json().get();
     var unviolated = json.get("complete").asBoolean() ? Outcome.PASSED : Outcome.SKIPPED;

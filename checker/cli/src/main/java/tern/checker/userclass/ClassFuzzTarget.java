@@ -49,7 +49,8 @@ final class ClassFuzzTarget implements FuzzTarget {
             (NodeSystem<Object, Object, Object, Object>) system);
     this.goals = plain.properties(Kind.SOMETIMES).map(Property::name).toList();
     this.unreached = new LinkedHashSet<>(goals);
-    // A goal or a situation is reached where its negation is violated.
+    // The fuzzer checks only invariants, so each goal and the situation become the invariant that
+    // they are false. A violation then means that they were reached.
     var fuzz = Fuzz.of(system);
     plain
         .properties(Kind.SOMETIMES)
@@ -88,7 +89,8 @@ final class ClassFuzzTarget implements FuzzTarget {
         IntStream.range(1, states.size())
             .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
     var path = new Path<>(states.getFirst(), taken.toList());
-    // A schedule prints its diagram, then its violations and the call that replays it.
+    // `Schedule.toString` prints a diagram, then the violations and a call that replays them. Keep
+    // only the part after the diagram.
     long drawn = Walk.along(binding.system(), path).diagram(-1, Paper.PLAIN).lines().count();
     var conclusion = schedule.toString().lines().skip(drawn).toList();
     return new ClassTrace(binding, path, -1, !schedule.holds(), conclusion);

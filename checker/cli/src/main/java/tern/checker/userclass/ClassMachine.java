@@ -12,15 +12,16 @@ import tern.harness.Walk;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Machine;
 
-/// A protocol as a machine for traces: it follows the state that it is asked about, so each has to
-/// be the last one or one that its steps lead to.
+/// Adapts a user's class to the [Machine] on which traces are replayed. The adapter is stateful:
+/// each state passed to [#moves] must be the state of the previous call or one of its successors.
 final class ClassMachine implements Machine {
   private final Walk<Object, Object, Object, Object> walk;
   private final Value initial;
   private final Map<Value, Step<Object, Object>> next = new HashMap<>();
   private Value current;
 
-  /// One that begins where a trace does, if the protocol can begin there.
+  /// Creates a machine that starts in `begin` if that is an initial state of the protocol, and
+  /// otherwise in the first initial state.
   ClassMachine(ClassBinding protocol, @Nullable Value begin) {
     this.walk = walk(protocol, begin);
     this.initial = ClassSteps.state(walk.state());

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Where classes of the user's are: directories and jars, separated as the JVM does it; `lib/*`
-/// stands for all jars of a directory.
+/// The class path from which a user's classes are loaded. It has the JVM's syntax: directories and
+/// jars, where `lib/*` stands for all jars in `lib`.
 ///
-/// @param text as it was given
+/// @param text the class path as the user gave it
 public record ClassPath(String text, List<Path> entries) {
   private static final String IDENTIFIER =
       "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
@@ -51,21 +51,21 @@ public record ClassPath(String text, List<Path> entries) {
     }
   }
 
-  /// Whether a word is the name of a class and not that of a model or a file.
+  /// Whether a command-line argument names a class, rather than a model or a file.
   ///
-  /// @param expected whether there has to be a class: then it needs no package
+  /// @param expected whether a class is required here, in which case the name needs no package
   public static boolean isClassName(String word, boolean expected) {
     return (expected ? NAME : CLASS).matcher(word).matches() && !Files.exists(Path.of(word));
   }
 
-  /// The class with this name; the name of a nested one may have dots in it, too.
+  /// Loads a class. The name of a nested class may use dots in place of `$`.
   Class<?> load(String name) {
     var loader = new URLClassLoader(urls(), ClassPath.class.getClassLoader());
     for (var binary = name; !binary.isEmpty(); binary = nested(binary)) {
       try {
         return Class.forName(binary, true, loader);
       } catch (ClassNotFoundException _) {
-        // It may be nested in another one.
+        // Try again with the name of a nested class.
       } catch (UnsupportedClassVersionError e) {
         throw new UserError(
             "%s was compiled for a newer Java than the running Java %s"
@@ -80,7 +80,8 @@ public record ClassPath(String text, List<Path> entries) {
     throw new UserError("no class %s in %s%s".formatted(name, shown(), hint()));
   }
 
-  /// What a class needs is not there; or the file of a class holds one with another name.
+  /// Returns the error for a `NoClassDefFoundError`: either a dependency is missing, or the class
+  /// file holds a class with a different name.
   private UserError missing(String name, NoClassDefFoundError e) {
     var message = String.valueOf(e.getMessage());
     return message.contains("wrong name")
@@ -91,7 +92,8 @@ public record ClassPath(String text, List<Path> entries) {
         : UserCodeErrors.toUserError(name, e);
   }
 
-  /// The same name with one more class around the innermost one; empty if there is none.
+  /// Replaces the last dot of a name with `$` if the part before it looks like a class name;
+  /// otherwise returns an empty string.
   private static String nested(String name) {
     int dot = name.lastIndexOf('.');
     int before = name.lastIndexOf('.', dot - 1);

@@ -13,7 +13,7 @@ import tern.harness.Result;
 import tern.harness.Violation;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The verdicts on some properties of a user's class.
+/// The verdicts on the given properties of a user's class, as text and JSON.
 record ClassResult(
     ClassBinding binding, List<Property<Object>> properties, Result<Object, Object> result) {
   CommandResult forCommand() {
@@ -34,7 +34,7 @@ record ClassResult(
     return new Result<>(result.graph(), result.properties(), violations) + "\n";
   }
 
-  /// A goal that is not reachable has no counterexample.
+  /// Returns the trace of the first violation, skipping unreachable goals, which have no trace.
   private Optional<TraceView> counterexample() {
     return result.violations().stream()
         .filter(it -> !is(it, Kind.SOMETIMES))

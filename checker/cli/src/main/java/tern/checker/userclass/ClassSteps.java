@@ -19,7 +19,8 @@ import tern.tla.trace.Call;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The steps of a protocol as traces have them.
+/// Translates the states and events of a user's class to the TLA+ values and action calls that
+/// traces contain.
 final class ClassSteps {
   private static final ByName<Object, Object> NAMES = new ByName<>();
 
@@ -27,7 +28,8 @@ final class ClassSteps {
 
   private ClassSteps() {}
 
-  /// An event as the call of an action. One that is no record is read as text: `Ask(1)`.
+  /// Translates an event to an action call. An event that is not a record is parsed from its
+  /// `toString`, such as `Ask(1)`.
   static Call call(Object event) {
     if (event instanceof Call translated) {
       return translated;
@@ -49,7 +51,7 @@ final class ClassSteps {
     return new Call(call.group(1), parameters);
   }
 
-  /// The same as a line of a trace in Tern's own format.
+  /// Translates an event to a JSON object with its action and parameters, as in an NDJSON trace.
   static ObjectNode json(Object event) {
     var call = call(event);
     var json = JsonNodeFactory.instance.objectNode().put("action", call.action());
@@ -58,7 +60,8 @@ final class ClassSteps {
     return json;
   }
 
-  /// A state as the spec writes it; as text if it is no record, since then there are no variables.
+  /// Translates a state to a TLA+ record. A state that is not a Java record has no variables, and
+  /// becomes a string.
   static Value state(Object state) {
     return switch (state) {
       case Value translated -> translated;
@@ -71,7 +74,8 @@ final class ClassSteps {
     return new Behaviour.Move(call(step.event()), state(step.next()));
   }
 
-  /// The names of the actions, as far as the first steps tell: all that are alternatives to them.
+  /// Returns the action names that are known without exploring: those of the events enabled in the
+  /// initial state, and the other members of their enums or sealed interfaces.
   static Set<String> actions(ClassBinding protocol) {
     var names = new LinkedHashSet<String>();
     for (var step : new Walk<>(protocol.system()).steps()) {
@@ -81,7 +85,7 @@ final class ClassSteps {
     return names;
   }
 
-  /// The same with all that are taken in a graph.
+  /// Returns the names from [#actions(ClassBinding)], plus every action that occurs in `graph`.
   static Set<String> actions(ClassBinding protocol, StateGraph<Object, Object> graph) {
     var names = new TreeSet<>(graph.actionCounts().keySet());
     names.addAll(actions(protocol));

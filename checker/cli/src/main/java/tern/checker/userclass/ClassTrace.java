@@ -23,8 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of a user's class with its explanation.
 ///
-/// @param repeated how many of the last steps repeat forever; negative if the trace ends
-/// @param conclusion the lines under the diagram
+/// @param repeated the number of final steps that repeat forever; 0 if the last state lasts
+///   forever, and negative if the trace is finite
+/// @param conclusion the lines printed under the diagram
 record ClassTrace(
     ClassBinding binding,
     Path<Object, Object> path,
@@ -101,7 +102,8 @@ record ClassTrace(
         : new Behaviour(steps.initial(), steps.moves(), OptionalInt.of(repeated));
   }
 
-  /// Includes the states if the actions alone would not identify the initial state.
+  /// Returns the trace as NDJSON. States are included only if there are several initial states or
+  /// no steps.
   @Override
   public String ndjson() {
     return NdjsonTrace.write(

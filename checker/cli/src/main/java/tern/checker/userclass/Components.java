@@ -13,8 +13,8 @@ import tern.harness.OneLine;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
 
-/// Makes a protocol: a record of the values that `--set` gives its components, anything else by its
-/// constructor without parameters.
+/// Instantiates a user's protocol class. A record gets its components from `--set`. Any other class
+/// needs a constructor without parameters.
 final class Components {
   private final String name;
   private final Class<?> type;
@@ -26,7 +26,9 @@ final class Components {
     this.values = values;
   }
 
-  /// @param name of the class, as it was given
+  /// Returns a new instance of `type`; throws a [UserError] if `values` do not fit its components.
+  ///
+  /// @param name the class name as given on the command line
   static Object create(String name, Class<?> type, Map<String, String> values) {
     if (type.isInterface() || Modifier.isAbstract(type.getModifiers())) {
       throw new UserError(name + " is abstract: name a concrete subclass");
@@ -127,7 +129,7 @@ final class Components {
   private Object construct(List<Class<?>> types, List<Object> arguments) {
     try {
       Constructor<?> constructor = type.getDeclaredConstructor(types.toArray(new Class<?>[0]));
-      constructor.setAccessible(true); // records of tests are seldom public
+      constructor.setAccessible(true); // a record declared in a test is rarely public
       return constructor.newInstance(arguments.toArray());
     } catch (InvocationTargetException e) {
       throw UserCodeErrors.toUserError(name, e.getCause() == null ? e : e.getCause());

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import tern.tla.trace.Form;
 
-/// What the values of Java types look like in TLA+, as [tern.checker.conform.ByName] writes them. A
-/// type that refers to itself is of no known form from there on.
+/// Derives the shape ([Form]) of the TLA+ values to which [tern.checker.conform.ByName] translates
+/// a Java type. A recursive record is expanded only once.
 final class Forms {
   private static final String TAG = "type";
 
@@ -20,7 +20,7 @@ final class Forms {
 
   private Forms() {}
 
-  /// The form of each component of a record.
+  /// Returns the form of each component of a record, by name.
   static Map<String, Form> of(Class<?> record) {
     return new Forms().record(record).fields();
   }

@@ -11,7 +11,7 @@ import tern.tla.UserError;
 import tern.tla.config.Nearest;
 import tern.tla.trace.ValueReader;
 
-/// Reads a predicate on states, which are written as the spec has them.
+/// Parses a predicate on the states of a user's class. Values are written in TLA+ syntax.
 ///
 /// ```text
 /// predicate = atom | ( predicate ) | not predicate
@@ -20,7 +20,7 @@ import tern.tla.trace.ValueReader;
 /// term      = VARIABLE { "[" term "]" | "." FIELD } | value
 /// ```
 ///
-/// `~`, `/\` and `\/` are `not`, `and` and `or`.
+/// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`.
 final class PredicateParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
   private static final List<String> RELATIONS =
@@ -41,8 +41,10 @@ final class PredicateParser {
     this.properties = properties;
   }
 
-  /// @param variables of the spec
-  /// @param properties that the protocol promises, by name
+  /// Parses a predicate; throws a [UserError] if it is malformed.
+  ///
+  /// @param variables the names of the state's variables
+  /// @param properties the protocol's properties, by name
   static Predicate<StateView> parse(
       String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
     var parser = new PredicateParser(text, variables, properties);

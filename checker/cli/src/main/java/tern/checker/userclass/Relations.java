@@ -10,7 +10,7 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 
-/// What operators of TLA+ say of values; like TLC, they refuse values that they make no sense of.
+/// Evaluates TLA+ operators on values. An operand of the wrong type is an error, as in TLC.
 final class Relations {
   private Relations() {}
 
@@ -60,7 +60,7 @@ final class Relations {
     throw new UserError(value + " is not a boolean: compare it with a value");
   }
 
-  /// `function[key]`
+  /// Returns `function[key]`, where `function` may also be a record or a sequence.
   static Value at(Value function, Value key) {
     var found =
         switch (function) {

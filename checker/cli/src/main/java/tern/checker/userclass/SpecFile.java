@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// The TLA+ module of a protocol.
+/// The file of the TLA+ module that specifies a user's class.
 record SpecFile(Path path) {
   private static final String SUFFIX = ".tla";
   private static final List<String> SOURCES = List.of("src/main", "src/test");
@@ -35,8 +35,9 @@ record SpecFile(Path path) {
     return name.endsWith(SUFFIX) ? name : name + SUFFIX;
   }
 
-  /// Looks for the module that the class declares, or that has its name: in the source directories
-  /// of a Maven project, beside the class, and in the working directory.
+  /// Searches for the module that the class declares, or else the module named after the class.
+  /// Looks in the source directories of a Maven project, beside the class file, and in the working
+  /// directory.
   static Optional<SpecFile> find(ClassBinding protocol) {
     var file = fileName(protocol);
     var directories = new ArrayList<Path>();
@@ -66,18 +67,21 @@ record SpecFile(Path path) {
     return String.valueOf(path.getFileName());
   }
 
-  /// Whether it, or a module beside it that it extends, defines an operator.
+  /// Whether `operator` is defined in this module, or in a module of the same directory that it
+  /// extends.
   boolean defines(String operator) {
     return find("^\\s*" + Pattern.quote(operator) + "\\s*(?:\\([^)]*\\))?\\s*==") != null;
   }
 
-  /// Where an operator is defined, as `FILE:LINE`; the file if that is not known.
+  /// Returns the `FILE:LINE` at which an operator is defined, or only the file if the definition is
+  /// not found.
   String locationOf(String operator) {
     var found = find("^\\s*" + Pattern.quote(operator) + "\\b[^=\n]*==");
     return found == null ? path.toString() : found;
   }
 
-  /// Where the variables are declared.
+  /// Returns the `FILE:LINE` at which the variables are declared, or only the file if no
+  /// declaration is found.
   String locationOfVariables() {
     var found = find("^\\s*VARIABLES?\\b");
     return found == null ? path.toString() : found;

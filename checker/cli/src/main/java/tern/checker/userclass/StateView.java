@@ -5,14 +5,15 @@ import tern.checker.conform.ByName;
 import tern.checker.value.Fn;
 import tern.checker.value.Value;
 
-/// A state as the spec writes it, translated when something first asks for that. For one thread.
+/// A state of a user's class, translated to a TLA+ record when a variable is first read. Not
+/// thread-safe.
 final class StateView {
   private static final ByName<Object, Object> NAMES = new ByName<>();
 
   private final Object state;
   private @Nullable Value value;
 
-  /// What has a value in every state.
+  /// An expression that is evaluated in a state.
   @FunctionalInterface
   interface Term {
     Value of(StateView view);

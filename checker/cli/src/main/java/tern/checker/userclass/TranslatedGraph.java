@@ -9,10 +9,10 @@ import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 import tern.tla.trace.Call;
 
-/// The graph of a protocol with states and events as the spec writes them: so graphs of different
-/// classes can be compared.
+/// An explored state graph, presented as a state machine whose states and events are TLA+ values.
+/// This makes the graphs of different classes comparable.
 ///
-/// @param states by their numbers in the graph
+/// @param states the translated states, indexed by their numbers in `graph`
 record TranslatedGraph(
     StateGraph<Object, Object> graph, List<Object> states, Map<Object, Integer> numbers)
     implements StateMachine<Object, Object> {

@@ -9,15 +9,15 @@ import tern.checker.engine.ExplorationException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;
 
-/// What goes wrong in a class of the user's, as one line that says where.
+/// Turns an exception thrown by a user's class into a one-line error with the source location.
 public final class UserCodeErrors {
-  /// What comes after the package in the name of a class.
+  /// Matches the part of a qualified class name that follows the package.
   private static final Pattern CLASS = Pattern.compile("\\p{Lu}.*|[^.]*$");
 
   private UserCodeErrors() {}
 
-  /// Runs a command; failures of the class, and what the harness finds wrong with it, are the
-  /// user's to put right.
+  /// Runs a command. If the user's class throws, or turns out to be invalid (impure or unbounded,
+  /// for example), throws a [UserError] so that the failure is not reported as a bug in Tern.
   ///
   /// @param loaded returns the name of the user's class, or an empty string if none was loaded
   public static int guard(Supplier<String> loaded, IntSupplier command) {
@@ -61,7 +61,8 @@ public final class UserCodeErrors {
     return message == null ? type : cause instanceof UserError ? message : type + ": " + message;
   }
 
-  /// The steps that lead there, which the engine adds to its message.
+  /// Returns the steps that led to the failure, taken from the end of an [ExplorationException]'s
+  /// message; empty for any other failure.
   private static String path(Throwable failure) {
     var message = String.valueOf(failure.getMessage());
     int path = message.lastIndexOf(", after ");
@@ -72,7 +73,8 @@ public final class UserCodeErrors {
     return steps.equals(", after no step") ? ", in the initial state" : steps;
   }
 
-  /// The innermost line of the user's own sources: of the package of the class or below it.
+  /// Returns the `FILE:LINE` of the innermost stack frame in the user's code, which is the package
+  /// of the class `name` and its subpackages.
   private static Optional<String> location(String name, Throwable cause) {
     var packagePrefix = CLASS.matcher(name).replaceFirst("");
     return Arrays.stream(cause.getStackTrace())

@@ -11,14 +11,15 @@ import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
 
-/// A difference that shows that a module is no spec of a protocol: other variables or other
-/// actions.
+/// Detects that a TLA+ module does not belong to a user's class, because their variables or actions
+/// have different names.
 final class WrongSpec {
   private WrongSpec() {}
 
-  /// Throws a [UserError] that says where, if the difference is such a one.
+  /// Throws a [UserError] with the location in the module if `mismatch` is caused by different
+  /// names of variables or actions.
   ///
-  /// @param actions the names that events of the protocol have
+  /// @param actions the names of the protocol's events
   static void rejectIfNamesDiffer(
       Mismatch mismatch, ClassBinding protocol, Set<String> actions, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {
@@ -55,7 +56,7 @@ final class WrongSpec {
     }
   }
 
-  /// The variables of a state.
+  /// Returns the names of a state's variables; empty if the state is not a record.
   static Set<String> variables(Value state) {
     return state instanceof Fn record
         ? record.keys().stream()

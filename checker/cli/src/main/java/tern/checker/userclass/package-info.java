@@ -1,4 +1,4 @@
-/// A protocol that is a user's class, as in `tern explore org.example.Commit`.
+/// Support for running commands on a user's class, as in `tern explore org.example.Commit`.
 ///
 /// [tern.checker.userclass.ClassPath] loads the class, `Components` creates an instance from the
 /// values of `--set`, and [tern.checker.userclass.ClassBinding] presents it to the commands.

@@ -21,11 +21,12 @@ import tern.tla.trace.TraceHead;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A protocol as the commands see it: one of Ceph's models, or a user's class.
+/// The interface through which commands use a protocol: either one of Ceph's models or a user's
+/// class.
 ///
-/// @param <S> a state
-/// @param <N> the state of one node
-/// @param <E> an event
+/// @param <S> the type of a state
+/// @param <N> the type of one node's state
+/// @param <E> the type of an event
 public interface Binding<S, N, E> {
   /// Returns the name of the model or class.
   String name();
@@ -36,7 +37,7 @@ public interface Binding<S, N, E> {
   /// Returns the noun by which messages refer to the Java code, such as `kernel`.
   String implementation();
 
-  /// Returns the header of a trace of this protocol.
+  /// Returns the header that identifies this protocol in a trace file.
   TraceHead head();
 
   /// Returns the arguments that select this protocol on a command line.
@@ -47,13 +48,13 @@ public interface Binding<S, N, E> {
   /// Returns the properties that the explorer evaluates on states and steps.
   List<Question<S, N>> questions();
 
-  /// Returns the limits of a search for which the user gives none.
+  /// Returns the search limits that apply when the user gives none.
   Limits limits();
 
   /// Parses a predicate on states; throws a [tern.tla.UserError] if it is malformed.
   Predicate<S> situation(String text);
 
-  /// Evaluates a graph that was explored with [#questions].
+  /// Returns the verdicts on the properties, given a graph that was explored with [#questions].
   ///
   /// @param seconds the duration of the exploration
   CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
@@ -63,13 +64,14 @@ public interface Binding<S, N, E> {
 
   /// Compares the state graph with that of the TLA+ spec.
   ///
-  /// @param module the spec of a class, or null to look for it
+  /// @param module the TLA+ file for a user's class, or null to search the default locations
   CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module);
 
   /// Prepares a run of the fuzzer.
   ///
-  /// @param situation the predicate to look for instead of violations; empty for none
-  /// @param faults the faults that the network may cause, up to `times` in a trace
+  /// @param situation the state predicate to search for instead of violations; empty for none
+  /// @param faults the kinds of network fault to inject
+  /// @param times the maximum number of network faults in one trace
   FuzzTarget fuzz(String situation, List<Fault> faults, int times);
 
   /// Returns the complete state graph, in a form that can be compared with another variant's.
@@ -77,16 +79,16 @@ public interface Binding<S, N, E> {
     return Search.all(name(), system(), List.of(), limits);
   }
 
-  /// Translates a path to the values of the spec.
+  /// Translates the states and events of a path to TLA+ values and action calls.
   Behaviour behaviour(Path<S, E> path);
 
   /// Explains a difference between the [#comparableGraph]s of this protocol and of `other`.
   ///
-  /// @param labels the names of the two protocols, this one's first
-  /// @param first whether the reader has seen no other difference, and so needs a legend
+  /// @param labels the names of the two protocols, this protocol's first
+  /// @param first whether this is the first difference printed, which needs a legend
   TraceView view(Change<S, E> change, Binding<S, N, E> other, List<String> labels, boolean first);
 
-  /// Returns the state graph for Graphviz; empty if it has too many states to draw.
+  /// Returns the state graph in Graphviz's DOT format; empty if it has too many states to draw.
   Optional<String> dot();
 
   /// Replays a trace up to the first step that the protocol does not allow.
@@ -98,7 +100,8 @@ public interface Binding<S, N, E> {
   /// Explains a path, with `headline` as its conclusion.
   TraceView view(Path<S, E> path, String headline);
 
-  /// Explains a trace that [#replay] rejects from the states recorded in it, if that is possible.
+  /// Explains a trace that [#replay] rejects, using the states recorded in the trace. Returns empty
+  /// if that is not possible.
   default Optional<TraceView> viewRejected(Trace trace, String problem) {
     return Optional.empty();
   }
@@ -122,7 +125,8 @@ public interface Binding<S, N, E> {
     return protocol().isEmpty() ? json : json.put("protocol", protocol());
   }
 
-  /// Returns the JSON fields of an exploration that do not concern properties.
+  /// Returns the JSON fields that describe an exploration, such as its counts of states and
+  /// transitions, without the verdicts on properties.
   default ObjectNode describe(StateGraph<S, E> graph) {
     var json = identify(JsonNodeFactory.instance.objectNode());
     head().set().forEach(json.putObject("set")::put);

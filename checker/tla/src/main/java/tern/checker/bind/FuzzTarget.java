@@ -13,40 +13,41 @@ import tools.jackson.databind.node.ObjectNode;
 public interface FuzzTarget {
   Subject subject();
 
-  /// Returns a new triage, which reduces the violations of [#subject] and finds their causes.
+  /// Returns a new [Triage], which shrinks the violations of [#subject] and finds their causes.
   Triage triage();
 
-  /// Returns the settings after which the corpus directory is named, as each release has written
-  /// them, latest first.
+  /// Returns the settings from which the name of the corpus directory is derived: first in their
+  /// current form, then in the forms of earlier releases, so that older corpora are still found.
   List<?> corpusKeys();
 
-  /// Returns the first word of the names of output files.
+  /// Returns the prefix for the names of output files.
   String fileName();
 
-  /// Explains a schedule that violates the property `name`.
+  /// Explains a schedule (a list of step names) that violates the property `name`.
   ///
   /// @param cause the repair that removes the violation; empty if none is known
   TraceView view(String name, String cause, List<String> schedule);
 
-  /// Returns a schedule as a trace in Tern's own format.
+  /// Returns a schedule as a trace in Tern's NDJSON format.
   String log(List<String> schedule);
 
-  /// Returns the lines on coverage with which the report ends, and adds the same facts to `json`.
+  /// Returns the coverage summary with which the report ends, and adds the same facts to `json`.
   ///
-  /// @param early whether the run has stopped at its first violation
+  /// @param early whether the run stopped at its first violation
   List<String> coverage(Campaign campaign, boolean early, ObjectNode json);
 
-  /// Returns a few words on the coverage so far.
+  /// Returns a short description of the coverage so far, for the progress line.
   default String progress(Campaign campaign) {
     return "%,d novel states".formatted(campaign.corpus());
   }
 
-  /// Whether every transition is known to have been taken.
+  /// Whether the fuzzer is known to have taken every transition of the protocol.
   default boolean isExhausted() {
     return false;
   }
 
-  /// Whether a name that the subject reports is a goal and not a violation; records it as reached.
+  /// Whether a property that [#subject] reports as violated is in fact a reachability goal. If so,
+  /// records the goal as reached.
   default boolean reachesGoal(String name) {
     return false;
   }

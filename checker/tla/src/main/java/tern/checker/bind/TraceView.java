@@ -21,7 +21,7 @@ public interface TraceView {
   /// Returns a Mermaid sequence diagram.
   String mermaid();
 
-  /// Returns the trace in Tern's own format.
+  /// Returns the trace in Tern's NDJSON format.
   String ndjson();
 
   /// Returns the trace in Apalache's Informal Trace Format.

@@ -1,5 +1,5 @@
-/// The interface between the commands and a protocol, [tern.checker.bind.Binding], which Ceph's
-/// models and a user's classes both implement.
+/// The interface between the commands and a protocol. [tern.checker.bind.Binding] has one
+/// implementation for Ceph's models and one for a user's class.
 ///
 /// Internal: this package may change with any release.
 @NullMarked
