@@ -8,10 +8,9 @@ import tern.checker.engine.Step;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
-/// A clock that is found at any hour and goes on from there, up to its last one. TLA+:
-/// `HourClock.tla`.
+/// A clock that starts at any hour and ticks until it reaches `hours`. TLA+: `HourClock.tla`.
 public record HourClock(int hours) implements StateMachine<HourClock.State, HourClock.Event> {
-  /// What it shows, and whether it has ticked.
+  /// The hour shown, and whether the clock has ticked.
   public record State(int hour, boolean ticked) {}
 
   /// The actions of the spec.

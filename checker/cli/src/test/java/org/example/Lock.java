@@ -16,17 +16,18 @@ import tern.checker.engine.Step;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
-/// Clients that take a lock and give it back; a hasty one takes it though another one has it. TLA+:
-/// `Lock.tla`.
+/// Clients that acquire and release a lock. A hasty client acquires it even while another holds it.
+/// TLA+: `Lock.tla`.
 public record Lock(int clients, Manner manner, boolean giving)
     implements StateMachine<Lock.State, Lock.Event> {
-  /// How they take it.
+  /// Whether clients wait until the lock is free.
   public enum Manner {
     PATIENT,
     HASTY
   }
 
-  /// What is written down when a client takes the lock.
+  /// A record of one acquisition: the client, and the other clients that held the lock at that
+  /// time.
   public record Entry(int client, Set<Integer> others) {}
 
   /// A state; each component is a variable of the spec.

@@ -4,11 +4,11 @@ import java.util.List;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 
-/// Protocols with a mistake each.
+/// Protocols that each contain one programming mistake.
 final class Mistakes {
   private Mistakes() {}
 
-  /// Counts, and may do so in a way of its own.
+  /// A counter whose successor state each subclass defines.
   abstract static class Counting implements StateMachine<Object, String> {
     @Override
     public Object initial() {
@@ -23,7 +23,7 @@ final class Mistakes {
     abstract Object next(int number);
   }
 
-  /// Has no end.
+  /// Has infinitely many states.
   static final class Growing extends Counting {
     @Override
     Object next(int number) {
@@ -31,9 +31,9 @@ final class Mistakes {
     }
   }
 
-  /// Has an array in its state, which is equal to nothing but itself.
+  /// Has an array in its state, so equal states are compared by identity and never match.
   static final class Identity extends Counting {
-    /// A state that looks like a value.
+    /// A record that lacks value equality because of its array.
     @SuppressWarnings("ArrayRecordComponent") // that is the mistake
     record State(int... numbers) {}
 
@@ -48,7 +48,7 @@ final class Mistakes {
     }
   }
 
-  /// Begins nowhere.
+  /// Has no initial state.
   static final class Nowhere extends Counting {
     @Override
     public List<Object> initialStates() {
@@ -61,7 +61,7 @@ final class Mistakes {
     }
   }
 
-  /// Answers differently each time.
+  /// Returns a different successor on each call.
   static final class Impure extends Counting {
     private int calls;
 
@@ -71,7 +71,7 @@ final class Mistakes {
     }
   }
 
-  /// Throws after some steps.
+  /// Throws on its third step.
   static final class Failing extends Counting {
     @Override
     Object next(int number) {
@@ -82,7 +82,7 @@ final class Mistakes {
     }
   }
 
-  /// Cannot be made.
+  /// Cannot be instantiated by Tern: it is not a record, and its constructor has a parameter.
   static final class Closed extends Counting {
     private final int end;
 
@@ -96,7 +96,7 @@ final class Mistakes {
     }
   }
 
-  /// Refuses what it is given.
+  /// Throws from its constructor if `size` is not positive.
   record Picky(int size) implements StateMachine<Integer, String> {
     Picky {
       if (size < 1) {

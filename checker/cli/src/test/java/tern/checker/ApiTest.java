@@ -12,7 +12,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The stable API still has every signature of each release, as [Signatures] printed them.
+/// Checks that the stable API still has every signature of each release, as recorded by
+/// [Signatures].
 final class ApiTest {
   @ParameterizedTest
   @ValueSource(strings = {"ae8c1ad", "cd61b71b"})

@@ -12,8 +12,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A program that was written against the first release compiles and runs, and so do the class
-/// files that were compiled then.
+/// Checks that a program written against the first release still compiles and runs, and that its
+/// original class files still run.
 final class ReleasedProgramTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final List<String> FOUND =

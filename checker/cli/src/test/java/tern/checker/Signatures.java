@@ -42,7 +42,7 @@ final class Signatures {
             });
   }
 
-  /// The facts about a type, including the members that it inherits.
+  /// Returns the signature lines of a type, including its inherited methods.
   static SortedSet<String> of(Class<?> type) {
     var lines = declared(type);
     Arrays.stream(type.getMethods()).map(Signatures::method).forEach(lines::add);

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.cli.MainTest.Outcome;
 
-/// What is wrong with a model, or with what a trace says of its own, is one line with its place.
+/// Checks that an error in a model, or in a trace's references to its model, is reported in one
+/// line with its location.
 @Isolated
 final class BadModelTest {
   @TempDir private Path directory = Path.of("");
@@ -20,7 +21,8 @@ final class BadModelTest {
   private static final String STEP =
       "{\"action\":\"ExportDir\",\"params\":{\"r\":0,\"d\":\"/a\",\"p\":1}}\n";
 
-  /// The one line of an error, without where the home is.
+  /// Asserts that a command failed with a one-line error, and returns that line without the
+  /// temporary directory.
   private String error(Outcome outcome) {
     assertEquals(2, outcome.status(), outcome.toString());
     assertEquals("", outcome.out());

@@ -18,7 +18,7 @@ final class CephBindingTest {
     assertTrue(outcome.out().contains(expected), outcome.out());
   }
 
-  /// A model file may set repairs itself: then it is not under the seed's protocol.
+  /// A model file may enable repairs itself, so its label must name them and not just `seed`.
   @Test
   void aModelIsLabelledWithTheRepairsOfItsFile() {
     try (var home = new TemporaryHome(directory)) {

@@ -16,7 +16,7 @@ import tern.checker.cli.MainTest.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `tern check` with a cache, and with `--kernel-only`.
+/// Tests `tern check` with a cache, and with `--kernel-only`.
 @Isolated
 final class CheckCacheTest {
   private static final String CACHE = "tern.cache";
@@ -41,7 +41,7 @@ final class CheckCacheTest {
     return outcome;
   }
 
-  /// A JSON report without its times.
+  /// Parses a JSON report, leaving out its timings.
   private static ObjectNode json(Outcome outcome) {
     var text = outcome.out().replaceAll(",\"seconds\":[0-9.]+", "");
     return (ObjectNode) JsonMapper.builder().build().readTree(text);

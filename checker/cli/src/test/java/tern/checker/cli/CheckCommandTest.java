@@ -37,7 +37,8 @@ class CheckCommandTest {
     assertTrue(outcome.out().contains(text), outcome.toString());
   }
 
-  /// A manifest that expects of the seed what a report says.
+  /// Writes a manifest that expects the counts and graph hash of `report`, and the given depth, for
+  /// the protocol `seed`.
   private void expect(JsonNode report, int depth) {
     var manifest = JSON.createObjectNode();
     var entry = manifest.putArray("models").addObject();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.cli.MainTest.Outcome;
 
 class ExploreCheckpointTest {
-  /// Some millions of states.
+  /// The arguments that select a model with millions of states.
   private static final List<String> LARGE =
       List.of(
           "bound-all",
@@ -45,7 +45,8 @@ class ExploreCheckpointTest {
     assertEquals("", outcome.out());
   }
 
-  /// What is found, without what depends on the run.
+  /// Returns the output of `tern explore` without the lines that vary between runs, such as speed
+  /// and memory.
   private static String findings(Outcome outcome) {
     return outcome
         .out()
@@ -100,7 +101,7 @@ class ExploreCheckpointTest {
     assertFails("which model? Name one, or a checkpoint with --resume", MainTest.tern("explore"));
   }
 
-  /// It was written by the first release.
+  /// The checkpoint in this test was written by the first release.
   @Test
   void aCheckpointOfAnotherVersionIsExploredAnewAndKept() throws Exception {
     var released = Path.of("src/test/resources/released/restarts-twice.ckpt");

@@ -2,7 +2,7 @@ package tern.checker.cli;
 
 import org.junit.jupiter.api.Test;
 
-/// The profile `kills`.
+/// Long runs of `tern run` with real processes. The Maven profile `kills` runs these tests.
 class FieldTrials {
   @Test
   void aThousandKillsLoseNothing() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
 
-/// What a command reads is not lost by what it writes.
+/// Checks that no command overwrites a file that it reads.
 final class FilesInUseTest {
   private static final Path MODEL =
       Path.of(System.getProperty("tern.home", "..")).resolve("spec/models/cancel.cfg");
@@ -41,7 +41,7 @@ final class FilesInUseTest {
     return contents;
   }
 
-  /// Requires that a command ends with one line and changes nothing.
+  /// Asserts that a command fails with the given one-line error and changes no file.
   private void assertRefused(String error, String... words) throws IOException {
     var before = contents();
     var outcome = MainTest.tern(words);

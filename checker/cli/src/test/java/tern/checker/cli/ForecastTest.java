@@ -14,7 +14,7 @@ import tern.words.codec.SmallModel;
 final class ForecastTest {
   private static final Path SPEC = SmallModel.SPEC;
 
-  /// The file has the seconds of both protocols together.
+  /// `seconds.json` holds each model's total time for both protocols.
   @Test
   void theCasesShareTheMeasuredTimeAmongTheCores(@TempDir Path spec) throws Exception {
     var models = Files.createDirectories(spec.resolve("models"));

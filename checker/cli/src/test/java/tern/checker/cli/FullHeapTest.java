@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A model that does not fit into the heap: no command takes the part that does for the whole.
+/// Checks that a command reports an error, and no partial result, when a model does not fit in the
+/// heap.
 final class FullHeapTest {
   private static final String LARGER = " --set MaxExports=3 --set MaxPins=3 --set MaxTrims=2";
 
@@ -38,7 +39,7 @@ final class FullHeapTest {
     }
   }
 
-  /// What was printed but for the head of a table.
+  /// Returns the lines of output that mention the model, which leaves out a table's header.
   private static String rows(String text) {
     return Stream.of(text.split("\n"))
         .filter(line -> line.contains("attempts"))

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `fuzz` and `validate` on the files that they write and read; their texts are in the transcripts.
+/// Tests `tern fuzz` and `tern validate` with the files that they write and read. The transcripts
+/// cover their messages.
 final class FuzzCommandTest {
   @TempDir private Path directory = Path.of("");
 
@@ -76,7 +77,8 @@ final class FuzzCommandTest {
     tern(2, "fuzz handover --replay TMP/handover-RestInv-no-loss.steps");
   }
 
-  /// A delayed message and the one that overtakes it may be taken by events of the same name.
+  /// A delayed message and the message that overtakes it may be received by events of the same
+  /// name.
   @Test
   void messagesOfOneTypeOvertakeEachOther() {
     says(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Command;
 import tern.checker.cli.MainTest.Outcome;
 
-/// `--version`, `help` and `completion`.
+/// Tests `--version`, `tern help` and `tern completion`.
 final class HelpTest {
   @TempDir private Path directory = Path.of("");
 
@@ -72,7 +72,7 @@ final class HelpTest {
     assertTrue(help.matches("(?s).*\nLimits:\n.*--threads.*\nSaved state:\n.*--resume.*"), help);
   }
 
-  /// What bash offers for the last of some words.
+  /// Returns the completions that bash offers for the last of `words`.
   private List<String> completed(String... words) throws Exception {
     var script = directory.resolve("completion");
     Files.writeString(script, MainTest.tern("completion").out());

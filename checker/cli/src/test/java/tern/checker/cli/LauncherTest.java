@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `checker/tern` in a home of its own, with a JDK and a Maven that only say what they were asked.
+/// Tests the launcher script `checker/tern` in a temporary clone, with stub scripts in place of the
+/// JDK and Maven.
 final class LauncherTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("tern.home", ".."), "checker", "tern");
@@ -52,7 +53,8 @@ final class LauncherTest {
         "mkdir -p '%1$s/kernel/target/classes' '%1$s/checker/target/lib'".formatted(home()));
   }
 
-  /// Blanks and letters beyond ASCII, as in the homes of many.
+  /// Returns the root of the temporary clone. Its name has a space and a non-ASCII letter, as many
+  /// home directories do.
   private Path home() {
     return directory.resolve("a höme");
   }
@@ -98,7 +100,7 @@ final class LauncherTest {
     assertEquals(new Outcome(0, "C.UTF-8\nversion\n", ""), run());
   }
 
-  /// Each file that a build makes, cut off or gone.
+  /// Truncates and then deletes each file that a build produces.
   @Test
   void aBuildThatIsNotWholeIsMadeAnew() throws Exception {
     var made = new ArrayList<>(List.of("checker/target/lib/c.jar"));
@@ -215,7 +217,7 @@ final class LauncherTest {
   @Test
   void aJdkWithoutJavaIsPassedOver() throws Exception {
     Files.delete(directory.resolve("jdk/bin/java"));
-    // The JDK that runs this test is found instead, and finds no classes.
+    // The launcher falls back to the JDK that runs this test, which finds no classes.
     assertTrue(run().err().contains("tern.checker.cli.Main"), run().toString());
   }
 

@@ -16,7 +16,7 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `models`, `properties`, `repairs` and `assertions`.
+/// Tests the commands `models`, `properties`, `repairs` and `assertions`.
 final class ListsTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 

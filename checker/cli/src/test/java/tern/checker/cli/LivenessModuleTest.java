@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.words.TraceRun;
 import tern.words.codec.SmallModel;
 
-/// TLC finds again what `tern liveness --format tla` has written, run as the header of the file
-/// tells.
+/// Checks that TLC reproduces the counterexample in a module written by `tern liveness --format
+/// tla`, when run as the module's header describes.
 final class LivenessModuleTest {
   @TempDir private Path directory = Path.of("");
 

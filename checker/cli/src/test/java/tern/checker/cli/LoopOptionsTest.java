@@ -15,12 +15,13 @@ import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 import tern.words.why.Reduction;
 
-/// What options do with steps that are repeated for ever: keep them, or say why not.
+/// Checks that each option either preserves the loop of a liveness counterexample or explains why
+/// it does not apply.
 final class LoopOptionsTest {
   private static final CephBinding CLIENT = new ModelOptions().choose("client");
   private static final Ending NEVER_ENDS = new Ending(true, "✗ It never ends.");
 
-  /// An export begins, and nothing happens any more.
+  /// Returns a behaviour of one step, which starts an export.
   private static Behaviour behaviour(OptionalInt repeated) {
     var machine = new KernelMachine(CLIENT.model());
     var moves = new ArrayList<Behaviour.Move>();

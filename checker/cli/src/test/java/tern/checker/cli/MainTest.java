@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import tern.tla.UserError;
 
 final class MainTest {
-  /// What a run leaves: its exit code and what it printed.
+  /// The exit code, standard output and standard error of a command.
   record Outcome(int status, String out, String err) {}
 
   @Command(name = "fail")

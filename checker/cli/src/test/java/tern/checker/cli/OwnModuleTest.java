@@ -17,7 +17,7 @@ import tern.checker.cli.MainTest.Outcome;
 import tern.checker.model.ModelFile;
 import tern.kernel.cluster.Shapes;
 
-/// A model whose topology and invariant are in a module beside it.
+/// Tests a model whose topology and invariant are defined in a TLA+ module beside its `.cfg` file.
 @Isolated
 final class OwnModuleTest {
   private static final String NOTE =
@@ -68,7 +68,8 @@ final class OwnModuleTest {
     home.close();
   }
 
-  /// Without the names of directories in messages.
+  /// Runs a command on `Home.cfg`, and removes the temporary directory from the paths in its
+  /// output.
   private Outcome tern(String command, String... words) {
     var all = new String[words.length + 2];
     all[0] = command;
@@ -93,7 +94,7 @@ final class OwnModuleTest {
   @Test
   void aTraceCarriesTheTopology() throws IOException {
     var file = home.file("K1.tla");
-    for (int i = 0; i < 2; i++) { // the second time it may replace what it has written
+    for (int i = 0; i < 2; i++) { // the second run may overwrite the first run's files
       var words = new String[] {"r1 owns /home", "--format", "tla", "--output", file.toString()};
       assertEquals(new Outcome(0, "", NOTE), tern("find", words));
     }
@@ -109,7 +110,7 @@ final class OwnModuleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Chain", "Released"}) // the second one has fewer settings than today
+  @ValueSource(strings = {"Chain", "Released"}) // Released has only an earlier release's settings
   void aTopologyByPathsIsThatOfTheSpec(String name) {
     home.replace("Home.cfg", "HomeTree", name);
     var file = ModelFile.read(home.file("Home.cfg"), home.file("spec"));

@@ -13,7 +13,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The example of `docs/your-own.md` compiles, and its commands print what the page shows.
+/// Checks that the examples in the tutorial on a user's own protocol compile, and that its commands
+/// print the output shown.
 final class OwnPageTest {
   private static final Path PAGE =
       Path.of(System.getProperty("tern.home", "..")).resolve("docs/your-own.md");
@@ -44,7 +45,8 @@ final class OwnPageTest {
     assertEquals(3, commands);
   }
 
-  /// Writes the files that the page shows; returns those for the compiler.
+  /// Writes the files that the tutorial shows, and returns the paths of the Java sources among
+  /// them.
   private List<String> write(String page) throws Exception {
     var sources = new ArrayList<String>();
     for (var file : FILE.matcher(page).results().toList()) {

@@ -33,8 +33,9 @@ import tern.runtime.wire.Wire;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Files that released versions wrote still open, with the same result. The files of ae8c1ad are
-/// directly in `src/test/resources/released`; a subdirectory is named after any other commit.
+/// Checks that files written by released versions still open, with the same result. The files of
+/// commit ae8c1ad are directly in `src/test/resources/released`; those of any other commit are in a
+/// subdirectory named after it.
 final class ReleasedFilesTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
@@ -50,7 +51,7 @@ final class ReleasedFilesTest {
     }
   }
 
-  /// Runs a command line in which `@` stands for the copy, and checks the exit code.
+  /// Runs a command line in which `@` stands for the directory [#copy], and checks the exit code.
   private Outcome tern(int status, String line) {
     var words = Arrays.stream(line.split(" ", -1)).map(it -> it.replace("@", copy + "/"));
     var outcome = MainTest.tern(words.toArray(String[]::new));
@@ -70,7 +71,8 @@ final class ReleasedFilesTest {
     return Arrays.stream(copy.resolve(directory).toFile().listFiles()).map(File::getName).toList();
   }
 
-  /// Compiles a source file into `@classes`, and returns a loader for that directory.
+  /// Compiles a source file into the subdirectory `classes` of [#copy], and returns a class loader
+  /// for it.
   private URLClassLoader compile(String source) throws IOException {
     var classes = copy.resolve("classes");
     var messages = new StringWriter();
@@ -151,7 +153,8 @@ final class ReleasedFilesTest {
     assertEquals(List.of("cancel-606b5153"), list("cd61b71b/corpus"));
   }
 
-  /// `sound` had 40 repairs at aee60e95 and 49 at cd61b71b, which also has three more bounds.
+  /// The protocol `sound` had 40 repairs at commit aee60e95, and 49 at cd61b71b, which also has
+  /// three more bounds.
   @ParameterizedTest
   @CsvSource({"aee60e95, cancel-615bd90c", "cd61b71b, cancel-07b19a1a"})
   void aCorpusOfAnEarlierSoundIsUsed(String commit, String name) {

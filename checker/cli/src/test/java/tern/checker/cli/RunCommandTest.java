@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.tla.TextFiles;
 
 class RunCommandTest {
-  /// The output of a command that ends with this exit code.
+  /// Runs a command, asserts its exit code, and returns its output.
   static String tern(int status, String words) {
     var out = new StringWriter();
     var writer = new PrintWriter(out);

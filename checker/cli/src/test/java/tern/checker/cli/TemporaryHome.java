@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// A home with the spec and one tiny model, in which a test may break things. It is the home until
-/// it is closed. The home is a system property, so a test class that uses this must be `@Isolated`.
+/// A temporary Tern home directory with the spec and one tiny model, which a test may modify. It
+/// replaces the real home until it is closed. The home is a system property, so a test class that
+/// uses this must be `@Isolated`.
 final class TemporaryHome implements AutoCloseable {
   private static final String PROPERTY = "tern.home";
   private static final String MODEL =
@@ -62,7 +63,7 @@ final class TemporaryHome implements AutoCloseable {
     }
   }
 
-  /// Puts another text in the place of one that a file has once.
+  /// Replaces `text` in a file, and asserts that it occurs exactly once.
   void replace(String name, String text, String instead) {
     try {
       var parts = Files.readString(home.resolve(name)).split(Pattern.quote(text), -1);

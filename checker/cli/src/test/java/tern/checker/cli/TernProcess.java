@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Tern in a JVM of its own.
+/// Starts Tern in a separate JVM.
 final class TernProcess {
   private TernProcess() {}
 
-  /// @param options of the JVM
-  /// @param words the command line
+  /// Starts the process.
+  ///
+  /// @param options the options for the JVM
+  /// @param words the arguments for Tern
   static Process start(List<String> options, List<String> words) throws IOException {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Commands with what they print, in files that a person can read:
-/// `src/test/resources/transcripts`.
+/// Runs the commands in `src/test/resources/transcripts` and compares their output with the
+/// recorded text.
 ///
-/// A line that begins with `$ tern` is a command, what follows it its output. `mvn test
-/// -Dtest=TranscriptTest -Drewrite=true` writes the output anew, for review as a diff. `TMP` stands
-/// for a directory of the test, `TRACES` for `src/test/resources/traces`, `FINDINGS` for
-/// `spec/findings`.
+/// A line that begins with `$ tern` is a command, and the lines after it are its output. Lines
+/// before the first command are a comment. `mvn test -Dtest=TranscriptTest -Drewrite=true` records
+/// the output again, for review as a diff. `TMP` stands for a temporary directory, `TRACES` for
+/// `checker/ceph/src/test/resources/traces`, and `FINDINGS` for `spec/findings`.
 final class TranscriptTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home", ".."));
   private static final Path TRANSCRIPTS =
@@ -84,7 +84,7 @@ final class TranscriptTest {
         .toList();
   }
 
-  /// Runs a command; its output, with the exit code if that is not 0.
+  /// Runs a command and returns its output, followed by the exit code if that is not 0.
   static String run(List<String> words) {
     StringWriter output = new StringWriter();
     var tern = Main.commandLine();
@@ -93,7 +93,7 @@ final class TranscriptTest {
     return output + (status == 0 ? "" : "[exit " + status + "]\n");
   }
 
-  /// The words of a command line, with what is in quotes as one.
+  /// Splits a command line into words, treating quoted text as one word.
   static List<String> split(String command) {
     return WORD.matcher(command)
         .results()
