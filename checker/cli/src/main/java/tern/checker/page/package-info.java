@@ -1,5 +1,5 @@
-/// The page as the commands hand it out: as a file, with a trace in it, or from a server. The
-/// artifact `tern:page` builds it.
+/// Delivers the browser page to the user: as a file, as a file with an embedded trace, or from a
+/// local server. The Maven artifact `tern:page` builds the page.
 ///
 /// Internal: this package may change with any release.
 @NullMarked
