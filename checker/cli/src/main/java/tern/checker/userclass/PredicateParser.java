@@ -112,6 +112,11 @@ final class PredicateParser {
       var value = value();
       return _ -> value;
     }
+    if (variables.isEmpty()) {
+      throw new UserError(
+          "no variable %s: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails"
+              .formatted(OneLine.name(name)));
+    }
     if (!variables.contains(name)) {
       throw new UserError(
           "no variable %s%s (for a string, write \"%s\")"

@@ -68,4 +68,13 @@ class PredicateParserTest {
     assertEquals("there is nothing at 3 in <<\"HELD\", \"FREE\">>", refusal("phase[3] = \"HELD\""));
     assertEquals("2 is neither TRUE nor FALSE: compare it with something", refusal("client.left"));
   }
+
+  @Test
+  void aStateWithoutVariablesIsReportedAsSuch() {
+    var error =
+        assertThrows(UserError.class, () -> PredicateParser.parse("x = 1", Set.of(), Map.of()));
+    assertEquals(
+        "no variable x: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails",
+        error.getMessage());
+  }
 }
