@@ -116,7 +116,7 @@ final class FuzzCommandTest {
     assertTrue(
         Files.readString(directory.resolve("HourClock-Early.txt")).contains("✗ Early, after"));
     tern(0, "replay TMP/HourClock-Early.ndjson TMP/walk.ndjson");
-    says("✗ hour = 5: 2 steps (shortest)", 1, command + "'hour = 5'");
+    says("✗ hour = 4 and ticked: 1 step (shortest)", 1, command + "'hour = 4 and ticked'");
   }
 
   @Test
