@@ -100,13 +100,14 @@ final class ExplainCommand extends BindingCommand {
     }
     var opened = open(models, file, model);
     try {
+      if (opened.binding() == null || opened.binding() instanceof CephBinding) {
+        TraceFile.requireRanks(opened.trace());
+      }
       explain(opened.trace(), opened.binding());
       return true;
     } catch (BadTrace e) {
       var message = String.valueOf(e.getMessage());
-      var place =
-          TraceFile.misshapen(opened.trace()).map(opened.trace()::place).orElse(file.toString());
-      throw message.contains(file.toString()) ? e : new UserError(place + ": " + message, e);
+      throw message.contains(file.toString()) ? e : new UserError(file + ": " + message, e);
     }
   }
 

@@ -3,14 +3,11 @@ package tern.words.format;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import tern.checker.value.Value;
 import tern.tla.TextFiles;
 import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
 import tern.tla.trace.Step;
@@ -19,7 +16,6 @@ import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 import tern.words.codec.ClusterCodec;
 import tern.words.story.Actions;
-import tern.words.story.KernelMachine;
 
 /// Reads a trace of Tern's migration spec in any supported format, and checks the names of its
 /// actions, parameters and variables.
@@ -106,12 +102,17 @@ public final class TraceFile {
     }
   }
 
-  /// Returns the first step whose state the kernel cannot decode.
-  public static Optional<Step> misshapen(Trace trace) {
-    Predicate<Value> foreign =
-        state -> KernelMachine.states(new Behaviour(state, List.of())).isEmpty();
-    return trace.steps().stream()
-        .filter(it -> it.state() != null && foreign.test(it.state()))
-        .findFirst();
+  /// Throws [BadTrace] at the first state whose variable `mds` does not map ranks to their states.
+  /// Such a trace cannot come from any version of the spec, even an edited one.
+  public static void requireRanks(Trace trace) {
+    for (Step step : trace.steps()) {
+      try {
+        if (step.state() != null) {
+          var _ = Fields.mappings(Fields.field(step.state(), "mds"));
+        }
+      } catch (Fields.Misshapen e) {
+        throw new BadTrace(trace.file(), step.line(), String.valueOf(e.getMessage()));
+      }
+    }
   }
 }
