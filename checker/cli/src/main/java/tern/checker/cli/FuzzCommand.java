@@ -182,7 +182,7 @@ final class FuzzCommand extends BindingCommand {
     while (end > 1 && !ModelFile.isThere(ModelOptions.directory(), words.get(end - 1))) {
       end--;
     }
-    return String.join(" ", words.subList(end, words.size())).contains(" ")
+    return String.join(" ", words.subList(end, words.size())).matches(".*[ =<>].*")
         ? words.subList(0, end)
         : words;
   }

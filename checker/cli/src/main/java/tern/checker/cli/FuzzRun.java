@@ -166,6 +166,9 @@ final class FuzzRun {
   boolean replay(Path file) {
     var schedule =
         TextFiles.read(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    if (!schedule.isEmpty() && schedule.getFirst().startsWith("{")) {
+      throw new UserError(file + " is a JSON trace, not a list of steps; use tern replay");
+    }
     var subject = target.subject();
     subject.reset();
     try {

@@ -78,7 +78,7 @@ final class ReplayCommand extends BindingCommand {
       written.write();
     }
     if (files.size() > 1 && !json) {
-      out().println(agreeing + " of " + files.size() + " traces match the kernel");
+      out().println(agreeing + " of " + files.size() + " traces are allowed");
     }
     return agreeing == files.size();
   }
