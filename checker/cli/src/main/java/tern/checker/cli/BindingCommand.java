@@ -135,7 +135,7 @@ abstract class BindingCommand extends Subcommand {
       out().print(result.text().apply(formats.paper()));
       if (!result.pageCommand().isEmpty()) {
         PageHint.print(result.pageCommand(), out());
-      } else if (Browser.isWatched() && result.counterexample().get().isPresent()) {
+      } else if (Browser.isTerminal() && result.counterexample().get().isPresent()) {
         PageHint.again(spec);
       }
     }

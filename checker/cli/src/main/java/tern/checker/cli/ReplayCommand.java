@@ -95,7 +95,7 @@ final class ReplayCommand extends BindingCommand {
       print(json(trace, binding, outcome).toString());
     } else if (formats.printsDiagram()) {
       lines(trace, binding, outcome).forEach(line -> print(Plain.of(line)));
-      if (files.size() == 1 && Browser.isWatched() && binding.view(trace, outcome).violates()) {
+      if (files.size() == 1 && Browser.isTerminal() && binding.view(trace, outcome).violates()) {
         PageHint.again(spec);
       }
     } else {

@@ -15,7 +15,7 @@ public final class Browser {
 
   /// Whether standard output is a terminal. The launcher `checker/tern` signals this by setting the
   /// system property `tern.paper`.
-  public static boolean isWatched() {
+  public static boolean isTerminal() {
     return System.getProperty("tern.paper") != null;
   }
 
@@ -24,7 +24,7 @@ public final class Browser {
   public static void deliver(String page, @Nullable Path output, PrintWriter out) {
     if (output != null) {
       OutputFile.write(output, page);
-    } else if (isWatched()) {
+    } else if (isTerminal()) {
       saveAndOpen(page, "tern-trace", out);
     } else {
       out.print(page);
@@ -48,7 +48,7 @@ public final class Browser {
   public static void open(URI address, PrintWriter out) {
     out.println("The page is at " + address);
     out.flush();
-    if (!isWatched()) {
+    if (!isTerminal()) {
       return;
     }
     var opener = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";

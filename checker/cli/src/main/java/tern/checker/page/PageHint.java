@@ -31,7 +31,7 @@ public final class PageHint {
 
   /// Prints the hint for `tern` with the arguments `command`; does nothing if they are empty.
   public static void print(String command, PrintWriter out) {
-    if (Browser.isWatched() && !command.isEmpty()) {
+    if (Browser.isTerminal() && !command.isEmpty()) {
       out.println("To step through the trace in a browser:");
       out.println(Plain.of("  " + Installation.COMMAND + " " + command));
       out.flush();
