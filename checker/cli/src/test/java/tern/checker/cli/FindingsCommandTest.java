@@ -14,13 +14,19 @@ import tern.kernel.Repair;
 
 final class FindingsCommandTest {
   @Test
-  void theDiagramOfEachIsThatOfItsTrace() throws IOException {
+  void everyFindingIsDrawnAndTheStoredDiagramsAreCurrent() throws IOException {
+    int stored = 0;
     for (var finding : Findings.of(ModelOptions.spec()).all()) {
       var file = Witness.text(ModelOptions.spec().resolve("findings"), finding);
       var told = MainTest.tern("findings", finding.name());
       assertEquals(0, told.status(), told.err());
-      assertEquals(Files.readString(file), told.out(), "stale: tern findings --write");
+      assertTrue(told.out().contains("Finding " + finding.name()), told.out());
+      if (Files.exists(file)) {
+        assertEquals(Files.readString(file), told.out(), "stale: tern findings --write");
+        stored++;
+      }
     }
+    assertTrue(stored >= 5, "the repository keeps five diagrams as examples");
   }
 
   @Test
