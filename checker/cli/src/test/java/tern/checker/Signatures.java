@@ -16,7 +16,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -43,13 +43,13 @@ final class Signatures {
   }
 
   /// Returns the signature lines of a type, including its inherited methods.
-  static SortedSet<String> of(Class<?> type) {
+  static Set<String> of(Class<?> type) {
     var lines = declared(type);
     Arrays.stream(type.getMethods()).map(Signatures::method).forEach(lines::add);
     return lines;
   }
 
-  private static SortedSet<String> declared(Class<?> type) {
+  private static Set<String> declared(Class<?> type) {
     var lines = new TreeSet<String>();
     if (!isVisible(type)) {
       return lines;

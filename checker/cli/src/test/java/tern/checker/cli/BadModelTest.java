@@ -39,17 +39,17 @@ final class BadModelTest {
       delimiter = '|',
       textBlock =
           """
-          Shape = "one"       | Shape = "ones"           | :4: Shape: no shape is named ones; there are
+          Shape = "one"       | Shape = "ones"           | :4: Shape: no shape is named ones; valid names:
           Shape = "one"       | Shape = 1                | :4: Shape: not a string: 1
           KillExportAt = 0    | KillExportAt = 14        | :5: KillExportAt: expected a number from 0 to 13, not 14
-          KillImportAt = 0    | KillImportAt = -1        | :6: KillImportAt: expected a number from 0 up, not -1
-          MaxPins = 1         | MaxPins = -1             | :8: MaxPins: expected a number from 0 up, not -1
-          MaxPins = 1         | MaxPins = {1}            | :8: MaxPins: expected a number from 0 up, not {1}
+          KillImportAt = 0    | KillImportAt = -1        | :6: KillImportAt: expected a non-negative number, not -1
+          MaxPins = 1         | MaxPins = -1             | :8: MaxPins: expected a non-negative number, not -1
+          MaxPins = 1         | MaxPins = {1}            | :8: MaxPins: expected a non-negative number, not {1}
           MaxPins = 1         | MaxPins = 1 MaxOars = 2  | :8: MaxOars: no such constant
           MaxPins = 1         | MaxPins                  | :9: expected = after MaxPins, not MaxLocks
           Shape = "one"       |                          | :10: Shape: the constant is missing; the last
-          Repairs = {}        | Repairs = {"Nail"}       | :10: Repairs: {"Nail"} is no set of repairs; there are
-          Repairs = {}        | Repairs = {1}            | :10: Repairs: {1} is no set of repairs; there are
+          Repairs = {}        | Repairs = {"Nail"}       | :10: Repairs: {"Nail"} is not a set of repairs; valid names:
+          Repairs = {}        | Repairs = {1}            | :10: Repairs: {1} is not a set of repairs; valid names:
           Repairs = {}        | Repairs = 1              | :10: Repairs must be a set of names, such as {}
           """)
   void aConstantIsToldWithItsLineByEveryCommand(String text, String instead, String message) {
@@ -74,10 +74,10 @@ final class BadModelTest {
   void aChangeIsToldAsItIsGiven() {
     try (var _ = new TemporaryHome(directory)) {
       assertEquals(
-          "tern: MaxPins=-1: MaxPins: expected a number from 0 up, not -1",
+          "tern: MaxPins=-1: MaxPins: expected a non-negative number, not -1",
           error(MainTest.tern("explore", "tiny", "--set", "MaxPins=-1")));
       assertBegins(
-          "tern: Shape=\"ones\": Shape: no shape is named ones; there are",
+          "tern: Shape=\"ones\": Shape: no shape is named ones; valid names:",
           error(MainTest.tern("explore", "tiny", "--set", "Shape=ones")));
     }
   }
@@ -87,13 +87,13 @@ final class BadModelTest {
       delimiter = '|',
       textBlock =
           """
-          "set":{"MaxPins":-1}           | MaxPins=-1: MaxPins: expected a number from 0 up, not -1
+          "set":{"MaxPins":-1}           | MaxPins=-1: MaxPins: expected a non-negative number, not -1
           "set":{"KillImportAt":"14"}    | KillImportAt=14: KillImportAt: expected a number from 0 to 10, not 14
-          "set":{"Shape":"ones"}         | Shape="ones": Shape: no shape is named ones; there are
-          "set":{"MaxOars":1}            | no constant MaxOars; there are Shape
+          "set":{"Shape":"ones"}         | Shape="ones": Shape: no shape is named ones; valid names:
+          "set":{"MaxOars":1}            | no constant MaxOars; valid names: Shape
           "set":[1]                      | expected an object, found [1]
-          "protocol":"best"              | no protocol best; there are seed, sound
-          "repairs":["Nail"]             | Repairs={"Nail"}: Repairs: {"Nail"} is no set of repairs; there are
+          "protocol":"best"              | no protocol best; valid names: seed, sound
+          "repairs":["Nail"]             | Repairs={"Nail"}: Repairs: {"Nail"} is not a set of repairs; valid names:
           "repairs":"MatchCancel"        | expected a list of repairs, found "MatchCancel"
           """)
   void whatATraceSaysOfItsModelIsToldWithItsLine(String head, String message) {
@@ -113,12 +113,12 @@ final class BadModelTest {
           """
           "ExportDir","params":{"r":0,"d":"/a","to":1}  | ExportDir has no parameter to, only r, d, p
           "PublishEpoch","params":{"r":0}               | PublishEpoch has no parameter r, nor any other
-          "ExportDir","params":{"r":0,"d":"/a","p":2}   | ExportDir: p: no rank r2 in this model, only r0, r1
-          "ExportDir","params":{"r":-1,"d":"/a","p":1}  | ExportDir: r: no rank r-1 in this model, only r0, r1
+          "ExportDir","params":{"r":0,"d":"/a","p":2}   | ExportDir: p: no rank r2 in this model, which has only r0, r1
+          "ExportDir","params":{"r":-1,"d":"/a","p":1}  | ExportDir: r: no rank r-1 in this model, which has only r0, r1
           "ExportDir","params":{"r":-3,"d":"/a","p":1}  | ExportDir: r: no such rank: -3
           "ExportDir","params":{"r":"0","d":"/a"}       | ExportDir: r: not a number: "0"
-          "ExportDir","params":{"r":0,"d":"/zzz","p":1} | ExportDir: d: no directory /zzz in this model, only /, /a
-          "ClientGone","params":{"c":"c1"}              | ClientGone: c: no client c1 in this model, nor any other
+          "ExportDir","params":{"r":0,"d":"/zzz","p":1} | ExportDir: d: no directory /zzz in this model, which has only /, /a
+          "ClientGone","params":{"c":"c1"}              | ClientGone: c: no client c1 in this model, which has no clients
           """)
   void whatAStepNamesThatIsNotThereIsToldWithItsLine(String action, String message) {
     try (var home = new TemporaryHome(directory)) {
@@ -163,7 +163,7 @@ final class BadModelTest {
         assertTrue(first.contains(entry + "0"), first);
         home.write("t.itf.json", itf.replace(first, first.replace(entry + "0", entry + "7")));
         assertEquals(
-            "tern: t.itf.json:5: state 0: mds[7]: no rank r7 in this model, only r0, r1",
+            "tern: t.itf.json:5: state 0: mds[7]: no rank r7 in this model, which has only r0, r1",
             error(MainTest.tern(command, home.file("t.itf.json").toString())));
         home.write("t.itf.json", itf.replace(first, first.replace("[\"/a\",", "[\"/zzz\",")));
         assertEquals(
@@ -215,11 +215,11 @@ final class BadModelTest {
   void aRankThatIsNotThereSeesNothingAndIsNotSeen() {
     try (var _ = new TemporaryHome(directory)) {
       assertEquals(
-          "tern: character 16 of the predicate: no rank 9 in this model, only r0, r1"
+          "tern: character 16 of the predicate: no rank 9 in this model, which has only r0, r1"
               + " (see tern find --help)",
           error(MainTest.tern("find", "tiny", "r0 sees /a as (9)")));
       assertEquals(
-          "tern: character 18 of the predicate: no rank 9 in this model, only r0, r1"
+          "tern: character 18 of the predicate: no rank 9 in this model, which has only r0, r1"
               + " (see tern find --help)",
           error(MainTest.tern("find", "tiny", "r0 sees /a as (0,9)")));
     }

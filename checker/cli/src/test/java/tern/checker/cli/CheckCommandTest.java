@@ -115,7 +115,7 @@ class CheckCommandTest {
     home.write("spec/Exporting.tla", "To be written.\n");
     assertRefused(
         MainTest.tern("check", "tiny", "--protocol", "seed"),
-        "tiny: Exporting.tla holds no module");
+        "tiny: Exporting.tla contains no TLA+ module");
   }
 
   @Test
@@ -130,11 +130,12 @@ class CheckCommandTest {
     var file = home.file("spec/models/tiny.cfg");
     home.replace("spec/models/tiny.cfg", "MaxPins = 1", "MaxPins = -1");
     assertRefused(
-        MainTest.tern("check", "tiny"), file + ":8: MaxPins: expected a number from 0 up, not -1");
+        MainTest.tern("check", "tiny"),
+        file + ":8: MaxPins: expected a non-negative number, not -1");
     home.replace("spec/models/tiny.cfg", "MaxPins = -1", "MaxPins = \"one\"");
     assertRefused(
         MainTest.tern("check", "tiny"),
-        file + ":8: MaxPins: expected a number from 0 up, not \"one\"");
+        file + ":8: MaxPins: expected a non-negative number, not \"one\"");
     home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = 1");
     assertRefused(
         MainTest.tern("check", "tiny"), file + ":10: Repairs must be a set of names, such as {}");
@@ -143,7 +144,7 @@ class CheckCommandTest {
   @Test
   void anUnknownModelIsGuessed() {
     assertRefused(MainTest.tern("check", "tinny"), "no model tinny, did you mean tiny?");
-    assertRefused(MainTest.tern("check", "bound"), "no model bound; there are tiny");
+    assertRefused(MainTest.tern("check", "bound"), "no model bound; valid names: tiny");
   }
 
   @Test
@@ -171,7 +172,7 @@ class CheckCommandTest {
     var refused = MainTest.tern("check", "tiny");
     assertEquals(2, refused.status());
     assertTrue(
-        refused.err().contains("tiny.cfg:11: the spec defines no TypeOK_; there are "),
+        refused.err().contains("tiny.cfg:11: the spec defines no TypeOK_; valid names "),
         refused.err());
     home.replace("spec/models/tiny.cfg", " TypeOK_", "");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");

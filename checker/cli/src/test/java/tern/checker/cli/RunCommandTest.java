@@ -43,7 +43,7 @@ class RunCommandTest {
         "kill of the monitor",
         "mkdir /",
         "130 files read back; none wrong",
-        "All is well.");
+        "All checks passed.");
   }
 
   @Test
