@@ -28,19 +28,19 @@ final class CausesTest {
   }
 
   @Test
-  void whatAClientAndARankDoNotAgreeOnIsToldWithTheStepsOfEither() {
+  void aCapMismatchIsExplainedWithTheStepsOfClientAndRank() {
     assertEquals(
         """
-        Why: r1 has cap 1 on the file in /a for c1; c1 has none from r1. r1 has had its cap for c1
-        since step 34 (ImportLoggedStart): "The journal entry is durable, so a crash cannot lose the
-        tree any more: acknowledge." c1 had cap 1 from r1 since step 37 (ClientHandleCaps), when it
-        received CapExport (/a: cap 1 is cap 1 of r1 now) from r0, sent in step 36
-        (ExportLoggedFinish), and has had none since step 42 (ClientHandleSession), when it received
-        SessionClose from r1, sent in step 39 (HandleClientReconnect): "The client reconnects with
-        its caps: its session continues during reconnect, else it is denied." There r1 had taken
-        ClientReconnect from c1, sent in step 38 (ClientReconnect). So it stays: with step 43
-        (ClientHandleCaps) at c1, which changes nothing, the last has come that could have put it
-        right.
+        Why: r1 has cap 1 on the file in /a for c1; c1 has no cap from r1. r1 has had its cap for c1
+        since step 34 (ImportLoggedStart). The reason for step 34: "The start of the import is
+        durable, so a crash cannot lose the subtree. The importer acknowledges." c1 had cap 1 from
+        r1 since step 37 (ClientHandleCaps), which received CapExport (/a: cap 1 is now cap 1 of r1)
+        from r0, sent in step 36 (ExportLoggedFinish). It has had no cap since step 42
+        (ClientHandleSession), which received SessionClose from r1, sent in step 39
+        (HandleClientReconnect). The reason for step 39: "The client reconnects with its caps. The
+        rank accepts it only while it is in the reconnect state." In that step, r1 received
+        ClientReconnect from c1, sent in step 38 (ClientReconnect). The last chance to correct this
+        was step 43 (ClientHandleCaps) at c1, which changed nothing.
         """
             .replace('\n', ' ')
             .strip(),
@@ -48,55 +48,57 @@ final class CausesTest {
   }
 
   @Test
-  void thatNobodyHasACapIsToldWithTheOwnerWhoDoesNotKnowTheClient() {
+  void aLostCapIsExplainedWithTheAuthorityThatHasNoSession() {
     assertSays(
         "unmet-cap",
         """
-        No rank has a cap on the file in /a for c1, and c1 has none. r0, which owns /a, has never
-        had a session of c1. r1 had cap 1 for c1 since the start, and has had none since step 21
-        (Halt)
+        No rank has a cap on the file in /a for c1, and c1 has none. r0, the authority of /a, has
+        never had a session with c1. r1 had cap 1 for c1 since the start. It has had no cap since
+        step 21 (Halt).
         """);
   }
 
   @Test
-  void whoSendsAWordOfARecoveryTooEarlyKnewTheOthersState() {
-    assertSays("early-rejoin", "By then it has been in resolve since step 27 (HandleMdsMap).");
+  void anEarlyRejoinIsExplainedWithTheStatesOfSenderAndReceiver() {
+    assertSays("early-rejoin", "r1 has been in resolve since step 27 (HandleMdsMap).");
     assertSays(
         "early-rejoin",
         """
-        By step 28 r0 has been in rejoin since step 15 (HandleMdsMap) and has known since step 25
-        (HandleMdsMap) that r1 is in resolve.
+        As of step 28, r0 has been in rejoin since step 15 (HandleMdsMap) and has known since step
+        25 (HandleMdsMap) that r1 is in resolve.
         """);
   }
 
   @Test
-  void whatIsDurableTooLateIsToldWithTheStateThatItWasWrittenIn() {
+  void aLateJournalEntryIsExplainedWithTheRanksStateAtSubmission() {
     assertSays(
         "served-early",
         """
-        It was in rejoin then, and has been active since step 34 (HandleMdsMap), for which it had
-        asked in step 15 (HandleCacheRejoinAck).
+        It was in rejoin at that time, but has been active since step 34 (HandleMdsMap), as it had
+        requested in step 15 (HandleCacheRejoinAck).
         """);
   }
 
   @Test
-  void aFreezeThatALockHoldsUpIsToldWithTheClient() {
+  void aFreezeBlockedByALockIsExplainedWithTheClient() {
     assertSays("unanswered-revoke", "It waits for the lock of /a/b, which waits for a client");
   }
 
   @Test
-  void aDirfragInNoJournalIsToldWithWhatWasWritten() {
+  void anUnclaimedDirfragIsExplainedWithTheEntryThatEndedTheClaim() {
     assertSays(
         "early-ack",
         """
-        In that of r1 it was until step 42 (JournalSafe), when EImportFinish /a, failed became
-        durable, which it wrote in step 18 (HandleMdsMap).
+        The journal of r1 claimed it until step 42 (JournalSafe). That step made EImportFinish /a,
+        failed durable, which the rank had submitted in step 18 (HandleMdsMap).
         """);
   }
 
   @Test
-  void aPropertyThatHasNotHeldForLongIsToldWithTheStepThatBrokeIt() {
-    assertSays("kept-cap", "Until step 22 all is well. In step 23 (HandleResolve) at r1");
-    assertFalse(why("kept-cap").contains("Until then"));
+  void anEarlierViolationIsExplainedWithTheStepInWhichItBegan() {
+    var why = why("kept-cap");
+    var start = "Why: The violation begins in step 23 (HandleResolve) at r1";
+    assertTrue(why.startsWith(start), why);
+    assertFalse(why.substring(start.length()).contains("The violation begins"), why);
   }
 }

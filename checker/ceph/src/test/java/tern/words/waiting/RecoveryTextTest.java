@@ -49,11 +49,11 @@ final class RecoveryTextTest {
         r0, active, map 1, failed in the monitor's map
           recovery, FAILED, since step 13 (PublishFailed), waits for
             its process to exit
-              ▶ Halt(r0): the instance of r0 crashes
+              ▶ Halt(r0): r0 crashes
           export of /a to r1 (t1), EXPORTING, since step 10 (ExportGoSynced), waits for
             r1's MExportDirAck
               ▶ HandleExportAck(r0, r1): r0 receives MExportDirAck t1 (/a) of step 12 from r1
-              ▷ or Halt(r0): the instance of r0 crashes
+              ▷ or Halt(r0): r0 crashes
         r1, active, map 2
           import of /a from r0 (t1), ACKING, since step 12 (ImportLoggedStart), waits for
             r0's MMDSResolve, which settles the ambiguous import, since step 14 (HandleMdsMap)
@@ -143,11 +143,11 @@ final class RecoveryTextTest {
         r1, stopping, map 2
           stop, since step 2 (PublishStopping), waits for
             /a, for which it has authority, to be exported, since step 3 (HandleMdsMap)
-              ▶ ShutdownExport(r1): r1 queues the export of what it owns
+              ▶ ShutdownExport(r1): r1 queues exports of all its subtrees
             its replica of / to be trimmed, since step 3 (HandleMdsMap)
               ← r1's stop waits for its inode of /a to be trimmed
               ← r1's stop waits for /a, for which it has authority, to be exported
-              ▶ ShutdownExport(r1): r1 queues the export of what it owns
+              ▶ ShutdownExport(r1): r1 queues exports of all its subtrees
         Every wait can end.
         """,
         Scenario.given("awayHome")
@@ -187,7 +187,7 @@ final class RecoveryTextTest {
   }
 
   @Test
-  void aClientThatHasDiedIsLeftOut() {
+  void anAbortedClientIsTreatedAsCrashed() {
     var c1 = new Client("c1");
     assertReport(
         """
@@ -198,11 +198,11 @@ final class RecoveryTextTest {
         r1, active, map 1, failed in the monitor's map
           recovery, FAILED, since step 17 (PublishFailed), waits for
             its process to exit
-              ▶ Halt(r1): the instance of r1 crashes
+              ▶ Halt(r1): r1 crashes
           import of /a from r0 (t1), ACKING, since step 15 (ImportLoggedStart), waits for
             r0's MExportDirFinish
               ▶ HandleExportFinish(r1, r0): r1 receives MExportDirFinish t1 (/a, last) of step 18 from r0
-              ▷ or Halt(r1): the instance of r1 crashes
+              ▷ or Halt(r1): r1 crashes
         Every wait can end.
         """,
         exporting("client")
