@@ -19,13 +19,14 @@ public record Situation(String text, Predicate<View> test) {
       claim     = RANK [not] exporting DIR [to RANK] [is PHASE]
                 | RANK [not] importing DIR [from RANK] [is PHASE]
                 | RANK sees DIR as (0) | (0,1) | inherited | (?)
-                                               the authority in RANK's view; (?): unknown
+                                               RANK's view of authority; (?): unknown
                 | RANK holds DIR               RANK has DIR in its cache
                 | RANK owns DIR                RANK has the auth bit of DIR
                 | DIR is frozen | freezing at RANK
-                | RANK works in DIR            a client's request holds an auth pin on DIR
+                | RANK works in DIR            a client's request auth-pins DIR
                 | RANK doubts DIR              RANK has an ambiguous import of DIR
-                | RANK is starting | replay | resolve | reconnect | rejoin | active | stopping | stopped
+                | RANK is starting | replay | resolve | reconnect | rejoin
+                        | active | stopping | stopped
                 | RANK is halted
                 | RANK aborted [on ASSERTION]    here, any also matches a client
                 | CLIENT aborted [on ASSERTION]
