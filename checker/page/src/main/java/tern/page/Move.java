@@ -11,7 +11,7 @@ import tern.words.story.Actions;
 /// @param from the state in which the event happens, after the network has reordered or duplicated
 ///   any message
 /// @param next the resulting state
-record Move(Event event, Mishap mishap, Cluster from, Cluster next) {
+record Move(Event event, RuleBreach ruleBreach, Cluster from, Cluster next) {
   private static final EventCodec EVENTS = new EventCodec();
 
   /// Returns the spec's action for this step's event.
@@ -27,6 +27,6 @@ record Move(Event event, Mishap mishap, Cluster from, Cluster next) {
   /// Returns the step's title, such as `HandleExportCancel(r1, r0)`, with a suffix if the step
   /// breaks a rule.
   String title() {
-    return call() + mishap.suffix();
+    return call() + ruleBreach.suffix();
   }
 }

@@ -23,7 +23,7 @@ record Network(Set<Rule> broken) {
     var moves = new ArrayList<Move>();
     for (var row : cluster.net()) {
       for (var channel : row._2) {
-        mishaps(model, cluster, new Channel(row._1, channel._1, channel._2), moves);
+        addRuleBreaches(model, cluster, new Channel(row._1, channel._1, channel._2), moves);
       }
     }
     return moves;
@@ -46,12 +46,12 @@ record Network(Set<Rule> broken) {
     }
   }
 
-  private void mishaps(Model model, Cluster cluster, Channel channel, List<Move> moves) {
+  private void addRuleBreaches(Model model, Cluster cluster, Channel channel, List<Move> moves) {
     var messages = channel.messages();
     for (int i = 1; i < messages.size() && broken.contains(Rule.ORDER); i++) {
       var first = messages.get(i);
       var from = channel.with(cluster, messages.removeAt(i).prepend(first));
-      deliver(model, channel, first, new Mishap(Mishap.Kind.OVERTAKES, i + 1), from, moves);
+      deliver(model, channel, first, new RuleBreach(RuleBreach.Kind.OVERTAKES, i + 1), from, moves);
     }
     if (messages.isEmpty()) {
       return;
@@ -60,19 +60,24 @@ record Network(Set<Rule> broken) {
     if (broken.contains(Rule.LOSS)) {
       var event = Enabled.deliveries(channel.to(), channel.from(), head).head();
       var next = channel.with(cluster, messages.tail());
-      moves.add(new Move(event, new Mishap(Mishap.Kind.LOST, 1), cluster, next));
+      moves.add(new Move(event, new RuleBreach(RuleBreach.Kind.LOST, 1), cluster, next));
     }
     if (broken.contains(Rule.DUPLICATION)) {
       var from = channel.with(cluster, messages.prepend(head));
-      deliver(model, channel, head, new Mishap(Mishap.Kind.AGAIN, 1), from, moves);
+      deliver(model, channel, head, new RuleBreach(RuleBreach.Kind.AGAIN, 1), from, moves);
     }
   }
 
   private static void deliver(
-      Model model, Channel channel, Message head, Mishap mishap, Cluster from, List<Move> moves) {
+      Model model,
+      Channel channel,
+      Message head,
+      RuleBreach ruleBreach,
+      Cluster from,
+      List<Move> moves) {
     for (Event event : Enabled.deliveries(channel.to(), channel.from(), head)) {
       if (from.apply(model, event) instanceof Outcome.Happened(var next)) {
-        moves.add(new Move(event, mishap, from, next));
+        moves.add(new Move(event, ruleBreach, from, next));
       }
     }
   }

@@ -26,7 +26,7 @@ final class PlainTrace {
     var story = Story.of(behaviour);
     var steps = new ArrayList<Map<String, Object>>();
     for (var scene : story.scenes()) {
-      steps.add(Told.scene(scene, Mishap.NONE));
+      steps.add(RunDescription.scene(scene, RuleBreach.NONE));
       steps.getLast().put("state", behaviour.state(scene.number()));
     }
     var nodes = story.nodes().stream().map(Node::toString).toList();

@@ -26,13 +26,13 @@ record RuleViolations(Set<Rule> broken) {
       if (broken.contains(Rule.WARNING)
           && move.event() instanceof Event.HandleExportNotify event
           && isWarning(cluster.input(event))) {
-        moves.add(changed(move, Mishap.Kind.IGNORED, rank(cluster, event.r())));
+        moves.add(changed(move, RuleBreach.Kind.IGNORED, rank(cluster, event.r())));
       }
       if (broken.contains(Rule.JOURNAL) && move.event() instanceof Event.ImportLoggedStart(var r)) {
         moves.add(
             changed(
                 move,
-                Mishap.Kind.UNSAVED,
+                RuleBreach.Kind.UNSAVED,
                 rank(move.next(), r).withDurably(rank(cluster, r).durably())));
       }
     }
@@ -66,11 +66,11 @@ record RuleViolations(Set<Rule> broken) {
     var pinned =
         rank(next, mds.rank()).withDirfrag(dir, it -> it.withFreeze(frozen.freeze(), true));
     return Optional.of(
-        new Move(event, new Mishap(Mishap.Kind.FROZEN, 1), cluster, with(next, pinned)));
+        new Move(event, new RuleBreach(RuleBreach.Kind.FROZEN, 1), cluster, with(next, pinned)));
   }
 
-  private static Move changed(Move move, Mishap.Kind kind, Mds after) {
-    return new Move(move.event(), new Mishap(kind, 1), move.from(), with(move.next(), after));
+  private static Move changed(Move move, RuleBreach.Kind kind, Mds after) {
+    return new Move(move.event(), new RuleBreach(kind, 1), move.from(), with(move.next(), after));
   }
 
   private static Mds rank(Cluster cluster, Rank rank) {

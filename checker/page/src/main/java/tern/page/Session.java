@@ -28,7 +28,7 @@ import tern.words.why.Endings;
 final class Session {
   private final Model model;
   private final Run run;
-  private final Told told;
+  private final RunDescription description;
   private final Names names;
   private final Map<String, String> repairs;
 
@@ -39,7 +39,7 @@ final class Session {
   Session(Setting setting, Map<String, String> repairs) {
     this.model = setting.model();
     this.run = new Run(setting);
-    this.told = new Told(run);
+    this.description = new RunDescription(run);
     this.names = Names.of(model.shape());
     this.repairs = Map.copyOf(repairs);
   }
@@ -50,26 +50,26 @@ final class Session {
 
   boolean take(String title) {
     boolean taken = run.take(title);
-    told.goOn();
+    description.goOn();
     return taken;
   }
 
   void back(int steps) {
     run.back(steps);
-    told.back(steps);
+    description.back(steps);
   }
 
   /// Returns everything that the page shows: all steps of the run, and the state after `at` of
   /// them.
   Map<String, Object> look(int at) {
-    var state = told.state(at);
+    var state = description.state(at);
     return object(
-        "scenes", told.scenes(),
+        "scenes", description.scenes(),
         "ranks", Beliefs.in(state, List.copyOf(names.dirs())).stream().map(Session::rank).toList(),
         "clients", names.clients(),
         "map", Beliefs.map(state),
-        "letters", letters(told.inFlight(at)),
-        "offers", told.offers(at),
+        "letters", letters(description.inFlight(at)),
+        "offers", description.offers(at),
         "ending", ending(at));
   }
 
@@ -157,7 +157,7 @@ final class Session {
     var ending =
         isReliable(at)
             ? Endings.of(model, behaviour(at), known, "")
-            : Endings.at(told.state(at), breaches, known);
+            : Endings.at(description.state(at), breaches, known);
     return object(
         "headline",
         ending.headline(),
@@ -178,15 +178,15 @@ final class Session {
   }
 
   private boolean isReliable(int steps) {
-    return run.moves().stream().limit(steps).allMatch(m -> m.mishap().equals(Mishap.NONE));
+    return run.moves().stream().limit(steps).allMatch(m -> m.ruleBreach().equals(RuleBreach.NONE));
   }
 
   private Behaviour behaviour(int steps) {
     var moves = new ArrayList<Behaviour.Move>();
     for (int i = 0; i < steps; i++) {
-      moves.add(new Behaviour.Move(run.moves().get(i).call(), told.state(i + 1)));
+      moves.add(new Behaviour.Move(run.moves().get(i).call(), description.state(i + 1)));
     }
-    return new Behaviour(told.state(0), moves);
+    return new Behaviour(description.state(0), moves);
   }
 
   /// Returns each invariant, and whether it holds after `at` steps.
@@ -246,6 +246,6 @@ final class Session {
 
   /// Returns the state after `at` steps, with the spec's variables and fields.
   Object state(int at) {
-    return told.state(at);
+    return description.state(at);
   }
 }

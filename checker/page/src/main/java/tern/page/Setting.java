@@ -60,7 +60,7 @@ record Setting(Model model, Set<Rule> broken) {
   List<Move> moves(Cluster cluster) {
     var moves = new ArrayList<Move>();
     for (var step : cluster.steps(model)) {
-      moves.add(new Move(step.event(), Mishap.NONE, cluster, step.next()));
+      moves.add(new Move(step.event(), RuleBreach.NONE, cluster, step.next()));
     }
     if (!broken.isEmpty() && cluster.isAlive()) {
       moves.addAll(new RuleViolations(broken).moves(model, cluster, moves));

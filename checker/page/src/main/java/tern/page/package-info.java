@@ -2,7 +2,7 @@
 /// compiled to JavaScript, and also runs on a JVM for the tests.
 ///
 /// ```text
-/// page ──Main──▶ Run ──▶ Told ──▶ Json ──▶ page
+/// page ──Main──▶ Run ──▶ RunDescription ──▶ Json ──▶ page
 ///                 │  Network, RuleViolations: the steps that break a rule
 ///                 └──▶ Search: a shortest path from the current state to a situation
 /// ```

@@ -91,7 +91,7 @@ public final class FindingsText {
             .put("property", finding.property())
             .put("handler", witness.handler())
             .put("phases", witness.phases())
-            .put("takes", witness.takes())
+            .put("takes", witness.requiredEvents())
             .put("steps", witness.length())
             .put("model", finding.model())
             .put("protocol", finding.protocol().toString())

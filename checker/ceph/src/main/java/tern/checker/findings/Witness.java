@@ -104,14 +104,14 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     var phases = new ArrayList<String>();
     for (var mds : steps.getLast().next().mds().values()) {
       for (var role : Role.values()) {
-        role.tell(mds).forEach(what -> phases.add("r" + mds.rank() + " " + what));
+        role.describe(mds).forEach(what -> phases.add("r" + mds.rank() + " " + what));
       }
     }
     return phases.isEmpty() ? "no migration" : String.join(", ", phases);
   }
 
   /// Returns the faults and external events that the trace needs, as text.
-  public String takes() {
+  public String requiredEvents() {
     return Faults.needs(steps.stream().map(Step::event).toList());
   }
 }

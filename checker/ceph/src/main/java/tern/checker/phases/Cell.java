@@ -8,16 +8,17 @@ import java.util.List;
 ///
 /// The phase is the receiver's phase for the dirfrag that the message names, or for any dirfrag if
 /// it names none. For a message between a rank and a client, it is the phase of their session.
-public record Cell(Machine machine, String phase, String mail) implements Comparable<Cell> {
+public record Cell(Machine machine, String phase, String messageKind) implements Comparable<Cell> {
   private static final Comparator<Cell> ORDER =
       Comparator.comparingInt((Cell cell) -> Machine.all().indexOf(cell.machine))
           .thenComparingInt(cell -> cell.machine.phases().indexOf(cell.phase))
-          .thenComparingInt(cell -> cell.machine.mails().indexOf(cell.mail));
+          .thenComparingInt(cell -> cell.machine.messageKinds().indexOf(cell.messageKind));
 
   /// Checks that the machine has this phase and this kind of message.
   public Cell {
-    if (!machine.phases().contains(phase) || !machine.mails().contains(mail)) {
-      throw new IllegalArgumentException("no such cell: " + mail + " at " + machine + " " + phase);
+    if (!machine.phases().contains(phase) || !machine.messageKinds().contains(messageKind)) {
+      throw new IllegalArgumentException(
+          "no such cell: " + messageKind + " at " + machine + " " + phase);
     }
   }
 
@@ -26,8 +27,8 @@ public record Cell(Machine machine, String phase, String mail) implements Compar
     var all = new ArrayList<Cell>();
     for (var machine : Machine.all()) {
       for (var phase : machine.phases()) {
-        for (var mail : machine.mails()) {
-          all.add(new Cell(machine, phase, mail));
+        for (var messageKind : machine.messageKinds()) {
+          all.add(new Cell(machine, phase, messageKind));
         }
       }
     }
@@ -41,6 +42,6 @@ public record Cell(Machine machine, String phase, String mail) implements Compar
 
   @Override
   public String toString() {
-    return mail + " at " + machine + " " + phase;
+    return messageKind + " at " + machine + " " + phase;
   }
 }

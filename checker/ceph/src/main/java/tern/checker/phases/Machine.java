@@ -10,26 +10,28 @@ import java.util.stream.Stream;
 ///
 /// @param title the caption of the matrix, without a full stop
 /// @param phases the phases in the order of the rows, [#NONE] first
-/// @param mails the kinds of message that the machine can receive, in the order of the columns
-public record Machine(String name, String title, List<String> phases, List<String> mails) {
+/// @param messageKinds the kinds of message that the machine can receive, in the order of the
+///   columns
+public record Machine(String name, String title, List<String> phases, List<String> messageKinds) {
   /// The phase in which the migration, session, file or request does not exist.
   public static final String NONE = "∅";
 
   public Machine {
     phases = List.copyOf(phases);
-    mails = List.copyOf(mails);
+    messageKinds = List.copyOf(messageKinds);
   }
 
   /// Creates a machine whose phases are [#NONE] and the given ones.
-  Machine(String name, String title, Stream<String> phases, Stream<String> mails) {
-    this(name, title, Stream.concat(Stream.of(NONE), phases).toList(), mails.toList());
+  Machine(String name, String title, Stream<String> phases, Stream<String> messageKinds) {
+    this(name, title, Stream.concat(Stream.of(NONE), phases).toList(), messageKinds.toList());
   }
 
   /// Returns all machines.
   public static List<Machine> all() {
     return Stream.concat(
             Arrays.stream(Role.values()).map(Role::machine),
-            Stream.of(End.RANK, End.CLIENT, Custody.FILE, Pinning.GIVER, Pinning.ASKER))
+            Stream.of(
+                SessionEnd.RANK, SessionEnd.CLIENT, ReplicaCaps.FILE, Pinning.GIVER, Pinning.ASKER))
         .toList();
   }
 

@@ -55,7 +55,7 @@ public enum Role {
 
   Role(Stream<String> phases) {
     var title = "Messages received in each phase of the " + this;
-    this.machine = new Machine(toString(), title, phases, Mail.titles());
+    this.machine = new Machine(toString(), title, phases, MessageKind.titles());
   }
 
   /// Returns the machine of this role. Its phases are in the order of a successful run, followed by
@@ -97,7 +97,7 @@ public enum Role {
   }
 
   /// Whether a step both ended an export of the dirfrag and started another.
-  public boolean beginsAnew(Mds was, Mds is, Dir dir) {
+  public boolean restartsExport(Mds was, Mds is, Dir dir) {
     return this == EXPORTER
         && was.exports()
             .get(dir)
@@ -126,16 +126,16 @@ public enum Role {
   }
 
   /// Describes each of the rank's activities in this role, such as `exporting /a: WARNING`.
-  public List<String> tell(Mds mds) {
+  public List<String> describe(Mds mds) {
     return switch (this) {
-      case EXPORTER -> tell(mds, "exporting");
-      case IMPORTER -> tell(mds, "importing");
+      case EXPORTER -> describe(mds, "exporting");
+      case IMPORTER -> describe(mds, "importing");
       case RECOVERER ->
           recovery(mds).equals(Machine.NONE) ? List.of() : List.of("recovering: " + recovery(mds));
     };
   }
 
-  private List<String> tell(Mds mds, String verb) {
+  private List<String> describe(Mds mds, String verb) {
     return dirs(mds).stream().map(dir -> verb + " " + dir + ": " + phase(mds, dir)).toList();
   }
 

@@ -59,7 +59,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
         .forEach((cell, entry) ->
             text.append(
                 "%-9s %-25s %-21s %s%n"
-                    .formatted(cell.machine(), cell.phase(), cell.mail(), models(entry))));
+                    .formatted(cell.machine(), cell.phase(), cell.messageKind(), models(entry))));
     text.append('\n');
     for (int i = 0; i < matrix.reasons().size(); i++) {
       var reason = matrix.reasons().get(i);
@@ -101,7 +101,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
             .put("kind", "cell")
             .put("role", cell.machine().toString())
             .put("phase", cell.phase())
-            .put("message", cell.mail());
+            .put("message", cell.messageKind());
     switch (entry) {
       case Matrix.Entry.Reached(var seed, var sound) -> putModels(object, seed, sound);
       case Matrix.Entry.Explained(var number, _) -> {

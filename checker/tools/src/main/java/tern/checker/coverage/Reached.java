@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.engine.StateGraph;
 import tern.checker.phases.Cell;
-import tern.checker.phases.Custody;
 import tern.checker.phases.Edge;
-import tern.checker.phases.End;
 import tern.checker.phases.Machine;
-import tern.checker.phases.Mail;
+import tern.checker.phases.MessageKind;
 import tern.checker.phases.Pinning;
+import tern.checker.phases.ReplicaCaps;
 import tern.checker.phases.Role;
+import tern.checker.phases.SessionEnd;
 import tern.checker.rows.RowCounter;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -72,24 +72,24 @@ public record Reached(
     }
     var receiver = before.mds().get(event.r()).get();
     if (before.input(event) instanceof Input.Mail(var message)) {
-      Custody.at(rules, receiver, message).ifPresent(cells::add);
+      ReplicaCaps.at(rules, receiver, message).ifPresent(cells::add);
       if (event instanceof Event.Delivery delivery) {
         Pinning.at(rules, receiver, delivery.p(), message).ifPresent(cells::add);
       }
-      Mail.of(message)
+      MessageKind.of(message)
           .ifPresent(named -> {
             for (var role : Role.values()) {
               named
                   .dir()
                   .map(dir -> Set.of(role.phase(receiver, dir)))
                   .orElseGet(() -> role.allPhases(receiver))
-                  .forEach(
-                      phase -> cells.add(new Cell(role.machine(), phase, named.mail().toString())));
+                  .forEach(phase ->
+                      cells.add(new Cell(role.machine(), phase, named.messageKind().toString())));
             }
           });
     } else if (event instanceof Event.Hearing hearing
         && before.input(event) instanceof Input.Said(var call)) {
-      cells.add(End.atRank(receiver, hearing.c(), call));
+      cells.add(SessionEnd.atRank(receiver, hearing.c(), call));
     }
   }
 
@@ -99,7 +99,7 @@ public record Reached(
     boolean lost = event instanceof Event.DropCall || event instanceof Event.ResetSession;
     var call = Calls.line(before.calls(), event.c(), event.r()).heard();
     if (!lost && call != null) {
-      cells.add(End.atClient(before.clients().get(event.c()).get(), event.r(), call));
+      cells.add(SessionEnd.atClient(before.clients().get(event.c()).get(), event.r(), call));
     }
   }
 
@@ -127,7 +127,7 @@ public record Reached(
       var from = role.phase(was, dir);
       var to = role.phase(is, dir);
       var name = event.getClass().getSimpleName();
-      if (role.beginsAnew(was, is, dir)) {
+      if (role.restartsExport(was, is, dir)) {
         edges.add(new Edge(role, from, Machine.NONE, name));
         edges.add(new Edge(role, Machine.NONE, to, name));
       } else if (!from.equals(to)) {

@@ -64,8 +64,8 @@ public record Unreached(List<Reason> reasons) {
     var machine = machine(fields.get("role"));
     var cells = new TreeSet<Cell>();
     for (var phase : phases(machine, fields.get("phases"))) {
-      for (var mail : fields.get("messages").array()) {
-        cells.add(new Cell(machine, phase, mail(machine, mail)));
+      for (var messageKind : fields.get("messages").array()) {
+        cells.add(new Cell(machine, phase, messageKind(machine, messageKind)));
       }
     }
     var kind = kinds.getFirst();
@@ -101,9 +101,10 @@ public record Unreached(List<Reason> reasons) {
         .toList();
   }
 
-  private static String mail(Machine machine, LocatedJson json) {
-    if (!machine.mails().contains(json.string())) {
-      throw json.error("no such message; the messages are " + String.join("; ", machine.mails()));
+  private static String messageKind(Machine machine, LocatedJson json) {
+    if (!machine.messageKinds().contains(json.string())) {
+      throw json.error(
+          "no such message; the messages are " + String.join("; ", machine.messageKinds()));
     }
     return json.string();
   }

@@ -110,7 +110,7 @@ final class FindingsParts {
             finding.name(),
             finding.model(),
             conditions(finding),
-            witness.takes(),
+            witness.requiredEvents(),
             finding.name(),
             finding.situation().endsWith("fails") ? "property" : "assertion",
             finding.property(),

@@ -26,13 +26,13 @@ final class MatrixTables {
   }
 
   private static String table(Matrix matrix, Machine machine) {
-    var titles = Stream.concat(Stream.of(""), machine.mails().stream()).toList();
+    var titles = Stream.concat(Stream.of(""), machine.messageKinds().stream()).toList();
     var text = new StringBuilder(Tables.head(titles));
     for (var phase : machine.phases()) {
       var cells = new ArrayList<String>();
       cells.add(phase);
-      for (var mail : machine.mails()) {
-        cells.add(cell(matrix.entry(new Cell(machine, phase, mail))));
+      for (var messageKind : machine.messageKinds()) {
+        cells.add(cell(matrix.entry(new Cell(machine, phase, messageKind))));
       }
       text.append(Tables.row(cells));
     }

@@ -19,15 +19,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.coverage.Matrix.Entry;
 import tern.checker.phases.Cell;
-import tern.checker.phases.Mail;
+import tern.checker.phases.MessageKind;
 import tern.checker.phases.Role;
 import tern.tla.UserError;
 
 final class MatrixTest {
   private static final Cell DATA =
-      new Cell(Role.IMPORTER.machine(), "PREPPED", Mail.DIR.toString());
+      new Cell(Role.IMPORTER.machine(), "PREPPED", MessageKind.DIR.toString());
   private static final Cell EARLY_DATA =
-      new Cell(Role.IMPORTER.machine(), "PREPPING", Mail.DIR.toString());
+      new Cell(Role.IMPORTER.machine(), "PREPPING", MessageKind.DIR.toString());
 
   @TempDir private Path directory;
 
@@ -66,7 +66,7 @@ final class MatrixTest {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING", "ExportDir", "cannot"));
     assertEquals(new Entry.Explained(1, false), matrix.entry(EARLY_DATA));
     assertTrue(!names(matrix, DATA) && !names(matrix, EARLY_DATA));
-    assertTrue(names(matrix, new Cell(Role.IMPORTER.machine(), "ACKING", DATA.mail())));
+    assertTrue(names(matrix, new Cell(Role.IMPORTER.machine(), "ACKING", DATA.messageKind())));
   }
 
   @Test

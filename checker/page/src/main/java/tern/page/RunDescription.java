@@ -17,7 +17,7 @@ import tern.words.story.Scene;
 
 /// The description of a run for the page: a scene for each step, and the messages in flight after
 /// it.
-final class Told {
+final class RunDescription {
   private static final ClusterCodec CLUSTERS = ClusterCodec.remembering();
 
   private final Run run;
@@ -25,7 +25,7 @@ final class Told {
   private final List<Map<String, Object>> scenes = new ArrayList<>();
   private final List<List<InFlight>> inFlight = new ArrayList<>();
 
-  Told(Run run) {
+  RunDescription(Run run) {
     this.run = run;
     this.commentary = new Commentary(run.state(0));
     inFlight.add(commentary.inFlight());
@@ -63,8 +63,8 @@ final class Told {
     var at = Node.at(move.event());
     var from = Node.sender(move.event());
     if (from != null) {
-      switch (move.mishap().kind()) {
-        case OVERTAKES -> commentary.overtake(from, at, move.mishap().place());
+      switch (move.ruleBreach().kind()) {
+        case OVERTAKES -> commentary.overtake(from, at, move.ruleBreach().place());
         case AGAIN -> commentary.repeat(from, at);
         case LOST -> {
           return lost(move, at, from);
@@ -72,16 +72,16 @@ final class Told {
         case NONE, FROZEN, IGNORED, UNSAVED -> {}
       }
     }
-    return scene(commentary.follow(move.from(), move.call(), move.next()), move.mishap());
+    return scene(commentary.follow(move.from(), move.call(), move.next()), move.ruleBreach());
   }
 
   /// Returns a scene as the JSON object that the page's scripts read.
-  static Map<String, Object> scene(Scene scene, Mishap mishap) {
+  static Map<String, Object> scene(Scene scene, RuleBreach ruleBreach) {
     return object(
         "n", scene.number(),
-        "title", scene.title() + mishap.suffix(),
-        "label", mishap.label(scene.caption().isEmpty() ? scene.title() : scene.caption()),
-        "reason", mishap.sentence(scene.plainly()),
+        "title", scene.title() + ruleBreach.suffix(),
+        "label", ruleBreach.label(scene.caption().isEmpty() ? scene.title() : scene.caption()),
+        "reason", ruleBreach.sentence(scene.plainly()),
         "exactly", scene.reason(),
         "at", scene.actor().toString(),
         "arrival", arrival(scene.arrival()),
@@ -95,8 +95,8 @@ final class Told {
     return object(
         "n", scenes.size() + 1,
         "title", move.title(),
-        "label", move.mishap().label("“" + message.says() + "”"),
-        "reason", move.mishap().sentence(""),
+        "label", move.ruleBreach().label("“" + message.says() + "”"),
+        "reason", move.ruleBreach().sentence(""),
         "at", at.toString(),
         "changes", List.of(message.name() + " is lost"),
         "sent", List.of(),
@@ -128,8 +128,8 @@ final class Told {
     return object(
         "title", move.title(),
         "action", call.action(),
-        "label", move.mishap().label(Actions.label(call)),
-        "reason", move.mishap().sentence(sentence(move)),
+        "label", move.ruleBreach().label(Actions.label(call)),
+        "reason", move.ruleBreach().sentence(sentence(move)),
         "at", Node.at(move.event()).toString(),
         "letter", receivedIndex(move, messages),
         "kind", kind(move));
@@ -139,14 +139,15 @@ final class Told {
   /// move.
   private static String sentence(Move move) {
     var usual = Actions.plainly(move.call(), false);
-    if (usual.equals(Actions.plainly(move.call(), true)) || !move.mishap().equals(Mishap.NONE)) {
+    if (usual.equals(Actions.plainly(move.call(), true))
+        || !move.ruleBreach().equals(RuleBreach.NONE)) {
       return usual;
     }
     return new Commentary(move.from()).follow(move.from(), move.call(), move.next()).plainly();
   }
 
   private static String kind(Move move) {
-    if (move.mishap().kind() != Mishap.Kind.NONE || move.event() instanceof Event.Failing) {
+    if (move.ruleBreach().kind() != RuleBreach.Kind.NONE || move.event() instanceof Event.Failing) {
       return "failure";
     }
     return move.event() instanceof Event.Environment ? "world" : "protocol";
@@ -156,7 +157,7 @@ final class Told {
   private static @Nullable Integer receivedIndex(Move move, List<InFlight> messages) {
     var to = Node.at(move.event());
     var from = Node.sender(move.event());
-    int place = move.event() instanceof Event.Seeing map ? map.k() : move.mishap().place();
+    int place = move.event() instanceof Event.Seeing map ? map.k() : move.ruleBreach().place();
     for (int i = 0; i < messages.size(); i++) {
       var message = messages.get(i);
       if (message.from().equals(from) && message.to().equals(to) && --place == 0) {

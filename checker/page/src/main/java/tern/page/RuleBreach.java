@@ -5,9 +5,9 @@ import java.util.Locale;
 /// The way in which a step breaks a [Rule], if it breaks one.
 ///
 /// @param place the position, from 1, of the step's message in its channel
-record Mishap(Kind kind, int place) {
+record RuleBreach(Kind kind, int place) {
   /// The value for a step that breaks no rule.
-  static final Mishap NONE = new Mishap(Kind.NONE, 1);
+  static final RuleBreach NONE = new RuleBreach(Kind.NONE, 1);
 
   /// The kinds of rule violation, each with templates for the step's label and explanation. In a
   /// template, `@` stands for the step's normal text.

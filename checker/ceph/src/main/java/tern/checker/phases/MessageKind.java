@@ -8,7 +8,7 @@ import tern.kernel.Message;
 
 /// The kinds of migration and recovery message in the coverage matrix. Some message types are split
 /// by their content, such as an ack that accepts or declines.
-public enum Mail {
+public enum MessageKind {
   DISCOVER("Discover"),
   DISCOVER_ACK("DiscoverAck"),
   DISCOVER_NACK("DiscoverAck, declined"),
@@ -31,13 +31,13 @@ public enum Mail {
 
   private final String title;
 
-  Mail(String title) {
+  MessageKind(String title) {
     this.title = title;
   }
 
   /// Returns the column headings of all kinds.
   static Stream<String> titles() {
-    return Arrays.stream(values()).map(Mail::toString);
+    return Arrays.stream(values()).map(MessageKind::toString);
   }
 
   /// Returns the kind of a message and its dirfrag, or empty if it is not a migration or recovery
@@ -76,24 +76,24 @@ public enum Mail {
     };
   }
 
-  private static Mail notification(Message.MExportDirNotify m) {
+  private static MessageKind notification(Message.MExportDirNotify m) {
     if (m.newAuth().isAmbiguous()) {
       return WARNING;
     }
     return m.newAuth().first().equals(m.oldAuth().first()) ? ABORT : NEWS;
   }
 
-  private static Optional<Named> named(Mail mail, Dir dir) {
-    return Optional.of(new Named(mail, Optional.of(dir)));
+  private static Optional<Named> named(MessageKind messageKind, Dir dir) {
+    return Optional.of(new Named(messageKind, Optional.of(dir)));
   }
 
-  private static Optional<Named> unnamed(Mail mail) {
-    return Optional.of(new Named(mail, Optional.empty()));
+  private static Optional<Named> unnamed(MessageKind messageKind) {
+    return Optional.of(new Named(messageKind, Optional.empty()));
   }
 
   /// A kind of message, and the dirfrag that the message names. A recovery message concerns all
   /// dirfrags, and names none.
-  public record Named(Mail mail, Optional<Dir> dir) {}
+  public record Named(MessageKind messageKind, Optional<Dir> dir) {}
 
   /// Returns the heading of this kind's column in the matrix.
   @Override

@@ -14,7 +14,7 @@ import tern.kernel.session.Session;
 
 /// Classifies the messages between a rank and a client by the state of the session at the receiving
 /// end. The kinds of message are the subtypes of [Call].
-public final class End {
+public final class SessionEnd {
   private static final String MARKED = ", marked";
   private static final String AWAITED = ", awaited";
   private static final String CAP = ", cap";
@@ -39,7 +39,7 @@ public final class End {
           standings(),
           calls(Call.OfSession.class, Call.OfCap.class, Call.Reconnect.class));
 
-  private End() {}
+  private SessionEnd() {}
 
   private static Stream<String> sessions() {
     return Arrays.stream(Session.State.values())
@@ -56,12 +56,12 @@ public final class End {
   }
 
   private static Stream<String> calls(Class<?>... types) {
-    return Stream.of(types).flatMap(End::kinds).map(Class::getSimpleName);
+    return Stream.of(types).flatMap(SessionEnd::kinds).map(Class::getSimpleName);
   }
 
   private static Stream<Class<?>> kinds(Class<?> type) {
     return type.isSealed()
-        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(End::kinds)
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(SessionEnd::kinds)
         : Stream.of(type);
   }
 

@@ -11,7 +11,7 @@ import tern.kernel.Rules;
 
 /// Classifies the messages about caps on a replicated file by the file's state at the receiving
 /// rank. The phases are the cases that the message handlers distinguish.
-public final class Custody {
+public final class ReplicaCaps {
   private static final String CAPPED = "replica, cap";
   private static final String AMBIGUOUS = "replica, cap, ambiguous owner";
 
@@ -28,7 +28,7 @@ public final class Custody {
                   Message.MExportCapsAck.class)
               .map(Class::getSimpleName));
 
-  private Custody() {}
+  private ReplicaCaps() {}
 
   /// Returns the cell for a message that rank `m` receives, or empty if the message is not about
   /// caps on replicas.
