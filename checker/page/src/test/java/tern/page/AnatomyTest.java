@@ -39,7 +39,7 @@ final class AnatomyTest {
   }
 
   @Test
-  void ofStatesEventsAndTopologies() {
+  void theTypesOfStatesEventsAndTopologiesMatchReflection() {
     List.of(Cluster.class, Event.class, Shape.class).forEach(it -> compare(JavaType.of(it)));
     assertTrue(seen.contains(Message.MExportDir.class));
   }

@@ -123,7 +123,7 @@ final class SameWordsTest {
   }
 
   @Test
-  void aTraceAsPeopleSaveItIsTheSame() throws Exception {
+  void byteOrderMarksFencesAndArraysDoNotChangeATrace() throws Exception {
     var text = Files.readString(RELEASED.resolve("cancel.ndjson"));
     for (var saved :
         List.of(
@@ -135,7 +135,7 @@ final class SameWordsTest {
   }
 
   @Test
-  void anotherProtocolIsPlain() throws Exception {
+  void aTraceOfAnotherProtocolOpensAsAPlainTrace() throws Exception {
     var text = "State 1: <Initial predicate>\nx = 1\n\nState 2: <Tick line 3, col 1>\nx = 2\n";
     var step = ask("read", "a", text, "").at("/plain/steps/0");
     assertEquals("Tick", step.get("title").asString());
@@ -143,7 +143,7 @@ final class SameWordsTest {
   }
 
   @Test
-  void whatIsWrongWithATraceIsReportedWithItsLine() throws Exception {
+  void anErrorInATraceIsReportedWithItsLine() throws Exception {
     assertTrue(
         read(TRACES.resolve("cut-off.ndjson"))
             .get("problem")
@@ -163,7 +163,7 @@ final class SameWordsTest {
   }
 
   @Test
-  void aSituationIsCompletedByWhatItsParserTakes() throws Exception {
+  void completionOffersTheWordsThatTheParserAccepts() throws Exception {
     ask("begin", Clone.config("cancel"), "", "", "");
     assertEquals("{\"from\":3,\"words\":[\"exporting\"]}", ask("complete", "r0 ex").toString());
     assertEquals("[\"/\",\"/a\"]", ask("complete", "(r0 works in ").get("words").toString());

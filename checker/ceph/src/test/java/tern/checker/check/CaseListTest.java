@@ -27,7 +27,7 @@ class CaseListTest {
   }
 
   @Test
-  void filesOfTheSameNameAreToldApart() throws IOException {
+  void filesOfTheSameNameAreDistinguished() throws IOException {
     var one = copy("one/own.cfg");
     var two = copy("two/own.cfg");
     assertEquals(List.of("own"), labels(one));

@@ -87,7 +87,7 @@ class CheckerTest {
   }
 
   @Test
-  void whatIsNotComparedInTimeIsUnfinished() {
+  void aComparisonThatRunsOutOfTimeIsUnfinished() {
     var report = check(supposedlySound("cancel"), Duration.ZERO);
     assertEquals(Verdict.UNFINISHED, report.verdict());
     assertTrue(!report.equal());

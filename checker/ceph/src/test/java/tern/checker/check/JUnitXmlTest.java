@@ -44,7 +44,7 @@ final class JUnitXmlTest {
   }
 
   @Test
-  void anExpectedViolationIsAPassThatSaysSo() {
+  void anExpectedViolationPassesWithANote() {
     assertEquals(
         """
         <?xml version="1.0" encoding="UTF-8"?>
@@ -118,7 +118,7 @@ final class JUnitXmlTest {
   }
 
   @Test
-  void aReportHasTheElementsThatReadersKnow() {
+  void aReportHasTheStandardElements() {
     var xml = JUnitXml.of(List.of(ReportTest.violating(), ReportTest.differing()));
     assertDoesNotThrow(() -> validate(xml));
     assertThrows(SAXException.class, () -> validate(xml.replace("testcase", "test")));
@@ -126,7 +126,7 @@ final class JUnitXmlTest {
   }
 
   @Test
-  void whatThereWasNoTimeForIsNoPass() throws Exception {
+  void propertiesUndecidedAtTheTimeLimitAreSkipped() throws Exception {
     var report = ReportTest.unfinished(expecting(known("RestInv", 22)));
     assertEquals(
         List.of(
@@ -165,7 +165,7 @@ final class JUnitXmlTest {
   }
 
   @Test
-  void timesAreWrittenTheSameInEveryCountry() throws Exception {
+  void timesDoNotDependOnTheLocale() throws Exception {
     var before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.GERMANY);

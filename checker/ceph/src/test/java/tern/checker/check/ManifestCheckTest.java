@@ -106,7 +106,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void whatIsAsTheManifestSaysIsAsExpected() {
+  void aResultThatMatchesTheManifestIsAsExpected() {
     var report = check(work(expected(10, "ab"), "AuthPin"), tlc(), kernel(NONE, equal(0)));
     assertEquals(Verdict.AS_EXPECTED, report.verdict());
     assertTrue(report.equal());
@@ -121,7 +121,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void everyNumberThatDriftsIsTold() {
+  void everyChangedNumberIsReported() {
     assertDifferent(
         check(work(expected(11, "cd"), "AuthUnpin", "ReachNowhere"), tlc(), kernel(NONE, equal(0))),
         "distinct states: 10, but the manifest expects 11",
@@ -131,7 +131,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void aViolationThatComesGoesOrMovesIsTold() {
+  void aNewMissingOrChangedViolationIsReported() {
     assertDifferent(
         check(work(expected(10, "ab")), tlc(), kernel(ONE, equal(0))),
         "SomethingInv is violated in 2 steps, which is not expected");
@@ -144,7 +144,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void aMismatchOfSpecAndKernelIsADifferenceOfItsOwn() {
+  void aMismatchOfSpecAndKernelIsADifference() {
     var mismatch = new Mismatch.Truth(List.of(), Value.tuple(), BUG, true, false);
     var report =
         check(work(expected(10, "ab")), tlc(), kernel(NONE, new Outcome.Different(mismatch, 7)));
@@ -153,7 +153,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void aMismatchEndsTlcAndTheKernelIsJudgedAllTheSame() {
+  void aMismatchStopsTlcButTheKernelIsStillChecked() {
     var mismatch = new Mismatch.Truth(List.of(), Value.tuple(), BUG, true, false);
     assertDifferent(
         check(
@@ -165,7 +165,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void aTemporalPropertyHoldsOnlyIfTlcHasComeToTheEnd() {
+  void aTemporalPropertyHoldsOnlyIfTlcFinishes() {
     var ends =
         new Expected(10, 20, 5, "ab", List.of("EverythingEndsProp"), List.<Manifest.Violation>of());
     assertTrue(holds(check(work(ends), tlc(), kernel(NONE, equal(0)))));
@@ -180,7 +180,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void tlcMustCountWhatTheKernelCounts() {
+  void theCountsOfTlcAndTheKernelMustMatch() {
     assertDifferent(
         check(work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 9, 21), kernel(NONE, equal(0))),
         "TLC counts 9 states, 20 transitions, depth 5, "
@@ -188,7 +188,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void whatTheSpecAllowsTwiceIsCountedOnce() {
+  void duplicateTransitionsOfTheSpecAreCountedOnce() {
     var report =
         check(
             work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 10, 26), kernel(NONE, equal(5)));
@@ -197,12 +197,12 @@ class ManifestCheckTest {
   }
 
   @Test
-  void withoutExpectationsAViolationIsOne() {
+  void withoutExpectationsAnyViolationFailsTheCheck() {
     assertEquals(Verdict.VIOLATED, check(work(null), tlc(), kernel(ONE, equal(0))).verdict());
   }
 
   @Test
-  void whatOnlyTlcFindsViolatedIsADifference() {
+  void aViolationFoundOnlyByTlcIsADifference() {
     var behaviour =
         new Behaviour(
             List.of(
@@ -228,7 +228,7 @@ class ManifestCheckTest {
   }
 
   @Test
-  void whatHasNoTimeIsUnfinished() {
+  void aCheckThatRunsOutOfTimeIsUnfinished() {
     assertEquals(
         Verdict.UNFINISHED,
         check(

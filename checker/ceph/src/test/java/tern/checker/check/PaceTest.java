@@ -20,7 +20,7 @@ class PaceTest {
   }
 
   @Test
-  void unitsAreThoseOfAPerson() {
+  void sizesAndTimesAreHumanReadable() {
     assertEquals("0 B", Units.bytes(0));
     assertEquals("1023 B", Units.bytes(1023));
     assertEquals("1.5 KiB", Units.bytes(1536));

@@ -134,7 +134,7 @@ class ReportTest {
   }
 
   @Test
-  void whatThereWasNoTimeForIsSaid() {
+  void propertiesUndecidedAtTheTimeLimitAreReported() {
     var report = unfinished(new Expected(1500, 2600, 12, "ab", List.of(), List.of()));
     assertEquals(
         """
@@ -201,7 +201,7 @@ class ReportTest {
   }
 
   @Test
-  void aTableForAReader() {
+  void theTextReportIsATable() {
     assertEquals(
         """
         model, protocol   states    steps  depth  equal      s  result
@@ -228,7 +228,7 @@ class ReportTest {
   }
 
   @Test
-  void aLineForAMachine() {
+  void theJsonReportIsOneLine() {
     assertEquals(
         """
         {"model":"cancel","protocol":"seed",

@@ -174,7 +174,7 @@ class ConformanceTest {
   }
 
   @Test
-  void aStepThatTheKernelAltersIsToldOnceFieldByField() {
+  void aStepThatTheKernelAltersIsReportedOnceFieldByField() {
     var extra =
         onlyExtra(
             mismatch((water, steps) ->
@@ -213,7 +213,7 @@ class ConformanceTest {
   }
 
   @Test
-  void aStepThatTheSpecAltersIsToldFieldByField() {
+  void aStepThatTheSpecAltersIsReportedFieldByField() {
     var extra =
         onlyExtra(mismatch("big' = big + moved", "big' = Min(big + moved, 4)"), "[Fill(\"big\")]");
     assertEquals("[big: 4 vs 5]", extra.differences().toString());
@@ -231,7 +231,7 @@ class ConformanceTest {
   }
 
   @Test
-  void aDifferentBeginningIsTold() {
+  void aDifferentInitialStateIsReported() {
     var beginning =
         assertInstanceOf(
             Mismatch.Beginning.class, mismatch("small = 0 /\\ big = 0", "small = 0 /\\ big = 1"));
@@ -248,7 +248,7 @@ class ConformanceTest {
   }
 
   @Test
-  void whereTheSpecHasNoValueIsTold() {
+  void anEvaluationErrorInTheSpecIsReportedWithItsPath() {
     var unevaluated =
         assertInstanceOf(
             Mismatch.Unevaluated.class,
@@ -257,7 +257,7 @@ class ConformanceTest {
   }
 
   @Test
-  void aComparisonThatIsNotToGoOnEndsTlc() {
+  void aCancelledComparisonStopsTlc() {
     var graph = new Explorer(2).explore(new Jugs(), QUESTIONS, Limits.NONE, ExploreProgress.NONE);
     var spec = new TlcSpec(specFile(), "SPECIFICATION Spec\n");
     var outcome = Compared.compare(graph, new AsInSpec(), spec, (done, _) -> done < 5);
@@ -265,7 +265,7 @@ class ConformanceTest {
   }
 
   @Test
-  void anotherBeginningBesideTheRightOneIsTold() {
+  void anExtraInitialStateIsReported() {
     var beginning =
         assertInstanceOf(
             Mismatch.Beginning.class,
@@ -286,7 +286,7 @@ class ConformanceTest {
   }
 
   @Test
-  void aStateThatOnlyTheKernelLeavesIsTold() throws IOException {
+  void aStateThatOnlyTheKernelLeavesIsReported() throws IOException {
     var file = directory.resolve("Jugs.tla");
     var stuck = "$1(j) == (small # 3 \\\\/ big # 5) /\\\\";
     Files.writeString(

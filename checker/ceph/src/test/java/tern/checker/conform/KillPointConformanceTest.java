@@ -44,7 +44,7 @@ class KillPointConformanceTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @EnumSource
-  void whatFollowsIsTheSameOnBothSides(KillPoint point) {
+  void specAndKernelAgreeAfterEachKillPoint(KillPoint point) {
     var model = model(point);
     var graph =
         new Explorer(2)

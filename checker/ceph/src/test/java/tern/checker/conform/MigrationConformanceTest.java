@@ -85,7 +85,7 @@ class MigrationConformanceTest {
   }
 
   @Test
-  void theKernelIsTheSpec() {
+  void theKernelConformsToTheSpec() {
     var outcome = compare((_, steps) -> steps, SmallModel.SPEC);
     var certificate = assertInstanceOf(Outcome.Equal.class, outcome).certificate();
     assertEquals(certificate.kernelActions(), certificate.specActions());
@@ -194,7 +194,7 @@ class MigrationConformanceTest {
   }
 
   @Test
-  void aPropertyThatTheSpecUnderstandsOtherwiseIsNamed() throws IOException {
+  void aPropertyThatTheSpecDefinesDifferentlyIsNamed() throws IOException {
     var wrong =
         altered(
             "Reachability",

@@ -87,7 +87,7 @@ class ClusterSystemTest {
   }
 
   @Test
-  void whatAClientSaysToARankThatHasStoppedIsNotInFlight() {
+  void aClientsMessageToAStoppedRankIsNotInFlight() {
     assertSameProperties(model("client-back", "MaxStops=1"));
   }
 

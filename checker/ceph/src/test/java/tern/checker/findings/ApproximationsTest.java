@@ -50,7 +50,7 @@ final class ApproximationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"laggy", "renamed", "renamed-stops"})
-  void theyAddNoStateButAnAbort(String name) {
+  void approximationsAddOnlyAbortedStates(String name) {
     for (var protocol : Protocol.values()) {
       var model = model(name, protocol);
       int taken = 0;

@@ -67,7 +67,7 @@ final class FindingsTest {
   }
 
   @Test
-  void theTraceOfEachIsAShortestOfAllModels() {
+  void eachFindingsTraceIsShortestAcrossAllModels() {
     for (var witness : Witness.all(SPEC, FINDINGS)) {
       var finding = witness.finding();
       if (finding.protocol() == SEED) {
@@ -84,7 +84,7 @@ final class FindingsTest {
   /// If a trace survives its repair, it shows a different bug from the one that the finding
   /// describes.
   @Test
-  void theRepairOfEachTakesItsTraceAway() {
+  void eachFindingsRepairPreventsItsViolation() {
     var left = new TreeSet<String>();
     for (var finding : FINDINGS.all()) {
       if (shows(finding, repaired(finding))) {
@@ -124,7 +124,7 @@ final class FindingsTest {
   }
 
   @Test
-  void whatTheManifestDoesNotKnowIsNoFindingOfTheSeed() throws IOException {
+  void aFindingThatTheManifestDoesNotListIsRefused() throws IOException {
     var message =
         String.valueOf(
             refused(
@@ -140,7 +140,7 @@ final class FindingsTest {
   }
 
   @Test
-  void aTraceThatShowsSomethingElseIsRefused() throws IOException {
+  void aTraceThatDoesNotShowItsFindingIsRefused() throws IOException {
     var late = find("late-answer");
     var text = Files.readString(Witness.trace(SPEC.resolve("findings"), late));
     Files.writeString(
@@ -152,7 +152,7 @@ final class FindingsTest {
   }
 
   @Test
-  void aTraceThatIsMissingIsTold() {
+  void aMissingTraceIsReported() {
     var late = find("late-answer");
     var model = Witness.model(SPEC, late);
     assertEquals(

@@ -53,7 +53,7 @@ final class ProductionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"likelihood", "circumstances", "effect", "today"})
-  void eachSaysAllThatAnOperatorAsks(String field) throws IOException {
+  void aFindingWithAMissingFieldIsRefused(String field) throws IOException {
     int at = FINDINGS.indexOf(find("lost-flush"));
     assertEquals(
         "findings[%d]: field %s is missing".formatted(at, field),
@@ -68,7 +68,7 @@ final class ProductionTest {
           likelihood | expected one of everyday, occasional, rare, improbable, setting
           today      | expected one of there, moved, fixed, unread
           """)
-  void aWordThatIsNotOnTheScaleIsRefused(String field, String said) throws IOException {
+  void anUnknownRatingIsRefused(String field, String said) throws IOException {
     int at = FINDINGS.indexOf(find("lost-flush"));
     assertEquals(
         "findings[%d].%s: %s".formatted(at, field, said),

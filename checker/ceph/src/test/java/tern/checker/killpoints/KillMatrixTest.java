@@ -52,14 +52,14 @@ final class KillMatrixTest {
   }
 
   @Test
-  void everyPointIsTakenAloneAndWithEveryPointOfTheOther() {
+  void killPointsAreTestedAloneAndInExporterImporterPairs() {
     assertEquals(14 * 11 - 1, Pair.all().size());
     assertEquals("10 ExportLogged x 8 ImportAckSent", new Pair(10, 8).toString());
     assertEquals("3 ImportPrepping", new Pair(0, 3).toString());
   }
 
   @Test
-  void theTreeChangesHandsWhenTheExportIsDurable() {
+  void authorityMovesWhenTheExportIsDurable() {
     assertEquals(Set.of(Owner.EXPORTER), OutcomeMatrix.owners(new Pair(9, 8)));
     assertEquals(EnumSet.of(Owner.EXPORTER, Owner.IMPORTER), OutcomeMatrix.owners(new Pair(10, 8)));
     assertEquals(Set.of(Owner.IMPORTER), OutcomeMatrix.owners(new Pair(11, 8)));
@@ -77,7 +77,7 @@ final class KillMatrixTest {
   }
 
   @Test
-  void whatIsFoundIsComparedWithWhatIsPinned() throws IOException {
+  void resultsAreComparedWithThePinnedOnes() throws IOException {
     var pins = pins(PINS, "sound");
     assertEquals(List.of(), differences(pins, cell(4, 1, 0), cell(4, 2, 3, Owner.EXPORTER)));
     assertEquals(
@@ -89,7 +89,7 @@ final class KillMatrixTest {
   }
 
   @Test
-  void aComplaintThatIsKnownMustBeThereAndNoOther() throws IOException {
+  void exactlyTheKnownComplaintsMustOccur() throws IOException {
     var pins = pins(PINS, "seed");
     var wrong =
         new Cell(
@@ -105,14 +105,14 @@ final class KillMatrixTest {
   }
 
   @Test
-  void whatIsWrongWithThePinsIsSaidWithItsPlace() {
+  void anErrorInThePinnedResultsIsReported() {
     var error = assertThrows(UserError.class, () -> pins("{\"unreached\": []}", "seed"));
     var message = String.valueOf(error.getMessage());
     assertTrue(message.endsWith("field complaints is missing"), message);
   }
 
   @Test
-  void withoutStandbysTheJournalsTellWhoOwnsTheTree() {
+  void withoutStandbysTheJournalsDetermineTheOwner() {
     var model = SmallModel.of("bystander").with("Exports", 1).model();
     var cell = KillRun.cell(model, new Pair(11, 0), 1, (_, _, _, _) -> {});
     assertTrue(cell.isReached());

@@ -38,7 +38,7 @@ final class LargeFuzzTest {
   }
 
   @Test
-  void aRunnerTakesTheKernelsStepsAndRestsOnlyWhereNoneIsOwed() {
+  void aRunnerTakesKernelStepsAndStopsOnlyWhenNoFairStepIsEnabled() {
     var model =
         MODEL.within(
             Size.budgets().with(Kind.FAILURES, 1).with(Kind.STANDBYS, 1).with(Kind.GONE, 1));
@@ -56,7 +56,7 @@ final class LargeFuzzTest {
   }
 
   @Test
-  void slicesShowWhatTheWholeClusterShows() {
+  void slicesAgreeWithTheWholeCluster() {
     var dir = new Dir("/h2/p1/3");
     var m = INITIAL.mds().get(new Rank(2)).get();
     var damages =

@@ -70,7 +70,7 @@ class KernelLivenessTest {
   }
 
   @Test
-  void anImportOfADrainedRankIsLeftBehindAndNobodyHasToEndIt() {
+  void anImportOfADrainedRankRemainsWithNoFairStepEnabled() {
     var ends = ends(check("drain", SEED), "ImportEndsProp");
     var lasso = ends.lasso().orElseThrow();
     assertEquals(Answer.VIOLATED, ends.answer());
@@ -90,7 +90,7 @@ class KernelLivenessTest {
   }
 
   @Test
-  void whoDiesIsNotToldAsOneWhoseImportGoesOnForEver() {
+  void anAbortIsNotReportedAsAnEndlessImport() {
     var late = check("late", SEED);
     var ends = ends(late, "ImportEndsProp");
     assertEquals(Answer.UNLESS_FAILED, ends.answer());

@@ -76,7 +76,7 @@ final class TraceEndingTest {
     "client, CHANNELS",
     "client, JOURNALS"
   })
-  void whatLivenessWritesIsToldInTheSameWords(String name, FairSource without) {
+  void aWrittenLivenessCounterexampleGetsTheSameExplanation(String name, FairSource without) {
     Set<FairSource> unfair = without == null ? Set.of() : Set.of(without);
     var counterexamples = counterexamples(name, unfair);
     assertFalse(counterexamples.isEmpty());
@@ -93,7 +93,7 @@ final class TraceEndingTest {
   }
 
   @Test
-  void whatIsNotFairViolatesNothing() {
+  void anUnfairTraceViolatesNothing() {
     var counterexample = counterexamples("client", Set.of(FairSource.CHANNELS)).getFirst();
     var ending = explained(model("client"), trace(counterexample.behaviour(), true), Set.of());
     assertFalse(ending.bad());
@@ -116,7 +116,7 @@ final class TraceEndingTest {
   }
 
   @Test
-  void whereEverythingHasEndedNothingIsViolated() {
+  void aTraceWithNothingInProgressViolatesNothing() {
     assertEquals(
         "No further step is taken. That violates no liveness property:"
             + " no export, import, recovery or stop stays in progress forever.",
@@ -126,7 +126,7 @@ final class TraceEndingTest {
   }
 
   @Test
-  void aTraceThatSaysNothingOfALoopIsNotCalledRightWhereNothingHasToHappen() {
+  void aTraceWithoutALoopIsAViolationIfItEndsStuck() {
     var counterexample = counterexamples("session-race", Set.of()).getFirst();
     var open =
         new Behaviour(counterexample.behaviour().initial(), counterexample.behaviour().moves());
@@ -141,7 +141,7 @@ final class TraceEndingTest {
   }
 
   @Test
-  void whatWasWrongBeforeTheEndIsNotForgotten() {
+  void aViolationBeforeTheLastStepIsReported() {
     var model = model("queue-paused");
     var machine = new KernelMachine(model);
     var file = SmallModel.SPEC.resolve("findings/paused-queue.ndjson");
@@ -164,7 +164,7 @@ final class TraceEndingTest {
   }
 
   @Test
-  void aSourceIsServedByAStepOrWhereItOwesNone() {
+  void aSourceIsTreatedFairlyIfItStepsOrIsDisabled() {
     var model = model("client");
     var first = Cluster.initial(model);
     var export = first.steps(model).head();

@@ -51,7 +51,7 @@ final class ManifestTest {
   }
 
   @Test
-  void aModelIsThereOnce() {
+  void aDuplicateModelIsRefused() {
     String twice = TEXT.replace("]}\n", "").replaceAll("(?s)\\{\"name.*", "$0,\n$0") + "]}";
     UserError error = assertThrows(UserError.class, () -> read(twice));
     assertEquals(
@@ -80,7 +80,8 @@ final class ManifestTest {
           "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"} | "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"}, {"property": "OneInv", "steps": 4, "seedLines": "1-2", "repair": "MatchCancel"} | :5:102: models[0].seed.violations[1].property: OneInv is listed twice
           ["EndProp"]    | "EndProp"          | :7:20: models[0].sound.properties: expected an array
           """)
-  void whatDoesNotFitIsToldInOneLineWithItsPlace(String part, String instead, String message) {
+  void anInvalidManifestIsReportedInOneLineWithItsLocation(
+      String part, String instead, String message) {
     String text = TEXT.replace(part, instead == null ? "" : instead);
     UserError error = assertThrows(UserError.class, () -> read(text));
     assertEquals(directory.resolve("manifest.json") + message, error.getMessage());

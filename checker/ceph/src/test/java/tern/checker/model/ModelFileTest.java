@@ -45,7 +45,7 @@ final class ModelFileTest {
   }
 
   @Test
-  void theHeadOfTheFileSaysWhatItIsFor() {
+  void theHeaderCommentDescribesTheModel() {
     assertEquals(
         "One export of one directory.\n\nSmall on purpose.",
         ModelFile.find(directory, "one").purpose());
@@ -61,14 +61,14 @@ final class ModelFileTest {
   }
 
   @Test
-  void anUnknownModelIsToldWithTheKnownOnes() {
+  void anUnknownModelIsReportedWithTheKnownOnes() {
     UserError error =
         assertThrows(UserError.class, () -> ModelFile.find(directory, "three").name());
     assertEquals("no model three; valid names: one, two", error.getMessage());
   }
 
   @Test
-  void anUnknownModelIsToldWithAFewWhereThereAreMany() throws IOException {
+  void anUnknownModelIsReportedWithAFewWhereThereAreMany() throws IOException {
     for (String name : List.of("handover", "cancel", "client-recovers", "recovers-again", "late")) {
       Files.copy(directory.resolve("two.cfg"), directory.resolve(name + ".cfg"));
     }
@@ -119,7 +119,7 @@ final class ModelFileTest {
   }
 
   @Test
-  void whatIsEqualToTheSpecsOwnBehavioursIsTaken() throws IOException {
+  void formulasEquivalentToSpecAreAccepted() throws IOException {
     for (var text :
         List.of(
             "SPECIFICATION FairSpec",
@@ -145,7 +145,7 @@ final class ModelFileTest {
   }
 
   @Test
-  void whatOnlyTheSpecDefinesIsLeftToTlc() throws IOException {
+  void propertiesDefinedOnlyInTheSpecAreLeftToTlc() throws IOException {
     var model =
         model("SPECIFICATION FairSpec INVARIANT NoAssertionInv Small\nPROPERTIES Slow Small");
     assertEquals(List.of(), model.config().invariants());
@@ -157,7 +157,7 @@ final class ModelFileTest {
   }
 
   @Test
-  void aPropertyThatNobodyDefinesIsRefusedWithItsLine() {
+  void anUndefinedPropertyIsRefusedWithItsLine() {
     var spec = "SPECIFICATION Spec\nINVARIANTS\n  ";
     assertEquals(
         "own.cfg:3: the spec does not define Smal, did you mean Small?", refused(spec + "Smal"));
@@ -198,7 +198,7 @@ final class ModelFileTest {
   }
 
   @Test
-  void aNameHasOneMeaning() throws IOException {
+  void conflictingDefinitionsOfANameAreRefused() throws IOException {
     var module = "---- MODULE own ----\nSmall == x < 9\nNoAssertionInv == TRUE\n====\n";
     Files.writeString(directory.resolve("own.tla"), module);
     assertEquals(

@@ -33,7 +33,7 @@ class LogReplayTest {
   }
 
   @Test
-  void anotherValue() {
+  void aDifferentStateIsADivergence() {
     assertEquals("", divergence(new Note.OfRank(EXPORT, 1, Option.none())));
     assertEquals(
         "after step 1, r0 differs from the model",
@@ -41,7 +41,7 @@ class LogReplayTest {
   }
 
   @Test
-  void aMessageThatWasNotSent() {
+  void receivingAnUnsentMessageIsADivergence() {
     assertTrue(
         divergence(
                 new Note.OfRank(
@@ -57,7 +57,7 @@ class LogReplayTest {
   }
 
   @Test
-  void anotherJournal() {
+  void aDifferentJournalIsADivergence() {
     assertEquals(
         "after step 1, the journal of r0 differs from the model",
         divergence(new Note.Opened(Rank.ROOT, 0, 7)));

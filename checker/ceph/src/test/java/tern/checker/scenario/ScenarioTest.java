@@ -22,7 +22,7 @@ final class ScenarioTest {
   }
 
   @Test
-  void whatCannotHappenIsSaidWithTheGuardAndWhatCan() {
+  void aDisabledEventIsReportedWithItsGuardAndTheEnabledEvents() {
     var error =
         assertThrows(AssertionError.class, () -> exported().when(new Event.RemoteWaiter(R0, A)));
     var message = String.valueOf(error.getMessage());
@@ -41,7 +41,7 @@ final class ScenarioTest {
   }
 
   @Test
-  void nothingIsGivenAfterwards() {
+  void theModelCannotChangeAfterTheFirstStep() {
     assertThrows(
         IllegalStateException.class, () -> exported().repairedBy(Repair.IgnoreUnknownCancel));
   }

@@ -123,7 +123,7 @@ final class TestSourceTest {
   }
 
   @Test
-  void theTestFailsWhereTheProtocolIsAnother() throws Exception {
+  void theTestFailsUnderAnotherProtocol() throws Exception {
     var seed = cancel("cancel-unknown.ndjson");
     var repaired =
         Model.of(

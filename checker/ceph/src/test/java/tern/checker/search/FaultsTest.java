@@ -40,7 +40,7 @@ final class FaultsTest {
   }
 
   @Test
-  void whatCannotHappenNeedsNoBudget() {
+  void anUnreachableViolationHasNoMinimalBudget() {
     var faults = fewest(new Breach.Death(Assertion.HandleExportDiscoverEntry));
     assertEquals(List.of(), faults.least());
     assertEquals(2 * 2 * 2 * 2, faults.budgets(), "every budget within the bounds");

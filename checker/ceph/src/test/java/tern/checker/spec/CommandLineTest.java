@@ -73,7 +73,7 @@ final class CommandLineTest {
   }
 
   @Test
-  void whatItChecksIsEveryInvariantAndTheRefinements() throws IOException {
+  void theDefaultConfigurationChecksEveryInvariantAndTheRefinements() throws IOException {
     var file = MODELS.resolve("MCMigration.cfg");
     var config = Config.parse(file.toString(), Files.readString(file));
     assertEquals(names(Kind.INV), new TreeSet<>(config.invariants()));

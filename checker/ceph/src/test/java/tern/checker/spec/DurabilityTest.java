@@ -29,7 +29,7 @@ final class DurabilityTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home"), "spec");
 
   @Test
-  void itHoldsOfTheJournals() throws IOException {
+  void durabilityHoldsForTheJournals() throws IOException {
     var result = run("Durability", Files.readString(SPEC.resolve("Durability.cfg")));
     assertEquals(new Verdict.Holds(), result.verdict());
     assertEquals(18_228, result.distinct());
@@ -49,7 +49,7 @@ final class DurabilityTest {
 
   @ParameterizedTest
   @MethodSource("models")
-  void itHoldsOfTheRepairedProtocol(String model) {
+  void durabilityHoldsForTheRepairedProtocol(String model) {
     var result = run("Updates", withUpdates(Specs.sound(Specs.model(model))));
     assertEquals(new Verdict.Holds(), result.verdict());
   }

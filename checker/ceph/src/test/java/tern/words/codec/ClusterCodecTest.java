@@ -15,7 +15,7 @@ import tern.kernel.cluster.Cluster;
 
 class ClusterCodecTest {
   @Test
-  void everyReachableStateComesBackAsItWas() {
+  void everyReachableStateSurvivesARoundTrip() {
     var model = SmallModel.of("bystander").with("Exports", 1).with("Trims", 1).model();
     var graph =
         new Explorer(2)
@@ -31,7 +31,7 @@ class ClusterCodecTest {
   }
 
   @Test
-  void whatAModelLeavesOutIsWhatTheSpecDefines() {
+  void defaultConstantsMatchTheSpec() {
     var model = SmallModel.of("one").spec(SmallModel.SPEC, "Properties");
     try (var spec = SpecService.open(TlcJar.bundled(), model, 1)) {
       ModelCodec.DEFAULTS.forEach((name, value) -> assertEquals(value, spec.constant(name), name));
@@ -39,7 +39,7 @@ class ClusterCodecTest {
   }
 
   @Test
-  void theKernelHasTheShapesOfTheSpecAndBeginsAsItDoes() {
+  void theKernelHasTheSpecsShapesAndInitialStates() {
     var model = SmallModel.of("oneWaits").with("Exports", 2).with("Drains", 1);
     try (var spec =
         SpecService.open(TlcJar.bundled(), model.spec(SmallModel.SPEC, "Properties"), 1)) {

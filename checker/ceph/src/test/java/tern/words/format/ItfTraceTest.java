@@ -147,7 +147,7 @@ final class ItfTraceTest {
   }
 
   @Test
-  void theKeysHaveNoOrderAndConstantsAreNoVariables() {
+  void keyOrderAndConstantsAreIgnored() {
     Behaviour two = nameless(first(1, OptionalInt.empty()));
     String constants =
         "\"N\":{\"#bigint\":\"123456789012345678901234567890\"},\"All\":{\"#unserializable\":\"Nat\"},";
@@ -180,12 +180,12 @@ final class ItfTraceTest {
           "loop":"0",                           | loop: expected a number from 0 to 1, found "0"
           "loop":0,"loop":1,                    | "loop" occurs twice
           """)
-  void whatIsNotUnderstoodIsToldWithItsLine(String keys, String message) {
+  void anInvalidFieldIsReportedWithItsLine(String keys, String message) {
     assertEquals("t:2: " + message, refusal(itf(2, "\n" + keys, "")));
   }
 
   @Test
-  void whatOthersSayIsTheirs() {
+  void metadataOfOtherToolsIsIgnored() {
     String meta =
         "\"#meta\":{\"tern\":1,\"model\":\"m\",\"module\":\"M\",\"seed\":7,\"description\":\""
             + "x".repeat(20_000)
@@ -196,7 +196,7 @@ final class ItfTraceTest {
   }
 
   @Test
-  void whatIsNoValueIsToldWithItsLine() {
+  void anInvalidValueIsReportedWithItsLine() {
     String text = itf(1, "", "");
     String mds = "\"budget\":";
     assertTrue(text.contains(mds));
@@ -225,7 +225,7 @@ final class ItfTraceTest {
   /// In a file of the first release, the same map may be an object in one state and a list in the
   /// next.
   @Test
-  void whatTheFirstVersionWroteIsReadAsItsSource() {
+  void aTraceOfTheFirstReleaseMatchesItsSource() {
     Path traces = SmallModel.SPEC.resolveSibling("checker/ceph/src/test/resources/traces");
     Trace released = TraceFile.read(traces.resolve("released.itf.json"));
     Trace source = TraceFile.read(traces.resolve("cancel-unknown.ndjson"));

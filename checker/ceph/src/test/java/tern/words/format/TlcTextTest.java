@@ -26,7 +26,7 @@ final class TlcTextTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home", ".."), "spec");
 
   @Test
-  void aCounterexampleOfTlcIsReplayedAndTold(@TempDir Path directory) throws Exception {
+  void aCounterexampleOfTlcIsReplayedAndExplained(@TempDir Path directory) throws Exception {
     ModelFile model = ModelFile.find(SPEC.resolve("models"), "cancel");
     Trace trace = TraceFile.parse("tlc.out", tlc(directory, model));
 

@@ -47,7 +47,7 @@ final class TraceFormatTest {
   }
 
   @Test
-  void anItfTraceSaysWhatItIsATraceOf() {
+  void anItfTraceRecordsItsOrigin() {
     Account account = account("cancel-unknown.ndjson");
     String itf = TraceFormat.ITF.text(account, "", Paper.PLAIN);
     assertTrue(itf.contains("\"lastTid\":{\"#bigint\":\"1\"}"), "as Apalache has integers");

@@ -46,7 +46,7 @@ final class SituationTruthTest {
 
   @ParameterizedTest
   @MethodSource("models")
-  void claimsSayWhatTheKernelSays(SmallModel small) {
+  void claimsAgreeWithTheKernel(SmallModel small) {
     Model model = small.model();
     Vocabulary vocabulary = Vocabulary.of(model);
     Map<String, Predicate<Cluster>> claims = claims(model);

@@ -26,7 +26,7 @@ final class TraceClaimsTest {
 
   /// Checks every finding, including those with failures, clients and stopped ranks.
   @Test
-  void whatIsFoundNamesOnlyWhatIsThereAndViolatesWhatItSays() {
+  void eachFindingsTraceHasValidNamesAndViolatesItsProperty() {
     for (Finding finding : Findings.of(SmallModel.SPEC).all()) {
       Model model = model(finding);
       Trace trace = TraceFile.read(Witness.trace(SmallModel.SPEC.resolve("findings"), finding));

@@ -89,7 +89,7 @@ final class ReadmeTest {
   }
 
   @Test
-  void staleIsWhatDiffers() {
+  void onlyPartsThatDifferAreStale() {
     assertEquals(List.of("two"), TWO.stale(Map.of("one", "old\n", "two", "2\n")));
   }
 

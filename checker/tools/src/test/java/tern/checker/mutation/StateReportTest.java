@@ -34,7 +34,7 @@ final class StateReportTest {
   }
 
   @Test
-  void somethingNoticesEveryComponentWithoutAReasonAndNoOther() {
+  void exactlyTheComponentsWithoutAReasonAreDetected() {
     var models =
         Detector.MODELS.stream().map(name -> ModelFile.find(SPEC.resolve("models"), name)).toList();
     var detector = Detector.in(models);

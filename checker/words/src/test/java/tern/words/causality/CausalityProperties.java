@@ -73,8 +73,7 @@ final class CausalityProperties {
   }
 
   @Property(tries = 40)
-  void aWalkThatEndsWronglyIsReducedToOneThatEndsThatWayAndNoStepCanGo(
-      @ForAll("walks") Walks walk) {
+  void aViolatingWalkIsReducedToAMinimalOneWithTheSameViolation(@ForAll("walks") Walks walk) {
     var reduced = Reducer.reduce(walk.model(), walk.path());
     if (reduced.isEmpty()) {
       return;

@@ -20,7 +20,7 @@ final class CausalityTest {
   private static final Causality CANCEL = Causality.of(Schedules.path(Schedules.UNKNOWN_CANCEL));
 
   @Test
-  void aDeliveryComesAfterWhatSentTheMessage() {
+  void aDeliveryComesAfterTheSendingStep() {
     assertEquals(OptionalInt.of(1), CANCEL.sentIn(6));
     assertEquals(OptionalInt.of(3), CANCEL.sentIn(7));
     assertTrue(CANCEL.isBefore(3, 7));
@@ -39,7 +39,7 @@ final class CausalityTest {
   }
 
   @Test
-  void whatANodeHadHeardOfAnotherIsTheLastOfItsStepsInThePast() {
+  void theLastKnownStepOfANodeIsItsLatestInTheCausalPast() {
     assertEquals(0, CANCEL.lastKnown(Node.of(R1), 3));
     assertEquals(1, CANCEL.lastKnown(Node.of(R0), 6));
     assertEquals(3, CANCEL.lastKnown(Node.of(R0), 7));

@@ -40,24 +40,24 @@ final class ReducerTest {
   }
 
   @Test
-  void whatTheExporterLearnsAfterItsLastWordIsOutsideThePast() {
+  void aStepAfterTheExportersLastMessageIsOutsideTheCausalPast() {
     assertReduced(1, 0, with(6, new Event.HandleMdsMap(R0, 1)));
   }
 
   @Test
-  void aRequestThatComesAndGoesCanBeSpared() {
+  void anIrrelevantPinAndUnpinAreRemoved() {
     assertReduced(0, 2, with(0, new Event.AuthPin(R0, A), new Event.AuthUnpin(R0, A)));
   }
 
   @Test
-  void aMapIsKnownByItsPublicationWhenOneBeforeItGoes() {
+  void aMapIsStillDeliveredWhenAnEarlierOneIsRemoved() {
     var events = with(3, new Event.PublishEpoch());
     events.set(5, new Event.HandleMdsMap(R1, 2));
     assertReduced(0, 1, events);
   }
 
   @Test
-  void whereNothingIsWrongNothingIsReduced() {
+  void aTraceWithoutAViolationIsNotReduced() {
     assertEquals(Optional.empty(), reduce(UNKNOWN_CANCEL.subList(0, 6)));
     assertEquals(Optional.empty(), reduce(List.of()));
   }

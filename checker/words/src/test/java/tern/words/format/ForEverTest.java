@@ -73,7 +73,7 @@ final class ForEverTest {
   }
 
   @Test
-  void whatJustEndsIsNotForEver() {
+  void aFiniteTraceIsNotShownAsInfinite() {
     assertFalse(diagram(OptionalInt.empty()).contains("∞"));
   }
 
@@ -105,7 +105,7 @@ final class ForEverTest {
   }
 
   @Test
-  void shiVizSaysInTheLastStepWhatIsRepeated() {
+  void shiVizNamesTheRepeatedStepsInTheLastStep() {
     assertTrue(
         ShiViz.of(behaviour(OptionalInt.of(2))).endsWith("; ∞ steps 2 to 3 repeat forever\n"));
     assertTrue(

@@ -111,7 +111,7 @@ final class JsonTraceProperties {
   }
 
   @Property(tries = 25, seed = "1")
-  void whatIsWrittenIsReadAgain(@ForAll("behaviours") Behaviour behaviour) {
+  void aWrittenTraceIsReadBack(@ForAll("behaviours") Behaviour behaviour) {
     Trace trace = TraceFile.parse("t", NdjsonTrace.write(HEAD, behaviour, true));
     assertEquals(HEAD, trace.head());
     assertEquals(behaviour, Behaviour.of(trace));
@@ -149,7 +149,7 @@ final class JsonTraceProperties {
   }
 
   @Property(tries = 30, seed = "1")
-  void aKeyThatIsMisspeltIsToldWithItsLine(
+  void aKeyThatIsMisspeltIsReportedWithItsLine(
       @ForAll("behaviours") Behaviour behaviour, @ForAll @IntRange(max = 1000) int which) {
     String text = NdjsonTrace.write(HEAD, behaviour, false);
     Matcher key = Pattern.compile("\"\\w+\":").matcher(text);
@@ -169,7 +169,7 @@ final class JsonTraceProperties {
   }
 
   @Property(tries = 60, seed = "1")
-  void aTraceThatIsCutOffIsReadSoFarOrToldWithItsLastLine(
+  void aTruncatedTraceIsReadAsAPrefixOrReportedWithItsLastLine(
       @ForAll("behaviours") Behaviour behaviour, @ForAll @IntRange(max = 999) int where) {
     String text = NdjsonTrace.write(HEAD, behaviour, false);
     String cut = text.substring(0, 1 + text.length() * where / 1000);

@@ -42,7 +42,7 @@ final class JsonTraceTest {
   }
 
   @Test
-  void whereTheLinesBreakHasNoMeaning() {
+  void lineBreaksAreIgnored() {
     assertSame("\n \n" + PLAIN);
     assertSame(PLAIN.replace("\n", ""));
     assertSame(PLAIN.replace("\n", "\r\n"));
@@ -53,7 +53,7 @@ final class JsonTraceTest {
   }
 
   @Test
-  void whatToolsPutAroundATraceIsPassedOver() {
+  void wrappingAddedByToolsIsIgnored() {
     assertSame("\uFEFF" + PLAIN);
     assertSame("```json\n" + PLAIN + "```\n");
     assertSame("[" + HEAD + ",\n" + EXPORT + ",\n" + WAITER + "]");
@@ -67,7 +67,7 @@ final class JsonTraceTest {
   }
 
   @Test
-  void aProtocolIsKnownInLettersOfAnyCase() {
+  void protocolNamesAreCaseInsensitive() {
     assertSame(PLAIN.replace("\"seed\"", "\"Seed\""));
     assertEquals(
         "t:1: no protocol best; valid names: seed, sound",
@@ -83,7 +83,7 @@ final class JsonTraceTest {
   }
 
   @Test
-  void whatIsNoPartOfATraceIsToldWithItsLine() {
+  void strayContentIsReportedWithItsLine() {
     assertEquals(
         "t:4: a second trace begins here: put it in a file of its own", refusal(PLAIN + PLAIN));
     assertEquals(
@@ -104,7 +104,7 @@ final class JsonTraceTest {
 
   @ParameterizedTest
   @ValueSource(ints = {14, 20, 23, 31, 32, 40, 50})
-  void aStepThatIsCutOffIsToldWithItsOwnLine(int length) {
+  void aStepThatIsCutOffIsReportedWithItsOwnLine(int length) {
     for (String rest : List.of("", "\n", "\n" + WAITER, "\n" + WAITER + "\n" + WAITER + "\n")) {
       String message = refusal(HEAD + "\n" + EXPORT.substring(0, length) + rest);
       assertTrue(message.startsWith("t:2: "), message);
@@ -126,7 +126,7 @@ final class JsonTraceTest {
           "repeated":3                  | repeated: expected a number from 0 to 2, found 3
           "repeated":-1                 | repeated: expected a number from 0 to 2, found -1
           """)
-  void aHeadSaysNothingThatIsNotUnderstood(String keys, String message) {
+  void anInvalidHeaderFieldIsRefused(String keys, String message) {
     String head = HEAD.replace("{}}", "{},\n" + keys + "}");
     assertEquals("t:2: " + message, refusal(head + "\n" + EXPORT + "\n" + WAITER));
   }
@@ -143,12 +143,12 @@ final class JsonTraceTest {
           "action":"RemoteWaiter","params":{"r":99999999999} | an integer does not fit in TLC's 32 bits: 99999999999
           "params":{"r":0}                                 | this step has parameters but no action
           """)
-  void aStepSaysNothingThatIsNotUnderstood(String keys, String message) {
+  void anInvalidStepFieldIsRefused(String keys, String message) {
     assertEquals("t:3: " + message, refusal(HEAD + "\n" + EXPORT + "\n{" + keys + "}\n"));
   }
 
   @Test
-  void whatIsBeyondALimitIsRefusedAtOnceAndBriefly() {
+  void oversizedInputIsRefusedQuicklyWithAShortMessage() {
     String brackets = "[".repeat(100_000);
     String letters = "x".repeat(5_000_000);
     List<String> texts = new ArrayList<>();

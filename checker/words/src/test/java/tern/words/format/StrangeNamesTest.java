@@ -58,14 +58,14 @@ final class StrangeNamesTest {
   }
 
   @Test
-  void aDiagramShowsWhatATerminalWouldObey() throws IOException {
+  void aDiagramEscapesControlCharacters() throws IOException {
     var diagram = told(TraceFormat.TERMINAL);
     assertSeen(diagram);
     assertTrue(diagram.contains("/\\u001b[31mx\\u000a\\u202e;#1;<b>&lt;%%{a}%%\"\\"), diagram);
   }
 
   @Test
-  void aMermaidDiagramHasNothingButTextInItsTexts() throws IOException {
+  void aMermaidDiagramEscapesItsLabels() throws IOException {
     var diagram = told(TraceFormat.MERMAID);
     assertSeen(diagram);
     assertTrue(
@@ -75,7 +75,7 @@ final class StrangeNamesTest {
   }
 
   @Test
-  void aGraphHasAnyName() {
+  void aGraphsNameIsEscaped() {
     var graph = Dot.of("a\"\n&amp;\\", SmallModel.of("one").model()).orElse("");
     assertEquals("digraph \"a\\\"\\\\u000a&amp;amp;\\\\\" {", graph.lines().findFirst().orElse(""));
   }

@@ -68,7 +68,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void theNumberAloneIsAHeadForTools() {
+  void aBareNumberStartsAStateAsInToolMode() {
     assertSame(
         PLAIN
             .replaceAll("(?m)^State ", "@!@!@STARTMSG 2217:4 @!@!@\n")
@@ -77,7 +77,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void whatALogPutsBeforeEachLineIsLeftOut() {
+  void logPrefixesAreIgnored() {
     for (String prefix :
         List.of(
             "2026-12-18T21:29:00.1234567Z ",
@@ -112,7 +112,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void whatProgramsMakeOfTheCharactersIsUndone() {
+  void substitutedCharactersAreRestored() {
     assertSame(PLAIN.replace("\n", "\r\n"));
     assertSame(PLAIN.replace("\n", "\r"));
     assertSame(PLAIN.replace(' ', '\u00a0'));
@@ -134,7 +134,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void markdownMayBeAroundIt() {
+  void surroundingMarkdownIsIgnored() {
     assertSame("```tla\n" + PLAIN + "```\n");
     assertSame(PLAIN.replaceAll("(State \\d.*)\n", "### $1\n\n```\n").replace("\n\n", "\n```\n\n"));
     assertSame(PLAIN.replaceAll("(?m)^", "   ").replace("   State", " - State"));
@@ -206,7 +206,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void aSearchInDepthGivesNoActions() {
+  void aDepthFirstTraceHasNoActions() {
     assertEquals(
         steps(PLAIN).stream().map(Step::state).toList(),
         steps(PLAIN.replaceAll(": <.*", ":")).stream().map(Step::state).toList());
@@ -257,7 +257,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void whatFollowsTheLastStateIsNoPartOfIt() {
+  void textAfterTheLastStateIsIgnored() {
     assertSame(PLAIN + "real = 17\nFinished in 01s\n");
     assertSame(PLAIN + "see State 3:\n");
   }
@@ -277,7 +277,7 @@ final class TlcFormsTest {
   }
 
   @Test
-  void whatIsEnormousIsRefusedInAShortLine() {
+  void anOversizedValueIsRefusedWithAShortMessage() {
     String head = "State 1: <Initial predicate>\n/\\ mds = ";
     for (String value :
         List.of(

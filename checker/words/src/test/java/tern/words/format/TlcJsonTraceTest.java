@@ -114,7 +114,7 @@ final class TlcJsonTraceTest {
   }
 
   @Test
-  void aStateThatIsMissingIsToldWithItsLine() {
+  void aStateThatIsMissingIsReportedWithItsLine() {
     String text = dump(3, 0).replace("\n" + state(2) + ",", "");
     assertEquals(
         "t:3: expected state 2, found state 3",

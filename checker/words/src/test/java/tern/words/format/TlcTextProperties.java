@@ -149,7 +149,7 @@ final class TlcTextProperties {
   }
 
   @Property(seed = "1", tries = 50, edgeCases = EdgeCasesMode.NONE)
-  void aChangedTextTellsTheSame(@ForAll("pasted") Pasted pasted) {
+  void aReformattedTextGivesTheSameTrace(@ForAll("pasted") Pasted pasted) {
     Trace original = TraceFile.parse("t", pasted.original());
     Trace changed = TraceFile.parse("t", pasted.changed());
     assertEquals(steps(original), steps(changed));

@@ -69,7 +69,7 @@ final class TraceFileTest {
   }
 
   @Test
-  void whatIsWrittenIsReadAgain() {
+  void aWrittenTraceIsReadBack() {
     Behaviour behaviour =
         new Behaviour(
             state(0),
@@ -101,7 +101,7 @@ final class TraceFileTest {
   }
 
   @Test
-  void tlcsTextIsReadWithWhatIsAroundIt() {
+  void tlcsTextIsReadDespiteSurroundingOutput() {
     Trace trace =
         parse(
             "TLC2 Version 2.18",
@@ -144,7 +144,7 @@ final class TraceFileTest {
   }
 
   @Test
-  void aTraceThatIsCutOffIsToldWithItsLine() {
+  void aTraceThatIsCutOffIsReportedWithItsLine() {
     assertEquals(
         "t:2: the JSON is cut off in the middle of an object",
         refusal("{\"tern\": 1}", "{\"action\": \"ExportDir\", \"params\":"));
@@ -159,7 +159,7 @@ final class TraceFileTest {
   }
 
   @Test
-  void aForeignFileIsToldAsSuch() {
+  void aFileOfAnUnknownFormatIsRefused() {
     assertEquals(
         "t:1: not a trace: expected Tern's NDJSON (its first line begins with {\"tern\": 1), ITF, or"
             + " TLC's text (State 1: ...)",
@@ -188,7 +188,7 @@ final class TraceFileTest {
   }
 
   @Test
-  void aFileThatIsNoTextIsToldAsSuch(@TempDir Path directory) throws Exception {
+  void aBinaryFileIsRefused(@TempDir Path directory) throws Exception {
     Path file = Files.write(directory.resolve("x"), new byte[] {(byte) 0xff, 0, 1});
     assertEquals(
         file + " is not a text file in UTF-8",
@@ -203,14 +203,14 @@ final class TraceFileTest {
   }
 
   @Test
-  void aByteOrderMarkIsNoPartOfATrace(@TempDir Path directory) throws Exception {
+  void aByteOrderMarkIsIgnored(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("x");
     Files.writeString(file, "\uFEFF{\"tern\": 1}\n{\"action\": \"PublishEpoch\"}\n");
     assertEquals(1, TraceFile.read(file).steps().size());
   }
 
   @Test
-  void whatIsNestedTooDeepIsToldAsSuch() {
+  void excessiveNestingIsRefused() {
     String deep = "{\"states\": [{\"mds\": " + "[".repeat(5000) + "]".repeat(5000) + "}]}";
     String message =
         String.valueOf(assertThrows(BadTrace.class, () -> TraceFile.parse("x", deep)).getMessage());

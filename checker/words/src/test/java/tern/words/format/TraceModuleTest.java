@@ -108,7 +108,7 @@ final class TraceModuleTest {
   }
 
   @Test
-  void whereThereIsAWayToRestTlcFindsIt() throws Exception {
+  void tlcFindsAPathToRestIfOneExists() throws Exception {
     var account =
         account("light", OptionalInt.empty(), "RestReachable", List.of(), "Start", "Turn");
     String report = TraceRun.tlc(account, "Way", directory, spec);
@@ -116,7 +116,7 @@ final class TraceModuleTest {
   }
 
   @Test
-  void aNameIsTextWhateverIsInIt() throws Exception {
+  void aNameCannotBreakOutOfItsComment() throws Exception {
     for (String name :
         List.of("a*)b", "a(*b", "(*)", "*)(*)*)", "a\\b\\* c", "a\n*)\n====\nb", "\\")) {
       var account = account(name, OptionalInt.of(0), "ExportEndsProp", List.of(), "Start");

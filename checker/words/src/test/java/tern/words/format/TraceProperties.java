@@ -144,7 +144,7 @@ final class TraceProperties {
   /// Checks that actions deduced from the states alone are correct, and that every step is
   /// described.
   @Property(tries = 25)
-  void aStoryNeedsNoNames(@ForAll("walks") Walk walk) {
+  void aStoryNeedsNoActionNames(@ForAll("walks") Walk walk) {
     var steps = KernelMachine.path(walk.behaviour()).steps();
     List<Scene> named = Story.of(walk.behaviour()).scenes();
     List<Scene> nameless =

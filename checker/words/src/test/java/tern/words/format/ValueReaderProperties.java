@@ -19,12 +19,12 @@ import tern.tla.trace.ValueReader;
 final class ValueReaderProperties {
 
   @Property(tries = 300)
-  void whatTlcPrintsIsReadAsTheValueThatItPrinted(@ForAll("values") Value value) {
+  void aValuePrintedByTlcIsReadBack(@ForAll("values") Value value) {
     assertEquals(value, ValueReader.parse(TlcText.of(value)));
   }
 
   @Property(tries = 300)
-  void whatAValuePrintsIsReadAsThatValue(@ForAll("values") Value value) {
+  void aValuePrintedByToStringIsReadBack(@ForAll("values") Value value) {
     assertEquals(value, ValueReader.parse(value.toString()));
   }
 

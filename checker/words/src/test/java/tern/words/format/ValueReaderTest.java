@@ -50,7 +50,7 @@ final class ValueReaderTest {
   }
 
   @Test
-  void whatIsWrongIsToldWithItsPlace() {
+  void aSyntaxErrorIsReportedWithItsPosition() {
     assertWrong("expected }, found the end of the file", "{1,\n2", 5);
     assertWrong("expected a value, found '@'", "<<1, @>>", 5);
     assertWrong("expected |->, found '>'", "[a > 1]", 3);

@@ -74,7 +74,7 @@ final class SituationMessageTest {
 
   @ParameterizedTest
   @MethodSource("types")
-  void whatTheTerminalSaysThatItIsAboutItIsAbout(Class<?> type) throws Exception {
+  void aboutMatchesTheDirectoriesPrintedForAMessage(Class<?> type) throws Exception {
     Object message = new Sample(true).of(type);
     Cluster state = underWay(message);
     String name = "message " + type.getSimpleName();
@@ -93,7 +93,7 @@ final class SituationMessageTest {
 
   @ParameterizedTest
   @MethodSource("types")
-  void itSaysYesAndNoOrNeither(Class<?> type) throws Exception {
+  void sayingAcceptsBothYesAndNoOrNeither(Class<?> type) throws Exception {
     Cluster yes = underWay(new Sample(true).of(type));
     Cluster no = underWay(new Sample(false).of(type));
     String saying = "message " + type.getSimpleName() + " saying ";
@@ -111,7 +111,7 @@ final class SituationMessageTest {
 
   @ParameterizedTest
   @MethodSource("types")
-  void itIsFromSomebodyToSomebody(Class<?> type) throws Exception {
+  void fromAndToMatchTheSenderAndReceiver(Class<?> type) throws Exception {
     Cluster state = underWay(new Sample(true).of(type));
     String name = "message " + type.getSimpleName();
     List<String> found = new ArrayList<>();

@@ -154,7 +154,7 @@ final class SituationProperties {
   }
 
   @Property(seed = "1", tries = 300, edgeCases = EdgeCasesMode.NONE)
-  void itIsReadHoweverItIsWritten(@ForAll("predicates") String predicate, @ForAll Random random) {
+  void caseAndSpacingAreIgnored(@ForAll("predicates") String predicate, @ForAll Random random) {
     String written =
         Stream.of(predicate.split(" ", -1))
             .map(word ->
@@ -169,7 +169,7 @@ final class SituationProperties {
   }
 
   @Property(seed = "1", tries = 500, edgeCases = EdgeCasesMode.NONE)
-  void aMistakeIsToldWithItsPlace(
+  void aMistakeIsReportedWithItsPosition(
       @ForAll("predicates") String predicate,
       @ForAll @IntRange(max = 999) int where,
       @ForAll @IntRange(max = 4) int mistake) {

@@ -193,7 +193,7 @@ final class SituationTest {
   }
 
   @Test
-  void clientsAndWhatIsSaidToThem() {
+  void clientsAndTheirMessages() {
     assertHolds("message CapImport about /a from r1 to c1");
     assertHoldsNot("message CapImport from r0");
     assertHoldsNot("message CapImport to c2");
@@ -217,7 +217,7 @@ final class SituationTest {
   }
 
   @Test
-  void mistakesAreToldWithTheirPlace() {
+  void mistakesAreReportedWithTheirPosition() {
     assertWrong(
         "",
         1,
@@ -255,7 +255,7 @@ final class SituationTest {
   }
 
   @Test
-  void whatCannotBeOfAMessageIsRefused() {
+  void aQualifierThatDoesNotApplyToAMessageIsRefused() {
     assertWrong(
         "message MExportDirCancel saying no",
         26,
@@ -277,7 +277,7 @@ final class SituationTest {
   }
 
   @Test
-  void whatIsTooMuchIsRefusedWithItsPlace() {
+  void anOversizedPredicateIsRefusedWithItsPosition() {
     int many = 100_000;
     assertWrong("(".repeat(many), 201, "nested more than 200 levels deep");
     assertWrong("not ".repeat(many) + "r0 died", 801, "nested more than 200 levels deep");
@@ -288,7 +288,7 @@ final class SituationTest {
   }
 
   @Test
-  void aLongWordIsNotRepeated() {
+  void aLongWordIsTruncatedInTheError() {
     String end = "x".repeat(1_000_000);
     for (String text :
         List.of(end, "r0 is " + end, "r0 died of " + end, "r0 holds /" + end, end + "Prop fails")) {
@@ -303,12 +303,12 @@ final class SituationTest {
   /// Checks that a long run of spaces does not make parsing slow.
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void spacesCostNothing() {
+  void aLongRunOfSpacesIsAccepted() {
     assertHolds("r1 died" + " ".repeat(1_000_000));
   }
 
   @Test
-  void namesAreReadAsPeopleCopyAndWriteThem() {
+  void namesMayVaryInCaseQuotesAndSpacing() {
     assertHolds("\u201CR1 died of audit\u201D");
     assertHolds("r0\u00A0EXPORTING /a\u202Fto R1");
     assertHolds("C2 Is Gone and singlewriterinv holds and Message mexportdircancel from ANY");

@@ -57,7 +57,7 @@ final class BehaviourTest {
   }
 
   @Test
-  void aLoopThatDoesNotCloseIsNoneOfTheMachines() {
+  void aLoopThatDoesNotCloseIsADivergence() {
     var outcome = Replay.run(trace(1, "off", "red", "green"), LIGHT);
     var divergence = assertInstanceOf(Replay.Divergence.class, outcome);
     assertEquals(3, divergence.line());
@@ -68,7 +68,7 @@ final class BehaviourTest {
   }
 
   @Test
-  void withoutAModelItHasToCloseToo() {
+  void aLoopMustCloseEvenWithoutAModel() {
     assertEquals(
         OptionalInt.of(2), Behaviour.of(trace(2, "off", "red", "green", "red")).repeated());
     var open = assertThrows(BadTrace.class, () -> Behaviour.of(trace(2, "off", "red", "green")));

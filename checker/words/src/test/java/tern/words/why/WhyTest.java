@@ -30,7 +30,7 @@ final class WhyTest {
   }
 
   @Test
-  void anEntryOfAnotherAttemptIsToldWithItsStepAndTheCancelThatHasNotCome() {
+  void anEntryOfAnotherAttemptIsExplainedWithItsStepAndTheMissingCancel() {
     assertWhy(
         """
         r1 aborts in step 21 (HandleExportDiscover), when it receives MExportDirDiscover t1 (/a)
@@ -46,7 +46,7 @@ final class WhyTest {
   }
 
   @Test
-  void whatIsGoneIsToldWithTheStepThatTookIt() {
+  void missingStateIsExplainedWithTheStepThatRemovedIt() {
     assertWhy(
         """
         r1 aborts in step 20 (HandleExportDiscoverAck), when it receives MExportDirDiscoverAck t1
@@ -63,7 +63,7 @@ final class WhyTest {
   }
 
   @Test
-  void aClientIsToldWithTheRankThatItCannotReach() {
+  void aClientsAbortIsExplainedWithTheUnreachableRank() {
     assertWhy(
         """
         c1 aborts in step 20 (ClientHandleCaps), when it receives CapExport (/a: cap 1 is now cap 1
@@ -77,7 +77,7 @@ final class WhyTest {
   }
 
   @Test
-  void anImportThatWaitsForARankThatHasStoppedIsToldWithWhatWasDropped() {
+  void anImportWaitingForAStoppedRankIsExplainedWithTheDroppedMessage() {
     assertWhy(
         """
         No weakly fair action is enabled, but a migration is still in progress. r0 has an import of
@@ -98,7 +98,7 @@ final class WhyTest {
   }
 
   @Test
-  void anExportThatWarnedARankThatHadStoppedIsToldWithBothSteps() {
+  void anExportThatWarnedAStoppedRankIsExplainedWithBothSteps() {
     assertWhy(
         """
         No weakly fair action is enabled, but a migration is still in progress. r0 has an export of
