@@ -28,8 +28,8 @@ public final class Main {
   /// Does nothing. TeaVM needs a main method, but the page calls only the exported functions.
   public static void main(String[] args) {}
 
-  /// Returns all repairs and properties, each with its description, and the number of repairs that
-  /// each earlier version had.
+  /// Returns all repairs and properties, each with its description. The result also gives the
+  /// number of repairs in each earlier version of Tern.
   @JSExport
   public static String catalogue() {
     return answer(() ->
@@ -139,7 +139,8 @@ public final class Main {
     return answer(() -> current().state(at));
   }
 
-  /// Returns whether a situation, in the language of `tern find`, holds at the end of the run.
+  /// Returns whether a state predicate, written in the language of `tern find`, holds at the end of
+  /// the run.
   @JSExport
   public static String holds(String situation) {
     return answer(() -> {
@@ -148,7 +149,8 @@ public final class Main {
     });
   }
 
-  /// Returns the words that can complete a partial situation in the language of `tern find`.
+  /// Returns the words that can complete a partly typed state predicate in the language of `tern
+  /// find`.
   @JSExport
   public static String complete(String text) {
     return answer(() -> {
@@ -157,8 +159,9 @@ public final class Main {
     });
   }
 
-  /// Searches for a shortest path from the end of the run to a situation.
+  /// Searches for a shortest path from the end of the run to a state that satisfies a predicate.
   ///
+  /// @param situation the predicate, in the language of `tern find`
   /// @param limit the maximum number of states to expand
   @JSExport
   public static String search(String situation, int limit) {

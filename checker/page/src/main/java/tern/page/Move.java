@@ -6,7 +6,7 @@ import tern.tla.trace.Call;
 import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
 
-/// A step of a run, either taken or on offer.
+/// A step of a run: either one that has been taken, or one that the user can choose next.
 ///
 /// @param from the state in which the event happens, after the network has reordered or duplicated
 ///   any message

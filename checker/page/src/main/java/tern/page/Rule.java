@@ -15,9 +15,9 @@ enum Rule {
   DUPLICATION,
   /// No request enters a frozen directory.
   FREEZE,
-  /// A bystander records the warning that it acknowledges.
+  /// A bystander that acknowledges the warning about a migration also records that warning.
   WARNING,
-  /// An import is durable when the journal says so.
+  /// An importer that reports an import as journalled has really written it to durable storage.
   JOURNAL;
 
   /// Parses space-separated rule names, such as `order loss`.

@@ -15,8 +15,8 @@ import tern.words.story.InFlight;
 import tern.words.story.Node;
 import tern.words.story.Scene;
 
-/// The description of a run for the page: a scene for each step, and the messages in flight after
-/// it.
+/// The description of a run for the page. For each step, it holds a readable account ([Scene]) and
+/// the messages in flight afterwards.
 final class RunDescription {
   private static final ClusterCodec CLUSTERS = ClusterCodec.remembering();
 
@@ -31,7 +31,7 @@ final class RunDescription {
     inFlight.add(commentary.inFlight());
   }
 
-  /// Describes the steps of the run that have no scene yet.
+  /// Describes the steps that have been added to the run and have no description yet.
   void goOn() {
     for (int i = scenes.size(); i < run.moves().size(); i++) {
       scenes.add(scene(run.moves().get(i)));
@@ -39,7 +39,8 @@ final class RunDescription {
     }
   }
 
-  /// Discards the scenes after the given number of steps. The run must already have been rewound.
+  /// Discards the descriptions of all steps after the first `steps`. The run must already have been
+  /// rewound.
   void back(int steps) {
     if (steps < scenes.size()) {
       scenes.clear();
@@ -75,7 +76,7 @@ final class RunDescription {
     return scene(commentary.follow(move.from(), move.call(), move.next()), move.ruleBreach());
   }
 
-  /// Returns a scene as the JSON object that the page's scripts read.
+  /// Converts the description of a step to the JSON object that the page's scripts read.
   static Map<String, Object> scene(Scene scene, RuleBreach ruleBreach) {
     return object(
         "n", scene.number(),
@@ -135,8 +136,9 @@ final class RunDescription {
         "kind", kind(move));
   }
 
-  /// Returns the reason for a move. If the reason depends on whether the move declines, tries the
-  /// move.
+  /// Returns the sentence that explains a move. Some actions have a different sentence for when
+  /// they decline or cancel. For these, the move's effects are examined to choose the right
+  /// sentence.
   private static String sentence(Move move) {
     var usual = Actions.plainly(move.call(), false);
     if (usual.equals(Actions.plainly(move.call(), true))

@@ -69,8 +69,8 @@ record Setting(Model model, Set<Rule> broken) {
     return moves;
   }
 
-  /// Parses a situation in the language of `tern find`. An empty text matches any state with a
-  /// violation.
+  /// Parses a state predicate in the language of `tern find`. An empty text matches any state with
+  /// a violation.
   Predicate<Cluster> situation(String text) {
     return text.isBlank()
         ? cluster -> !Breach.in(model, cluster, cluster).isEmpty()

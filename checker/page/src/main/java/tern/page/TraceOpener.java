@@ -24,8 +24,8 @@ import tern.words.why.Ending;
 /// Converts the text of a trace into data for the page: a run of the kernel if the trace's model is
 /// known, or else a plain list of steps.
 final class TraceOpener {
-  /// The maximum length of a trace. Each step adds a row to the diagram and lengthens the page's
-  /// address.
+  /// The maximum number of steps in a trace. Each step adds a row to the diagram and lengthens the
+  /// page's URL.
   private static final int MAX_STEPS = 2_000;
 
   private static final String REPAIRS = "Repairs";
@@ -111,8 +111,8 @@ final class TraceOpener {
     return best != null && named.equals("all") ? asWritten(trace, best) : best;
   }
 
-  /// Retries a failed replay with each earlier set of repairs of `sound`, since an earlier release
-  /// of Tern may have written the trace.
+  /// Retries a failed replay with the repairs that earlier releases of Tern had. An earlier release
+  /// may have written the trace, and its fully repaired protocol, `sound`, had fewer repairs.
   private static Attempt asWritten(Trace trace, Attempt failed) {
     for (var fewer : InForce.formerlySound()) {
       var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
@@ -143,8 +143,8 @@ final class TraceOpener {
         "headline", problem);
   }
 
-  /// Returns the model's repairs in the page's notation: `sound-X` becomes `all -X`, and `seed+X`
-  /// becomes `X`.
+  /// Returns the model's repairs in the page's notation. All repairs except X (`sound-X`) is
+  /// written `all -X`, and only the repair X (`seed+X`) is written `X`.
   private static String repairs(Model model) {
     return InForce.of(model.repairs())
         .word()

@@ -10,18 +10,19 @@ import tern.checker.findings.Witness;
 import tern.checker.model.Manifest.Protocol;
 import tern.kernel.Repair;
 
-/// An exercise made from a finding: the reader takes the last steps of its counterexample.
+/// An exercise made from a finding, which is a protocol defect that Tern has found. The reader
+/// takes the last steps of the defect's counterexample.
 ///
-/// @param id the name of the finding's repair
+/// @param id the name of the repair that fixes the defect
 /// @param title a description of the failure
 /// @param seen the symptoms that an operator would see
 /// @param today whether the source of current Ceph still has the defect
 public record Exercise(String id, String title, String seen, String today, Task task) {
-  /// The maximum number of steps that are left to the reader.
+  /// The maximum number of steps at the end of a counterexample that the reader has to take.
   private static final int LEFT = 5;
 
-  /// Returns one exercise for each repair, shortest first. Each uses the repair's first finding, to
-  /// which any others refer.
+  /// Returns one exercise for each repair, shortest first. If a repair fixes several findings
+  /// (known defects), the exercise uses the first of them.
   public static List<Exercise> all(Path home) {
     var spec = home.resolve("spec");
     var exercises = new LinkedHashMap<Repair, Exercise>();
@@ -33,8 +34,9 @@ public record Exercise(String id, String title, String seen, String today, Task 
         .toList();
   }
 
-  /// Returns a finding's description as a title. The page does not show the names of findings, so a
-  /// reference to another finding is replaced by that finding's description.
+  /// Returns the description of a finding (a known defect) for use as a title. The page does not
+  /// show the names of findings, so a reference to another finding is replaced by that finding's
+  /// description.
   private static String title(Finding finding, Findings findings) {
     var title = finding.consequence();
     for (var other : findings.all()) {

@@ -74,7 +74,8 @@ public final class Causality {
     return causality;
   }
 
-  /// Returns the step at another node that enables an event without sending it a message, or 0.
+  /// Returns the step at another node that enables `event` without sending a message, such as a
+  /// rank's request to the monitor. Returns 0 if there is no such step.
   private int enabling(Event event) {
     return switch (event) {
       case Event.FindIdleSessions it -> ended.getOrDefault(Node.of(it.c()), 0);
@@ -88,7 +89,8 @@ public final class Causality {
     };
   }
 
-  /// Records a step if [#enabling] may later return it.
+  /// Remembers a step that can enable a later event at another node, so that [#enabling] can find
+  /// the step.
   private void note(int number, Cluster before, Event event, Cluster after) {
     var at = Node.at(event);
     if (event instanceof Event.BlacklistClient) {
@@ -150,7 +152,7 @@ public final class Causality {
     return future;
   }
 
-  /// Returns the last step of `node` in the past of `step`, or 0 if there is none.
+  /// Returns the last step of `node` in the causal past of `step`, or 0 if there is none.
   public int lastKnown(Node node, int step) {
     var past = link(step).past();
     int last = past.length() - 1;

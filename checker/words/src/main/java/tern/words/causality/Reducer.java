@@ -72,8 +72,8 @@ public final class Reducer {
     return new Reduced(path, breaches, all - inside, inside - path.length());
   }
 
-  /// Drops all steps outside the past of the last step, then tries each step with its causal
-  /// future.
+  /// Tries to drop all steps outside the causal past of the last step. Then tries to drop each
+  /// remaining step, together with the steps that causally depend on it.
   private void dropOutside() {
     var past = new Rerun(model, path, breaches).causality().past(path.length());
     var others = new BitSet();

@@ -16,8 +16,9 @@ import tern.words.story.Node;
 
 /// Replays a trace on the kernel without some of its steps, until the wanted violations occur.
 ///
-/// An event that is no longer enabled is skipped. An event that receives a map is renumbered, so
-/// that it still receives the map that the same step published.
+/// An event that is not enabled in the shorter trace is skipped. An event that receives an MDS map
+/// names the map by its position among the maps in flight. Dropping steps can change that position,
+/// so the replay adjusts it.
 final class Rerun {
   private final Model model;
   private final Path<Cluster, Event> path;
@@ -62,8 +63,9 @@ final class Rerun {
     return wanted.stream().allMatch(breach -> breach.isIn(model, before, after));
   }
 
-  /// Returns the event of a step, renumbered if it receives a map; empty if that map was not
-  /// published.
+  /// Returns the event to replay for a step. If the event receives an MDS map, it is adjusted to
+  /// that map's current position among the maps in flight. The result is empty if the map is not in
+  /// flight in this replay.
   private Optional<Event> event(int number, DeliveryLog log) {
     var event = path.steps().get(number - 1).event();
     if (!(event instanceof Event.Seeing map)) {

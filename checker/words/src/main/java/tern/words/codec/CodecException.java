@@ -20,13 +20,14 @@ public final class CodecException extends RuntimeException {
     this.foreign = foreign;
   }
 
-  /// Returns an exception for a well-typed name of a rank, client or dirfrag that the model does
-  /// not have.
+  /// Returns an exception for a name that has the right type, but is not one of the model's ranks,
+  /// clients or dirfrags.
   static CodecException foreign(String problem) {
     return new CodecException("", problem, true);
   }
 
-  /// Whether the error is a rank, client or dirfrag that the model does not have.
+  /// Whether the error is that the value names a rank, client or dirfrag that the model does not
+  /// have.
   public boolean isForeign() {
     return foreign;
   }

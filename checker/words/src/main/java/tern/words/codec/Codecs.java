@@ -42,8 +42,8 @@ final class Codecs {
     return this;
   }
 
-  /// Declares components of `type` that the TLA+ record omits while they have the values in
-  /// `absent`.
+  /// Declares some components of the record `type` optional. `absent` gives a default value for
+  /// each of them, and the TLA+ record omits a component that has its default value.
   Codecs optional(Class<?> type, Map<String, Value> absent) {
     optional.put(type, absent);
     return this;

@@ -9,8 +9,8 @@ import tern.checker.value.Value;
 import tern.tla.trace.TraceHead;
 import tern.tla.trace.ValueReader;
 
-/// Converts the constants of a model to and from lines of the form `NAME=VALUE`, which the browser
-/// page and its addresses use.
+/// Converts the constants of a model to and from lines of the form `NAME=VALUE`. The browser page
+/// uses this form, also in its URLs.
 public final class ConstantLines {
   private ConstantLines() {}
 

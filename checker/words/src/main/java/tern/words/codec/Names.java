@@ -24,7 +24,7 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
     dirs = List.copyOf(new TreeSet<>(dirs));
   }
 
-  /// Returns the names that a shape defines.
+  /// Returns the names that a topology ([Shape]) defines.
   public static Names of(Shape shape) {
     return new Names(
         shape.ranks(),
@@ -32,7 +32,7 @@ public record Names(int ranks, Collection<String> clients, Collection<String> di
         shape.parent().keySet().map(Dir::path).toJavaSet());
   }
 
-  /// Returns all ranks as a list for messages, such as `r0, r1`.
+  /// Returns the names of all ranks for use in an error message, such as `r0, r1`.
   public String allRanks() {
     return IntStream.range(0, ranks).mapToObj(rank -> "r" + rank).collect(joining(", "));
   }

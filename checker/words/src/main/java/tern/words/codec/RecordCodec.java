@@ -25,8 +25,8 @@ final class RecordCodec implements Codec {
   /// The encoder of each field, in the order of the record's domain.
   private final Map<Value, Function<Object, @Nullable Value>> sorted;
 
-  /// The record encoded last. The next one can often share its domain, which saves sorting the
-  /// fields.
+  /// The TLA+ record that was encoded last. The next record often has the same field names and can
+  /// reuse them, which saves sorting the fields.
   private volatile @Nullable Fn lastRecord;
 
   /// The tag of an alternative: the name of the tag field, and its value.

@@ -34,7 +34,8 @@ public record Account(
     return new Account(head, config, behaviour, List.of(), ending);
   }
 
-  /// Returns the repairs in force in a trace. Unknown repair names are ignored.
+  /// Returns the repairs (protocol fixes) that were enabled when a trace was recorded. Unknown
+  /// repair names are ignored.
   static InForce inForce(TraceHead head) {
     boolean all = ALL_REPAIRS.equals(head.protocol());
     var named = new TreeSet<>(head.repairs());

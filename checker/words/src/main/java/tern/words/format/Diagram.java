@@ -11,8 +11,9 @@ import tern.words.story.Scene;
 import tern.words.story.Story;
 import tern.words.why.Ending;
 
-/// Prints a story as a sequence diagram for a terminal: the legend, then the steps, then the
-/// outcome. Each node has a vertical line on the left, and each step is explained on the right.
+/// Prints a described trace ([Story]) as a sequence diagram for a terminal: the legend, then the
+/// steps, then the outcome. Each node has a vertical line on the left, and each step is explained
+/// on the right.
 public final class Diagram {
 
   /// A line of text with its style.

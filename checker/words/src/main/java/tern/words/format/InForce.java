@@ -7,8 +7,8 @@ import java.util.EnumSet;
 import java.util.List;
 import tern.kernel.Repair;
 
-/// A set of repairs with its label. The label lists the repairs in force, or the missing repairs if
-/// those are fewer.
+/// A set of enabled repairs (protocol fixes), with a label for printing. The label lists the
+/// enabled repairs, or the disabled repairs if those are fewer.
 public record InForce(EnumSet<Repair> repairs) {
   /// Returns the set of the given repairs.
   public static InForce of(Iterable<Repair> repairs) {
@@ -17,8 +17,9 @@ public record InForce(EnumSet<Repair> repairs) {
     return new InForce(set);
   }
 
-  /// Returns each earlier meaning of `sound` since the first release as a list of repair names, the
-  /// latest first. New repairs are appended to [Repair], so each list is a prefix of its values.
+  /// Returns the lists of repairs that `sound`, the fully repaired protocol, had in earlier
+  /// versions of Tern. The latest list comes first, and the list of the first release comes last.
+  /// New repairs are appended to [Repair], so each list is a prefix of that enum's names.
   public static List<List<String>> formerlySound() {
     var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
     var former = new ArrayList<List<String>>();

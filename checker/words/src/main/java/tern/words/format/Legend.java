@@ -79,7 +79,8 @@ public final class Legend {
     return purpose.isEmpty() ? line.toString() : line + ": " + purpose;
   }
 
-  /// Lists the dirfrags that each rank owns, and the holders of replicas other than the root's.
+  /// Lists the dirfrags that each rank owns, and the ranks that hold a replica of each. Replicas of
+  /// the root directory are omitted.
   private static String owners(Cluster state) {
     var parts = new ArrayList<String>();
     var ranks = state.mds().values();

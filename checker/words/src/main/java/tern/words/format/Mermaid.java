@@ -9,8 +9,8 @@ import tern.words.story.Scene;
 import tern.words.story.Story;
 import tern.words.why.Ending;
 
-/// Writes a story as a Mermaid `sequenceDiagram`, for Markdown. A message is drawn at the step that
-/// receives it.
+/// Writes a described trace ([Story]) as a Mermaid `sequenceDiagram`, for Markdown. A message is
+/// drawn at the step that receives it.
 public final class Mermaid {
   private static final String SPECIAL = ";#%<&";
 

@@ -15,9 +15,9 @@ import tern.words.story.Story;
 
 /// Writes a trace as a log for ShiViz, a tool that draws the causal order of events.
 ///
-/// The first line is the regular expression for ShiViz's parser. The second would separate several
-/// executions, and is empty. Each step then takes two lines, the second of which has its vector
-/// clock.
+/// The log's first line is the regular expression for ShiViz's parser. Its second line is empty:
+/// ShiViz reads a delimiter between executions there, and the log has only one execution. Each step
+/// then takes two lines, the second of which has the step's vector clock.
 final class ShiViz {
   static final String PARSER =
       "(?<step>\\d+) (?<event>.*)\\n(?<host>\\S+) (?<clock>\\{.*?\\}) (?<changes>.*)";
@@ -40,7 +40,9 @@ final class ShiViz {
     return log.toString();
   }
 
-  /// Returns a note on how the trace continues, if `step` is its last step and it is infinite.
+  /// Returns the note that follows the last step of an infinite trace: either which steps repeat
+  /// forever, or that nothing more happens. The result is empty for any other step, and for a
+  /// finite trace.
   private static Optional<String> forEver(Story story, int step) {
     if (story.forEver().isEmpty() || step < story.scenes().size()) {
       return Optional.empty();

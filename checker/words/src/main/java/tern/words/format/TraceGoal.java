@@ -45,8 +45,8 @@ record TraceGoal(
     properties = List.copyOf(properties);
   }
 
-  /// Returns the goal for the violation at the end of a trace. If there is no violation, the goal
-  /// is to reach the end.
+  /// Returns the check with which TLC confirms the violation at the end of a trace. If the trace
+  /// has no violation, TLC only confirms that the end of the trace is reachable.
   static TraceGoal of(Account account) {
     Ending ending = account.ending();
     if (ending.violated().isEmpty()) {
@@ -94,7 +94,8 @@ record TraceGoal(
         "TLC must report \"Invariant %s is violated\";\n%s".formatted(UNFINISHED, NOT_ALLOWED));
   }
 
-  /// Returns the goal for a liveness property that the loop of the trace violates.
+  /// Returns the check with which TLC confirms that the loop of a trace violates a liveness
+  /// property.
   private static TraceGoal lasso(Behaviour behaviour, String property, List<String> fair) {
     int steps = behaviour.moves().size();
     String whole =
@@ -132,7 +133,8 @@ record TraceGoal(
             .formatted(TEMPORAL, property));
   }
 
-  /// Returns the goal for a trace from whose end no state of rest is reachable.
+  /// Returns the check with which TLC confirms that the system can never become quiescent after the
+  /// trace.
   private static TraceGoal neverAtRest(Behaviour behaviour) {
     int steps = behaviour.moves().size();
     return new TraceGoal(

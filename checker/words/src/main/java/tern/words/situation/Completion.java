@@ -2,7 +2,8 @@ package tern.words.situation;
 
 import java.util.List;
 
-/// The possible completions of the last word of an unfinished [Situation].
+/// The suggestions for auto-completing the last word of a partly typed state predicate
+/// ([Situation]).
 ///
 /// @param from the index in the text at which that word begins
 public record Completion(int from, List<String> words) {
@@ -10,8 +11,8 @@ public record Completion(int from, List<String> words) {
     words = List.copyOf(words);
   }
 
-  /// Parses the text before the last word, and returns the words that the parser would accept next
-  /// and that begin with the last word.
+  /// Returns the completions of the last word of `text`. A completion begins with that word, and is
+  /// acceptable to the parser at that position.
   public static Completion of(String text, Vocabulary vocabulary) {
     int from = text.length();
     while (from > 0 && " (),".indexOf(text.charAt(from - 1)) < 0) {

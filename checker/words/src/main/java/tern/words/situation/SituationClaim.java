@@ -15,7 +15,8 @@ import tern.words.story.RankQueries;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
-/// Parses a single claim: an atom of the language of [Situation].
+/// Parses a claim, which is a condition without `and`, `or` or `not` in a state predicate
+/// ([Situation]).
 final class SituationClaim {
   private static final List<String> VERBS =
       List.of(
@@ -30,7 +31,7 @@ final class SituationClaim {
           "is",
           "aborted");
 
-  /// A synonym of `aborted`.
+  /// A word that a predicate may use in place of the keyword `aborted`.
   private static final String DIED = "died";
 
   private final SituationLexer words;
@@ -114,7 +115,8 @@ final class SituationClaim {
     };
   }
 
-  /// Reads a directory, and returns the claim that `test` holds for it at one of the ranks.
+  /// Parses a directory name. Returns a predicate that is true if `test` holds for that directory
+  /// at one or more of `ranks`.
   private Predicate<View> ofDir(List<Node> ranks, BiPredicate<Mds, Dir> test) {
     Dir dir = names.dir();
     return any(ranks, mds -> test.test(mds, dir));

@@ -62,8 +62,8 @@ final class SituationLexer {
         };
   }
 
-  /// Consumes the next word, which must be one of `texts`. In the error message, `what` precedes
-  /// the list.
+  /// Consumes the next word, which must be one of `texts`. Otherwise the error message lists the
+  /// expected words, introduced by the phrase in `what`.
   String oneOf(Collection<String> texts, String what) {
     Optional<String> one = among(texts);
     if (one.isEmpty()) {

@@ -24,14 +24,15 @@ import tern.words.codec.Anatomy.Component;
 import tern.words.codec.JavaType;
 import tern.words.story.Node;
 
-/// A message type as predicates see it. Everything here is derived from the kernel's record type,
-/// so a new message needs no entry.
+/// A message type, as the predicates of `tern find` can refer to it. Everything here is derived
+/// from the kernel's record type, so this class needs no change for a new message.
 ///
 /// @param name the name of the type
 /// @param fromClient whether the sender is a client rather than a rank
 /// @param toClient whether the receiver is a client rather than a rank
-/// @param answer the field that `saying yes` tests; null if there is none
-/// @param subjects the fields that `about DIR` tests; empty if the message names no directory
+/// @param answer the field that the clause `saying yes` tests; null if there is none
+/// @param subjects the fields that the clause `about DIR` tests; empty if the message names no
+///   directory
 public record SituationMessage(
     String name,
     boolean fromClient,
@@ -40,8 +41,9 @@ public record SituationMessage(
     List<Component> subjects) {
   private static final Set<String> ANSWERS = Set.of("success", "pinned");
 
-  /// The fields that `about DIR` tests if a message has a field `dir`. Its other directories, such
-  /// as bounds, only describe the subtree.
+  /// The names of the fields that a predicate's clause `about DIR` tests, for a message that has a
+  /// field `dir`. Other directories in such a message, such as nested subtree roots, only describe
+  /// the subtree.
   private static final Set<String> MORE = Set.of("dir", "want", "wants", "pinned");
 
   private static final Map<String, SituationMessage> ALL = all();
@@ -113,7 +115,8 @@ public record SituationMessage(
     return channel.filter(message -> message.getClass().getSimpleName().equals(name));
   }
 
-  /// Whether a message says yes. The answer to a request for pins says yes if it grants any.
+  /// Whether a message is a positive reply. A reply to a request for auth pins is positive if it
+  /// grants at least one pin.
   boolean saysYes(Object message) {
     var value = Objects.requireNonNull(answer).accessor().apply(message);
     return value instanceof TreeSet<?> pins ? !pins.isEmpty() : Boolean.TRUE.equals(value);

@@ -35,7 +35,8 @@ final class SituationNames {
     return clients;
   }
 
-  /// Returns the beginning of an error message's list of expected words: the ranks and the clients.
+  /// Lists the ranks and the clients for a syntax error, such as `a rank (r0, r1, any), `. The
+  /// caller appends the other words that were expected.
   String expected() {
     return "a rank ("
         + names.allRanks()
@@ -112,8 +113,8 @@ final class SituationNames {
     return existing(0);
   }
 
-  /// Consumes a word that has a rank's number from index `digits` on, and checks that the rank
-  /// exists.
+  /// Consumes a word that names a rank, checks that the rank exists, and returns its number.
+  /// `digits` is the index in the word at which the number begins.
   private int existing(int digits) {
     SituationLexer.Word word = words.peek();
     int rank = Integer.parseInt(word.text().substring(digits));

@@ -47,7 +47,8 @@ public record Vocabulary(Names names, Set<String> assertions, Set<String> proper
 
   static final List<String> MESSAGES = SituationMessage.names();
 
-  /// The states in which a rank can see itself, and `halted`.
+  /// The rank states that a predicate may name: `halted`, and every state of the MDS map except
+  /// `FAILED`, in which a rank never sees itself.
   static final List<String> RANK_STATES =
       Vector.of(MdsMap.State.values())
           .remove(MdsMap.State.FAILED)

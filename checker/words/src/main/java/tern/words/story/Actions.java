@@ -20,7 +20,7 @@ import tern.words.codec.EventCodec;
 ///
 /// The names and parameters are those of the kernel's events. A test compares them with `Next`.
 public final class Actions {
-  /// An action of the spec with its texts.
+  /// An action of the spec, with the texts that describe it to a user.
   public static final class Action {
     private final String name;
     private final List<String> parameters;
@@ -80,17 +80,19 @@ public final class Actions {
     return "unknown action " + name + Nearest.suggestion(name, ACTIONS.keySet());
   }
 
-  /// Returns a call whose parameter values are given in the spec's order.
+  /// Returns a [Call] of the named action. `parameters` holds the values in the order in which the
+  /// spec declares them.
   public static Call call(String action, List<Value> parameters) {
     return Call.of(action, parameters(action), parameters);
   }
 
-  /// Returns the call that stands for an event in a trace.
+  /// Returns the action name and parameters with which a trace records `event`.
   public static Call call(Event event) {
     return KernelMachine.call(EVENTS, event);
   }
 
-  /// Returns the event of a call, or empty if the call is incomplete or not one of the kernel.
+  /// Converts an action name with its parameters to the kernel's event. The result is empty if a
+  /// parameter is missing, or if the kernel has no such event.
   static Optional<Event> event(Call call) {
     var values =
         parameters(call.action()).stream().map(call.parameters()::get).filter(Objects::nonNull);
@@ -106,13 +108,15 @@ public final class Actions {
     return call(call.name(), call.parameters()).toString();
   }
 
-  /// Returns a call in a few everyday words, such as `Hand /a over to r1`. The result is empty if
-  /// the action or a parameter that the text needs is unknown.
+  /// Describes an action and its parameters in a few everyday words, such as `Hand /a over to r1`.
+  /// The result is empty if the action is unknown, or if `call` lacks a parameter that the text
+  /// needs.
   public static String label(Call call) {
     return find(call.action()).map(action -> filled(action.texts.label(), call)).orElse("");
   }
 
-  /// Returns the reason for a call, without Ceph's terms if the action has such a sentence.
+  /// Returns a sentence that says what an action does and why. If the action has a simpler sentence
+  /// that avoids Ceph's terms, returns that sentence.
   ///
   /// @param refused whether the step sends or receives a message that declines or cancels
   public static String plainly(Call call, boolean refused) {

@@ -59,7 +59,8 @@ abstract class Changes<T> {
     return without(field.apply(before), field.apply(after));
   }
 
-  /// Removes one occurrence of each element of `some`.
+  /// Returns the elements of `all` that remain after removing one occurrence of each element of
+  /// `some`.
   static <E> Vector<E> without(Traversable<E> all, Traversable<E> some) {
     return some.foldLeft(all.toVector(), Vector::remove);
   }

@@ -15,8 +15,8 @@ import tern.words.codec.ClusterCodec;
 
 /// Describes the steps of a run one after the other, and keeps track of the messages in flight.
 ///
-/// A network fault that the spec does not model must be reported before the step that receives the
-/// message.
+/// The spec does not model network faults. If the caller reorders or duplicates a message, it must
+/// call [#overtake] or [#repeat] before it passes the step that receives the message.
 
 public final class Commentary {
   /// The title of a step whose action is unknown.
@@ -76,7 +76,8 @@ public final class Commentary {
         fate(after, actor));
   }
 
-  /// Returns the first node whose state changed, else a sender, else the node of the event.
+  /// Determines the node that took a step. This is the first node whose state changed or, failing
+  /// that, the sender of a new message, the node at which the event happened, or the monitor.
   private static Node actor(Cluster before, Cluster after, DeliveryLog.Delivery delivery) {
     var nodes = Node.all(before);
     Predicate<Node> changed =

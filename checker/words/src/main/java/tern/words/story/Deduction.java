@@ -19,15 +19,18 @@ import tern.kernel.session.Call.Reconnect;
 import tern.kernel.session.Client;
 import tern.tla.trace.Call;
 
-/// Deduces the action of a step from its effect. TLC's text output names only an operator that the
-/// action uses, mostly `Receive`, and ITF names nothing.
+/// Deduces the action of a step from its effect, for traces that do not name their actions. TLC's
+/// text output names only an operator that the action uses, mostly `Receive`, and the ITF trace
+/// format names nothing.
 ///
-/// The action can be deduced if the step receives a message, runs a queued context, completes a
+/// The action can be deduced if the step receives a message, runs a queued callback, completes a
 /// journal entry, crashes a rank, or is taken by a client.
 final class Deduction {
   private Deduction() {}
 
-  /// Returns the `given` call if it has parameters, and otherwise as much as can be deduced.
+  /// Returns the action of a step, with its parameters. If the trace supplies both in `given`,
+  /// returns `given`. Otherwise deduces as much as possible from the states before and after the
+  /// step.
   static Optional<Call> call(
       @Nullable Call given,
       Cluster before,
@@ -74,7 +77,8 @@ final class Deduction {
     };
   }
 
-  /// Whether the sender or the addressee of a message is down, or is an earlier incarnation.
+  /// Whether a received message is stale: its sender or addressee is down in the receiver's map, or
+  /// the message is from or for an earlier incarnation of a rank.
   private static boolean isStale(Mds mds, Rank from, Message message) {
     return !mds.map().isUp(from)
         || !mds.map().isUp(mds.rank())

@@ -98,7 +98,8 @@ public final class DeliveryLog {
         .equals(messages.take(known.size()).toJavaList());
   }
 
-  /// Records the messages that a channel holds beyond the known ones, and returns them.
+  /// Records the new messages at the end of a channel as sent in `step`, and returns them.
+  /// `messages` is the channel's whole contents after the step.
   private List<InFlight> append(Channel channel, Vector<?> messages, int step) {
     var sent =
         messages
@@ -109,8 +110,9 @@ public final class DeliveryLog {
     return sent;
   }
 
-  /// Returns the messages of `next` by channel. Unless `all` is set, the channels of a sender are
-  /// skipped if they are the same object as in the last state, so a step is not quadratic in ranks.
+  /// Returns the messages in flight in the state `next`, by channel. Unless `all` is set, skips
+  /// each rank whose outgoing channels are the same object as in the previous state. This keeps the
+  /// cost of a step from being quadratic in the number of ranks.
   @SuppressWarnings("ReferenceEquality")
   private Map<Channel, Vector<?>> contents(Cluster next, boolean all) {
     var contents = new TreeMap<Channel, Vector<?>>(ORDER);
@@ -149,8 +151,9 @@ public final class DeliveryLog {
     return channels.values().stream().flatMap(List::stream).toList();
   }
 
-  /// Describes how the last `wanted` message left the channel between two ranks, such as
-  /// `MExportDirFinish t1 (/a, last) of step 11 was dropped in step 19`; empty if none has left it.
+  /// Describes how a message left the channel between two ranks, such as `MExportDirFinish t1 (/a,
+  /// last) of step 11 was dropped in step 19`. Chooses the most recently removed message that
+  /// matches `wanted`, and returns empty if there is none.
   public Optional<String> fate(Rank from, Rank to, Predicate<Message> wanted) {
     for (var delivery : deliveries.reversed()) {
       var removed = new ArrayList<>(delivery.lost().reversed());

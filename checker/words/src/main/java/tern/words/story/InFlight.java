@@ -17,7 +17,8 @@ public record InFlight(Node from, Node to, Object message, int sentIn) {
     };
   }
 
-  /// Returns the type and number of the message, such as `MExportDirPrep t1`.
+  /// Returns the message's type and, if it has one, its export attempt number, such as
+  /// `MExportDirPrep t1`.
   public String name() {
     return label().name();
   }
@@ -37,7 +38,8 @@ public record InFlight(Node from, Node to, Object message, int sentIn) {
     return label().title();
   }
 
-  /// Returns `, sent in step 3`, or an empty string for a message of the initial state.
+  /// Returns a suffix that names the sending step, such as `, sent in step 3`. The suffix is empty
+  /// if the message was already in flight in the initial state.
   public String sent() {
     return sentIn == 0 ? "" : ", sent in step " + sentIn;
   }

@@ -47,7 +47,8 @@ public final class KernelMachine implements Machine {
     return moves(state, null);
   }
 
-  /// Returns the steps that match `call`, and encodes only their successors.
+  /// Returns the enabled steps that match `call`, or all enabled steps if `call` is null. Only the
+  /// resulting states of these steps are encoded as TLA+ values.
   @Override
   public List<Behaviour.Move> moves(Value state, @Nullable Call call) {
     return CLUSTERS
@@ -129,7 +130,7 @@ public final class KernelMachine implements Machine {
         && state.calls().keySet().equals(clients);
   }
 
-  /// Returns the call that stands for an event in a trace.
+  /// Returns the action name and parameters with which a trace records `event`.
   public static Call call(EventCodec events, Event event) {
     ActionCall call = events.encode(event);
     return Actions.call(call.name(), call.parameters());

@@ -16,7 +16,7 @@ import tern.kernel.queue.Dentry;
 import tern.kernel.session.Call;
 import tern.kernel.session.Cap;
 
-/// The text for every action, message, journal entry and queued context of the kernel.
+/// The text for every action, message, journal entry and queued callback ([Context]) of the kernel.
 ///
 /// No switch here has a `default`, so a new kernel type does not compile until it has a label.
 public final class Labels {
@@ -653,7 +653,8 @@ public final class Labels {
     };
   }
 
-  /// Returns the texts for an MDS map. Its everyday words list the ranks that are not active.
+  /// Returns the texts for an MDS map. The everyday description lists the ranks that are not
+  /// active.
   public static MessageLabel of(MdsMap map) {
     var others = map.state().rejectValues(MdsMap.State.ACTIVE::equals).toVector();
     var says = others.map(rank -> "r" + rank._1 + " " + plainly(rank._2));
@@ -757,7 +758,8 @@ public final class Labels {
     return label(m, dir, says).with(dir + ": cap " + capId + more);
   }
 
-  /// Describes the cap at the other rank, or returns `none` if there is no such cap.
+  /// Describes the other rank's cap in a cap migration, using `format`. Returns the text in `none`
+  /// if `peer` names no cap.
   private static String peer(Cap.Peer peer, String format, String none) {
     return peer.capId() == 0
         ? none
@@ -786,7 +788,7 @@ public final class Labels {
         (name(entry) + " " + dir + more).strip(), dir, says.replace("@", dir.path()));
   }
 
-  /// Returns the dirfrag that a queued context concerns.
+  /// Returns the dirfrag that a queued callback concerns.
   public static Dir dir(Context context) {
     return switch (context) {
       case Context.DispatchExportDir c -> c.dir();
@@ -802,12 +804,12 @@ public final class Labels {
     };
   }
 
-  /// Returns the title of a queued context, such as `ExportFrozen /a`.
+  /// Returns the title of a queued callback, such as `ExportFrozen /a`.
   static String title(Context context) {
     return name(context) + " " + dir(context);
   }
 
-  /// Returns the condition that a waiter waits for, such as `/a is frozen`.
+  /// Describes the condition that a parked callback waits for, such as `/a is frozen`.
   static String condition(Waiter waiter) {
     var dirs = Words.list(waiter.dirs(), "none");
     return switch (waiter.on()) {
@@ -824,13 +826,14 @@ public final class Labels {
     };
   }
 
-  /// Returns the title of a message in a report on waits, such as `MExportDirPrep t1 (/a)`.
+  /// Returns the title of a message for the `--waiting` report, such as `MExportDirPrep t1 (/a)`.
   public static String brief(Message message) {
     var label = of(message);
     return titled(label.name(), label.brief());
   }
 
-  /// Returns the title of a context in a report on waits. A retry names the dirfrag that it needs.
+  /// Returns the title of a callback for the `--waiting` report. If the callback retries an
+  /// operation, the title names the dirfrag that the operation needs.
   public static String brief(Context context) {
     return switch (context) {
       case Context.RetrySlaveAuthPin c -> name(c) + " " + c.message().want();
@@ -840,7 +843,7 @@ public final class Labels {
     };
   }
 
-  /// Returns the title of a journal entry in a report on waits.
+  /// Returns the title of a journal entry for the `--waiting` report.
   public static String brief(Entry entry) {
     return switch (entry) {
       case Entry.ExportGo e -> "the sync for " + e.dir();

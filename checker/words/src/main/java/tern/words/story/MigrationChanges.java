@@ -13,7 +13,7 @@ import tern.kernel.pinning.Remote;
 /// Describes how one step has changed the exports and imports of a rank.
 
 final class MigrationChanges extends Changes<Mds> {
-  /// The line for the end of a flush of client sessions.
+  /// The line that is printed when a flush of client sessions completes.
   static final String FLUSHED = "the clients have acknowledged the session flush";
 
   private MigrationChanges(Mds before, Mds after) {
@@ -31,7 +31,8 @@ final class MigrationChanges extends Changes<Mds> {
     return changes.lines;
   }
 
-  /// Describes the phase and the peer. Returns whether the step continues an existing migration.
+  /// Describes how the step has changed the phase and the peer of the migration of `dir`. Returns
+  /// whether the same migration exists both before and after the step.
   private boolean phase(Side side, Dir dir) {
     var was = side.of(before, dir).orElse(null);
     var is = side.of(after, dir).orElse(null);
@@ -49,7 +50,7 @@ final class MigrationChanges extends Changes<Mds> {
 
   private void export(@Nullable Export was, @Nullable Export is) {
     if (is instanceof Export.Warned now) {
-      // Rank.NONE in the set stands for the clients.
+      // Rank.NONE in the set of awaited acks stands for the clients.
       var old = was instanceof Export.Warned it ? it.warningAckWaiting() : TreeSet.<Rank>empty();
       var ranks = now.warningAckWaiting().remove(Rank.NONE);
       boolean flushing = now.warningAckWaiting().contains(Rank.NONE);

@@ -34,8 +34,8 @@ import tern.words.codec.ClusterCodec;
 final class RankChanges extends Changes<Mds> {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
-  /// The fields that never get a line of their own. Most steps consume a context, and a request to
-  /// stop is described as a request to the monitor.
+  /// The fields of a rank whose changes are never printed on their own. Most steps remove a
+  /// callback from `contexts`, and `askedToStop` is already described as a request to the monitor.
   private static final List<String> OMITTED = List.of("contexts", "draining", "askedToStop");
 
   private RankChanges(Mds before, Mds after) {
@@ -202,7 +202,9 @@ final class RankChanges extends Changes<Mds> {
     removed(Mds::uncommitted).forEach(dir -> say(dir + " is committed"));
   }
 
-  /// Describes the sessions. The rank's total of import marks gets a line only if no session does.
+  /// Describes the changes to client sessions. An import marks sessions so that they stay open. A
+  /// change in the rank's total of such marks is described only if no single session's marks have
+  /// changed.
   private void sessions() {
     lines.addAll(SessionChanges.between(before.sessionMap(), after.sessionMap()));
     if (differs(Mds::importing)
@@ -243,7 +245,8 @@ final class RankChanges extends Changes<Mds> {
     }
   }
 
-  /// Describes a gather set without the rank itself, which is in the set while its sessions open.
+  /// Describes a change in the set of ranks from which a recovery awaits messages. The rank itself
+  /// is omitted: it is in that set only while it opens its client sessions.
   private void awaited(Function<Recovery, TreeSet<Rank>> gather, String messages) {
     var now = gather.apply(after.recovery()).remove(after.rank());
     if (!now.equals(gather.apply(before.recovery()).remove(after.rank()))) {

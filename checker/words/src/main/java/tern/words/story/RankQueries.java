@@ -5,7 +5,8 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.cache.Dirfrag;
 
-/// Queries on the state of one rank, shared by situations, explanations and the page.
+/// Queries on the state of one rank. They are shared by the predicates of `tern find`, the
+/// explanations of violations and the browser page.
 
 public final class RankQueries {
   private RankQueries() {}
@@ -36,7 +37,8 @@ public final class RankQueries {
     return mds.cache().get(dir).exists(Dirfrag::auth);
   }
 
-  /// Returns `frozen` or `freezing`, or an empty string if the dirfrag is neither at the rank.
+  /// Returns `frozen` or `freezing` if the dirfrag is in that state at the rank, and otherwise an
+  /// empty string.
   public static String freeze(Mds mds, Dir dir) {
     var dirfrag = mds.cache().get(dir).filter(Dirfrag::inFreeze);
     return dirfrag.map(it -> it.frozen() ? "frozen" : "freezing").getOrElse("");

@@ -44,8 +44,9 @@ public record Scene(
     sent = List.copyOf(sent);
   }
 
-  /// Returns the step in one short line: the received message in everyday words, if any, and the
-  /// label, unless the action merely handles that message.
+  /// Returns a one-line caption for the step. It quotes the received message, if any, in everyday
+  /// words, and then gives the action's label. The label is omitted if the action only handles that
+  /// message.
   public String caption() {
     var action = title.contains("Handle") || label.isEmpty() ? "" : ": " + label;
     return arrival == null ? label : "“" + arrival.says() + "”" + action;

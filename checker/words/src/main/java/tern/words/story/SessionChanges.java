@@ -12,7 +12,8 @@ import tern.kernel.session.SessionMap;
 /// sessions are omitted.
 
 final class SessionChanges extends Changes<SessionMap> {
-  /// The beginning of a line about the import marks on a session.
+  /// The prefix of a line that reports a change in a session's import marks. An import marks a
+  /// session to keep it from being closed.
   static final String MARKS = "import marks on the session of ";
 
   private SessionChanges(SessionMap before, SessionMap after) {

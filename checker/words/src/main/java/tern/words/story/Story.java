@@ -11,12 +11,14 @@ import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.tla.trace.Behaviour;
 
-/// A trace described step by step: which node acted, and how its state changed.
+/// A trace described step by step, with one [Scene] for each step: which node acted, and how its
+/// state changed.
 ///
 /// @param nodes every rank, and the monitor and the clients if they take part
 /// @param inFlight the messages in flight in the last state
-/// @param forEver the number of scenes before the part that repeats forever; the number of all
-///   scenes if the last state is final; empty if the trace makes no claim about its future
+/// @param forEver for an infinite trace, the number of steps before the part that repeats forever.
+///   It equals the number of all steps if the trace stays in its last state. It is empty for a
+///   finite trace
 public record Story(
     Value initial,
     List<Node> nodes,
@@ -26,7 +28,7 @@ public record Story(
   /// The line that describes a step which changes nothing and sends nothing.
   public static final String NOTHING = "nothing changes";
 
-  /// The only node of a story whose states are not those of the kernel.
+  /// The placeholder node that takes every step if the kernel cannot decode a trace's states.
   private static final Node SYSTEM = Node.ofClient("system");
 
   public Story {
@@ -35,8 +37,8 @@ public record Story(
     inFlight = List.copyOf(inFlight);
   }
 
-  /// Describes a trace. If the kernel cannot decode its states, as after an edit to the spec, each
-  /// scene lists the fields that have changed.
+  /// Describes a trace. If the kernel cannot decode the states, as after an edit to the spec, the
+  /// description of each step just lists the fields that have changed.
   public static Story of(Behaviour behaviour) {
     var forEver =
         behaviour.repeated().isEmpty() ? OptionalInt.empty() : OptionalInt.of(behaviour.stem());

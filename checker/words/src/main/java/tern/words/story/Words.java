@@ -48,7 +48,7 @@ public final class Words {
     return state == MdsMap.State.FAILED ? "down" : (state.isRecovering() ? "in " : "") + state;
   }
 
-  /// Formats the epoch of a map and its ranks that are not active or have been restarted.
+  /// Formats an MDS map: its epoch, and the ranks that are not active or have been restarted.
   static String map(MdsMap map) {
     var ranks = new ArrayList<String>();
     map.state()

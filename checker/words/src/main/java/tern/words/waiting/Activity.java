@@ -17,16 +17,17 @@ import tern.kernel.Rank;
 record Activity(
     Kind kind, Rank at, int incarnation, Dir dir, Rank peer, int attempt, String phase) {
 
-  /// The kinds of activity, each with the formats of its title and of its name as a subject. The
-  /// JSON field `kind` contains a constant's name in lower case.
+  /// The kinds of activity. Each has two format strings: one for a title, and one for the subject
+  /// of a sentence. The JSON field `kind` contains a constant's name in lower case.
   enum Kind {
     /// An export of a subtree.
     EXPORT("export of %s to %s", "%s's export of %s to %s"),
     /// An import of a subtree.
     IMPORT("import of %s from %s", "%s's import of %s from %s"),
-    /// The internal request of an export, which has outlived the export.
+    /// An internal request that an export started to take its locks, and that still exists after
+    /// the export has ended.
     REQUEST("leftover request for the export of %s", "%s's leftover request for the export of %s"),
-    /// Auth pins that the rank holds for the request of another rank's export.
+    /// The holding of auth pins on behalf of another rank's export.
     GRANT("auth pins held for %2$s's request", "%1$s, which holds auth pins for %3$s's request,"),
     /// A deferred reply to a request from another rank. It appears only inside a [Chain].
     REPLY("reply to %2$s", "%1$s's reply to %3$s"),
@@ -35,13 +36,14 @@ record Activity(
     /// An import that journal replay has left ambiguous: the rank does not know whether it has
     /// authority.
     DOUBT("ambiguous import of %s", "%s's ambiguous import of %s"),
-    /// Cache expires that the rank defers until a migration ends.
+    /// The handling of cache expire messages, which the rank defers until a migration ends.
     EXPIRES("deferred handling of cache expires for %s", "%s, which defers cache expires for %s,"),
     /// Resolve messages that the rank defers until its migrations end.
     RESOLVES("deferred sending of resolves", "%s, which defers its resolves,"),
     /// Rejoin messages that the rank defers until all resolves have arrived.
     REJOINS("deferred sending of rejoins", "%s, which defers its rejoins,"),
-    /// Rejoin messages of a surviving rank that have not all been acked.
+    /// A surviving rank's wait for the acks of the rejoin messages that it has sent to recovering
+    /// ranks.
     UNANSWERED("rejoin with the recovering ranks", "%s's rejoin with the recovering ranks"),
     /// The recovery of a failed rank, or the start of a new rank.
     RECOVERY("recovery", "%s's recovery"),
@@ -67,7 +69,8 @@ record Activity(
     return new Activity(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
   }
 
-  /// Returns the deferred reply of a rank to a request from rank `to`.
+  /// Returns the activity of replying to a request from rank `to`, for a rank that has deferred the
+  /// request.
   static Activity ofReply(Mds m, Rank to) {
     return new Activity(Kind.REPLY, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
   }

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import tern.kernel.Event;
 
-/// The thing that a [Wait] depends on directly, in one state.
+/// The immediate reason why a [Wait] has not ended in a given state: either a step that has yet to
+/// be taken, or another wait.
 sealed interface Blocker {
   /// A step that is enabled and has not been taken yet, such as the delivery of a message.
   ///

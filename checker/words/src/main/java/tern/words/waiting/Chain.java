@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A wait, followed by the waits that it depends on in one state. The chain ends at a pending step,
-/// at a wait that has no blocker, or where it returns to one of its own waits.
+/// A chain of dependencies in one state: a [Wait], the wait that blocks it, and so on. The chain
+/// ends at an enabled step that has yet to be taken, at a wait that has no [Blocker], or in a
+/// cycle.
 ///
 /// @param waits the waits, each of which depends on the next
-/// @param pending the step that the last wait depends on, if any
+/// @param pending the enabled step that the last wait depends on, if any
 /// @param cycle the waits that depend on each other; empty if the chain has no cycle
 record Chain(List<Wait> waits, Optional<Blocker.Pending> pending, List<Wait> cycle) {
-  /// Follows the blockers of a wait.
+  /// Builds the chain that starts at `first`, by following each wait to its [Blocker].
   static Chain of(Wait first) {
     var waits = new ArrayList<>(List.of(first));
     while (true) {
@@ -28,7 +29,8 @@ record Chain(List<Wait> waits, Optional<Blocker.Pending> pending, List<Wait> cyc
     }
   }
 
-  /// Returns one line for each wait after the first, and the fact about the pending step.
+  /// Describes the chain, with one line for each wait after the first. If the chain ends at a
+  /// pending step that has an explanation, that explanation is the last line.
   List<String> lines() {
     return Stream.concat(
             waits.stream().skip(1).map(it -> it.activity().subject() + " waits for " + it.what()),
@@ -36,7 +38,8 @@ record Chain(List<Wait> waits, Optional<Blocker.Pending> pending, List<Wait> cyc
         .toList();
   }
 
-  /// Returns the reason of the last wait, if that wait has no blocker.
+  /// Returns the text that explains why the chain's last wait cannot end. The result is empty if
+  /// the chain ends at a pending step or in a cycle.
   Optional<String> reason() {
     return pending.isPresent() || !cycle.isEmpty()
         ? Optional.empty()

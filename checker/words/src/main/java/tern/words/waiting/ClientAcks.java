@@ -13,9 +13,10 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// The waits of a rank for acks and other messages from its clients.
+/// Describes the acks and other messages that rank `r` is waiting for from its clients.
 record ClientAcks(ClusterView view, Rank r) {
-  /// Returns the waits of an export for the flush of its clients' sessions.
+  /// Returns one [Wait] for each client that has yet to ack an export's session flush. If there is
+  /// no such client, returns a single wait for the step that completes the flush.
   List<Wait> flushes(Activity export) {
     var acks = new ArrayList<Wait>();
     for (var session : view.mds(r).sessionMap().sessions()) {
@@ -36,7 +37,8 @@ record ClientAcks(ClusterView view, Rank r) {
         : acks;
   }
 
-  /// Returns the wait for one client's ack of a flush, which lasts from PREPPING into WARNING.
+  /// Returns an export's wait for one client to ack a session flush. The wait is not tied to one
+  /// phase of the export, because it begins in `PREPPING` and can continue in `WARNING`.
   private Wait ack(Activity export, Client c, int seq) {
     return new Wait(
         export.inAnyPhase(),
@@ -48,13 +50,15 @@ record ClientAcks(ClusterView view, Rank r) {
         c + " never acks the flush request, and the rank does not resend it");
   }
 
-  /// Returns the step that a new connection of any client needs next, if one is being opened.
+  /// If some client is opening a connection to the rank, returns the next delivery on that client's
+  /// channel as a [Blocker].
   Optional<Blocker> connection() {
     return Blocker.first(
         view.model().rules().clients(), c -> fromClient(c, Call.Accept.class::isInstance));
   }
 
-  /// Returns the delivery that a wanted message from a client needs next, if one is in flight.
+  /// If a message that matches `wanted` is in flight from client `c`, returns the next delivery on
+  /// that channel as a [Blocker].
   private Optional<Blocker> fromClient(Client c, Predicate<Call> wanted) {
     var up = Calls.line(view.cluster().calls(), c, r).up();
     return up.exists(wanted)
@@ -62,7 +66,8 @@ record ClientAcks(ClusterView view, Rank r) {
         : Optional.empty();
   }
 
-  /// Returns the delivery that a wanted message to a client needs next, if one is in flight.
+  /// If a message that matches `wanted` is in flight to client `c`, returns the next delivery on
+  /// that channel as a [Blocker].
   private Optional<Blocker> toClient(Client c, Predicate<Call> wanted) {
     var down = Calls.line(view.cluster().calls(), c, r).down();
     return down.exists(wanted) && !view.cluster().clients().get(c).get().gone()

@@ -21,12 +21,12 @@ import tern.kernel.cluster.Network;
 import tern.kernel.journal.Entry;
 import tern.words.story.Labels;
 
-/// A state of the cluster in which no assertion has failed, with the queries that the descriptions
-/// of waits share.
+/// A state of the cluster, with helper queries for finding out what each rank is waiting for. No
+/// assertion has failed in the state.
 ///
 /// @param history the steps that led to the state, as far as they are known
 record ClusterView(Model model, Cluster cluster, History history) {
-  /// Returns a state whose history is unknown.
+  /// Wraps a state of the cluster without any record of the steps that led to it.
   static ClusterView of(Model model, Cluster cluster) {
     return new ClusterView(model, cluster, History.of(cluster));
   }
@@ -84,7 +84,8 @@ record ClusterView(Model model, Cluster cluster, History history) {
     return cluster.maps().get(r).get();
   }
 
-  /// Returns a list of events that includes every enabled step that must eventually happen.
+  /// Returns the candidates for the next weakly fair step, that is, a step that must eventually
+  /// happen. The list includes every such step that is enabled, and may also include disabled ones.
   List<Event> candidates() {
     var all = new ArrayList<Event>();
     for (var r : ranks()) {
@@ -109,9 +110,10 @@ record ClusterView(Model model, Cluster cluster, History history) {
         : Optional.empty();
   }
 
-  /// Returns the first of the events that is enabled and must eventually happen, as a blocker.
+  /// Finds the first of `events` that is enabled and weakly fair (it must eventually happen), and
+  /// returns it as a [Blocker].
   ///
-  /// @param fact see [Blocker.Pending]
+  /// @param fact a clause for the report that explains why the step matters; may be empty
   Optional<Blocker> step(String fact, Iterable<? extends Event> events) {
     return Blocker.first(
         events,
@@ -121,17 +123,18 @@ record ClusterView(Model model, Cluster cluster, History history) {
                 : Optional.empty());
   }
 
-  /// Returns [#step(String, Iterable)] for events that need no explanation.
+  /// Calls [#step(String, Iterable)] without an explanatory clause.
   Optional<Blocker> step(Event... events) {
     return step("", List.of(events));
   }
 
-  /// Returns the step that runs the first context in a rank's queue, if there is one.
+  /// Returns the step that runs the first callback in a rank's queue, if there is one.
   Optional<Blocker> queue(Rank r, String fact) {
     return step(fact, mds(r).contexts().take(1).map(context -> Enabled.run(r, context)));
   }
 
-  /// Returns the next context of a rank that takes no other step until its queue is empty.
+  /// If rank `r` must empty its queue of callbacks before it does anything else, returns the step
+  /// that runs the first callback. Otherwise returns empty.
   Optional<Blocker> busy(Rank r) {
     return mds(r).draining()
         ? queue(r, "r" + r + " must first run its queued contexts")
@@ -145,7 +148,8 @@ record ClusterView(Model model, Cluster cluster, History history) {
         : step(fact, Enabled.maps(mds(r), unseen(r).size())).or(() -> busy(r));
   }
 
-  /// Returns the next map of rank `r`, if its current map is out of date about rank `q`.
+  /// Returns the step in which rank `r` receives its next MDS map, if the current map of `r` has an
+  /// outdated state or incarnation for rank `q`.
   Optional<Blocker> outdatedMap(Rank r, Rank q) {
     var known = mds(r).map();
     boolean current =
@@ -155,7 +159,8 @@ record ClusterView(Model model, Cluster cluster, History history) {
         : nextMap(r, "r%s has state %s in map %d".formatted(q, standing(q), map().epoch()));
   }
 
-  /// Returns the next journal write of a rank, if a wanted entry is not durable yet.
+  /// If an entry that matches `wanted` is not durable yet, returns the rank's next journal write as
+  /// a [Blocker].
   Optional<Blocker> journal(Rank r, Predicate<Entry> wanted) {
     var journal = mds(r).journal();
     int place = journal.indexWhere(wanted);
@@ -169,7 +174,9 @@ record ClusterView(Model model, Cluster cluster, History history) {
     return step(fact, List.of(Enabled.complete(r, journal.head()))).or(() -> busy(r));
   }
 
-  /// Returns the step that a wanted message needs next, if one is in flight on the channel.
+  /// If a message that matches `wanted` is in flight on a channel, returns the next step toward its
+  /// delivery as a [Blocker]. That step may deliver an earlier message, run a callback or deliver a
+  /// newer MDS map.
   Optional<Blocker> inFlight(Rank from, Rank to, Predicate<Message> wanted) {
     var channel = channel(from, to);
     int place = channel.indexWhere(wanted);

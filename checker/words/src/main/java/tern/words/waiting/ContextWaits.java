@@ -12,26 +12,30 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Waiter.On;
 
-/// The waits of contexts. A context is a callback that a rank has queued to run, or has parked
-/// until a condition holds.
+/// Describes what a rank's contexts are waiting for. A context is a callback that a rank has queued
+/// to run, or has parked until a condition holds.
 record ContextWaits(ClusterView view) {
-  /// The reason why an activity that has lost its context is stuck.
+  /// The explanation that is printed for an operation that is stuck because no callback exists to
+  /// resume it.
   static final String NO_CONTEXT = "no queued or waiting context can resume the operation";
 
-  /// Returns the waits of the contexts that `mine` selects at the activity's rank.
+  /// Returns the things that an activity's callbacks are waiting for. The predicate `mine` selects
+  /// those callbacks among all callbacks at the activity's rank.
   ///
-  /// @param what the missing thing to report if there is no such context
+  /// @param what the missing thing to report if there is no such callback
   List<Wait> waits(Activity activity, Predicate<Context> mine, String what) {
     return waits(activity, mine, new Wait(activity, what, Optional::empty, NO_CONTEXT));
   }
 
-  /// Returns the waits of the contexts that `mine` selects, or `otherwise` if there are none.
+  /// Returns the things that an activity's callbacks are waiting for. The predicate `mine` selects
+  /// those callbacks. If it selects none, the result contains only the wait given as `otherwise`.
   List<Wait> waits(Activity activity, Predicate<Context> mine, Wait otherwise) {
     var waits = waits(activity, mine);
     return waits.isEmpty() ? List.of(otherwise) : waits;
   }
 
-  /// Returns a dependency on the contexts that `mine` selects, or empty if there are none.
+  /// Returns, as a [Blocker], the first thing that an activity's callbacks are waiting for. The
+  /// predicate `mine` selects those callbacks. The result is empty if it selects none.
   Optional<Blocker> blocker(Activity activity, Predicate<Context> mine) {
     return Blocker.behind(waits(activity, mine));
   }
@@ -55,7 +59,8 @@ record ContextWaits(ClusterView view) {
     return waits;
   }
 
-  /// Returns the wait of a parked context for one condition on one directory.
+  /// Returns the [Wait] of a callback that is parked until the condition `on` holds for directory
+  /// `d`.
   Wait condition(Activity activity, On on, Dir d) {
     var r = activity.at();
     return switch (on) {
@@ -113,7 +118,8 @@ record ContextWaits(ClusterView view) {
         : Optional.empty();
   }
 
-  /// Returns a dependency on the export or import of `root` at a rank, if it has one.
+  /// Returns a dependency on rank `r`'s export or import of `root`, or empty if the rank has
+  /// neither.
   Optional<Blocker> migration(Rank r, Dir root) {
     if (view.mds(r).exports().containsKey(root)) {
       return Exports.of(view, r, root).task().blocker();
@@ -123,7 +129,8 @@ record ContextWaits(ClusterView view) {
         : Optional.empty();
   }
 
-  /// Returns the blocker of a rank that does not know which of two ranks has authority for `root`.
+  /// Finds the message, migration or recovery that will settle the authority of `root` at rank `r`.
+  /// Until then, `r` does not know which of two ranks is the authority.
   private Optional<Blocker> singleAuthority(Rank r, Dir root) {
     var both =
         view.mds(r)

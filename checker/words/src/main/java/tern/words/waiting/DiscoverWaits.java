@@ -7,7 +7,7 @@ import tern.kernel.Dir;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 
-/// The waits of a rank for replicas that it has requested with `MDiscover`.
+/// Describes the replicas that a rank has requested with `MDiscover` and is still waiting for.
 record DiscoverWaits(ClusterView view) {
   /// Returns the wait for a replica of the inode of `d`.
   Wait inode(Activity activity, Dir d) {
@@ -50,7 +50,8 @@ record DiscoverWaits(ClusterView view) {
         "no discover request or reply is in flight");
   }
 
-  /// Finds the reply in flight, the request in flight, or the rank that has deferred the request.
+  /// Finds the reason why a discover request of rank `r` is unanswered: the reply is in flight, the
+  /// request is in flight, or another rank has deferred the request.
   private Optional<Blocker> discover(
       Rank r, Predicate<Message.MDiscover> request, Predicate<Message.MDiscoverReply> reply) {
     Predicate<Context> deferred =

@@ -12,7 +12,8 @@ import tern.kernel.pinning.AbortedRequest;
 import tern.kernel.pinning.Grant;
 import tern.kernel.pinning.Remote;
 
-/// The waits for auth pins that an export's internal request takes at other ranks.
+/// Describes the waits that arise when an export takes auth pins at other ranks. The export takes
+/// the pins through an internal request, which can outlive the export.
 record ExportPins(ClusterView view) {
   /// Returns one wait for each rank that has yet to answer the activity's request for auth pins.
   List<Wait> answers(Activity activity, Remote remote) {
@@ -31,7 +32,8 @@ record ExportPins(ClusterView view) {
         .toList();
   }
 
-  /// Returns the task of a request that has outlived its export.
+  /// Returns a [Task] that lists what an export's internal request still waits for after the export
+  /// has ended.
   Task request(Rank r, int tid, AbortedRequest request) {
     int incarnation = view.mds(r).incarnation();
     var activity =
@@ -51,7 +53,7 @@ record ExportPins(ClusterView view) {
         answers.isEmpty() ? new ContextWaits(view).waits(activity, mine, "its cleanup") : answers);
   }
 
-  /// Returns one task for each request of another rank that holds auth pins at rank `at`.
+  /// Returns one [Task] for each remote request on whose behalf rank `at` holds auth pins.
   List<Task> grants(Rank at) {
     return view.mds(at)
         .remoteRequests()
@@ -62,7 +64,8 @@ record ExportPins(ClusterView view) {
         .toJavaList();
   }
 
-  /// Returns the task of holding an auth pin until another rank's request ends.
+  /// Returns the [Task] in which rank `at` holds an auth pin for another rank's request, and waits
+  /// for that request to end.
   Task grant(Rank at, Grant grant) {
     var r = grant.rank();
     int tid = grant.tid();
@@ -84,7 +87,8 @@ record ExportPins(ClusterView view) {
     return new Task(activity, List.of(end));
   }
 
-  /// Returns a dependency on the export, or the leftover request, with the given attempt number.
+  /// Returns a dependency on rank `r`'s export with the attempt number `tid`. If that export has
+  /// ended but its internal request remains, returns a dependency on the request.
   private Optional<Blocker> requester(Rank r, int tid) {
     var m = view.mds(r);
     return m.exports()

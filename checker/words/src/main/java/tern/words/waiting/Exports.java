@@ -14,7 +14,7 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// The waits of one export, in each of its phases.
+/// Describes what one export is waiting for in its current phase.
 record Exports(ClusterView view, Activity activity, Migration m) {
   /// Returns the export of `d` at rank `r`, which must exist.
   static Exports of(ClusterView view, Rank r, Dir d) {
@@ -40,7 +40,8 @@ record Exports(ClusterView view, Activity activity, Migration m) {
       case Export.Exporting _ -> List.of(ack());
       case Export.LoggingFinish _ -> List.of(durable());
       case Export.Notifying e -> notifyAcks(e.notifyAckWaiting(), "commit", _ -> true).toList();
-      // A late ack of the warning names two authorities, and does not count for the abort.
+      // A late ack of the earlier warning names two authorities, so it does not count as an ack of
+      // the abort.
       case Export.Cancelling e ->
           notifyAcks(e.notifyAckWaiting(), "abort", pair -> !pair.isAmbiguous()).toList();
     };
@@ -84,8 +85,8 @@ record Exports(ClusterView view, Activity activity, Migration m) {
     return notifyAcks(e.warningAckWaiting().remove(Rank.NONE), "warning", _ -> true);
   }
 
-  /// Returns the waits for the clients' flushes, which [Rank#NONE] stands for among the awaited
-  /// acks.
+  /// Returns the export's waits for clients to ack the session flush. The flush is outstanding
+  /// while the set of awaited acks contains [Rank#NONE], the placeholder for the clients.
   private Stream<Wait> flushes(Export.Warned e) {
     return e.warningAckWaiting().contains(Rank.NONE)
         ? new ClientAcks(view, activity.at()).flushes(activity).stream()

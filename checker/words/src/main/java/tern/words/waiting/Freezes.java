@@ -94,14 +94,16 @@ record Freezes(ClusterView view, Activity activity, Dir root) {
         || e instanceof Export.Cancelling;
   }
 
-  /// Returns the blocker of a request that pins `d` and needs another auth pin at the same rank.
+  /// Finds what blocks a client's request that holds an auth pin on `d` and needs a second auth pin
+  /// at the same rank.
   private Optional<Blocker> localPin(Dir d) {
     return new ContextWaits(view)
         .blocker(activity, c -> c instanceof Context.RetryRequest it && it.dir().equals(d));
   }
 
-  /// Returns the blocker of a request that pins `d` and needs another auth pin at rank `q`: the
-  /// reply or the request is in flight, or the target is frozen.
+  /// Finds what blocks a client's request that holds an auth pin on `d` and needs a second auth pin
+  /// at rank `q`. Either the pin request or its reply is in flight, or `q` has deferred the pin
+  /// request because the directory is frozen.
   private Optional<Blocker> remotePin(Rank q, Dir d) {
     var r = activity.at();
     Predicate<Context> deferred =

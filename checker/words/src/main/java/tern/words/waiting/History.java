@@ -17,7 +17,7 @@ import tern.words.story.Node;
 final class History {
   private final Path<Cluster, Event> path;
 
-  /// The fate of each message, computed on first use.
+  /// The record of which step sent, received or lost each message. It is computed on first use.
   private @Nullable DeliveryLog log;
 
   private History(Path<Cluster, Event> path) {
@@ -58,7 +58,8 @@ final class History {
     return log;
   }
 
-  /// Returns the step since which a condition that holds now has held, or 0 if it always has.
+  /// Returns the step since which a condition has held without interruption, or 0 if it has held
+  /// from the start. The condition must hold in the last state.
   ///
   /// @param holdsAfter tests the condition after a given number of steps
   int since(Predicate<Integer> holdsAfter) {
@@ -77,14 +78,16 @@ final class History {
             .formatted(step, path.steps().get(step - 1).event().getClass().getSimpleName());
   }
 
-  /// Returns a suffix such as ` of step 3` that names the step that sent the message at a position
-  /// in a channel. The suffix is empty if that step is unknown.
+  /// Returns a suffix that names the step in which a message was sent, such as ` of step 3`. The
+  /// suffix is empty if that step is unknown. `place` is the message's position in the channel,
+  /// from 0.
   String ofStep(Rank from, Rank to, int place) {
     int sentIn = steps() == 0 ? 0 : log().inFlight(Node.of(from), Node.of(to)).get(place).sentIn();
     return sentIn == 0 ? "" : " of step " + sentIn;
   }
 
-  /// Describes the last wanted message that has left a channel: received, dropped or lost.
+  /// Describes whether a message was received, dropped or lost. Chooses the last message that
+  /// matches `wanted` and has left the channel, and returns empty if there is none.
   Optional<String> fate(Rank from, Rank to, Predicate<Message> wanted) {
     return steps() == 0 ? Optional.empty() : log().fate(from, to, wanted);
   }

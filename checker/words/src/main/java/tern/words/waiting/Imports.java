@@ -13,7 +13,7 @@ import tern.kernel.Rank;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// The waits of one import, in each of its phases.
+/// Describes what one import is waiting for in its current phase.
 record Imports(ClusterView view, Activity activity, Migration m) {
   /// Returns the import of `d` at rank `r`, which must exist.
   static Imports of(ClusterView view, Rank r, Dir d) {
@@ -98,7 +98,8 @@ record Imports(ClusterView view, Activity activity, Migration m) {
         e -> e instanceof Entry.EImportStart it && it.dir().equals(activity.dir()));
   }
 
-  /// Returns the wait of an ambiguous import, whose exporter was lost before its finish arrived.
+  /// Returns an ambiguous import's wait for the exporter's resolve message. An import is ambiguous
+  /// if the exporter failed before its `MExportDirFinish` arrived.
   private Wait resolve() {
     var resolves = new RecoveryMessages(view);
     return new Wait(
@@ -125,7 +126,8 @@ record Imports(ClusterView view, Activity activity, Migration m) {
     return m.reply(activity.peer(), name, wanted, _ -> false, this::exporter);
   }
 
-  /// Returns a dependency on the matching export or, if the peer has none, on its cancel.
+  /// Finds what the import depends on at the exporter: an `MExportDirCancel` that is in flight, or
+  /// else the matching export. The result is empty if neither exists.
   private Optional<Blocker> exporter() {
     var peer = activity.peer();
     var entry = view.mds(peer).exports().get(activity.dir());

@@ -9,8 +9,8 @@ import tern.kernel.Rank;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
-/// The waits that exports and imports have in common: for a message from another rank, and for a
-/// journal entry.
+/// Builds the kinds of [Wait] that exports and imports have in common: for a message from another
+/// rank, and for a journal entry.
 ///
 /// @param activity the export, import or request that waits
 record Migration(ClusterView view, Activity activity) {
@@ -19,7 +19,8 @@ record Migration(ClusterView view, Activity activity) {
     return dir.equals(activity.dir()) && tid == activity.attempt();
   }
 
-  /// Whether an entry at the peer, with the given peer and attempt, belongs to this migration.
+  /// Whether an export or import at the other rank is the counterpart of this migration. The
+  /// arguments are the peer and the attempt number that the other rank has recorded.
   boolean isOtherEnd(Rank peer, int tid) {
     return peer.equals(activity.at()) && tid == activity.attempt();
   }

@@ -12,9 +12,10 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Instance;
 import tern.kernel.journal.Entry;
 
-/// The waits of a rank that has failed, is recovering or is starting.
+/// Describes what a rank is waiting for after it has failed, or while it is recovering or starting.
 record Recoveries(ClusterView view) {
-  /// Returns the recovery of a rank, or empty if it has none.
+  /// Returns the recovery of rank `r` with everything that it waits for, or empty if no recovery is
+  /// pending.
   Optional<Task> task(Rank r) {
     return switch (view.instance(r)) {
       case HALTED -> halted(r);
@@ -30,7 +31,7 @@ record Recoveries(ClusterView view) {
     };
   }
 
-  /// Returns a dependency on the recovery of a rank, or empty if it has none.
+  /// Returns a dependency on the recovery of rank `r`, or empty if no recovery is pending.
   Optional<Blocker> blocker(Rank r) {
     return task(r).flatMap(Task::blocker);
   }
@@ -53,8 +54,9 @@ record Recoveries(ClusterView view) {
         });
   }
 
-  /// Returns the blocker of a request that rank `r` repeats when it sees a recovering rank reach
-  /// rejoin. Ceph: `MDCache::kick_discovers`.
+  /// Finds what has to happen before rank `r` resends an unanswered request. A rank resends such
+  /// requests when its map shows that a recovering rank has reached the `rejoin` state. Ceph:
+  /// `MDCache::kick_discovers`.
   Optional<Blocker> beforeRejoin(Rank r) {
     return late(State.REPLAY, State.RESOLVE, State.RECONNECT).or(() -> view.nextMap(r, ""));
   }
@@ -128,7 +130,8 @@ record Recoveries(ClusterView view) {
             : new Task(activity, waits));
   }
 
-  /// Returns the wait of a rank for the map that shows the state that the monitor has given it.
+  /// Returns a rank's wait for a newer MDS map. The monitor has given the rank a new state, and the
+  /// rank has yet to receive the map that shows it.
   Wait ownMap(Activity activity) {
     return new Wait(
         activity,
@@ -177,7 +180,8 @@ record Recoveries(ClusterView view) {
         .toList();
   }
 
-  /// Returns the waits that must end before a recovering rank acks the other ranks' rejoins.
+  /// Returns everything that recovering rank `r` must wait for before it acks the other ranks'
+  /// rejoin messages.
   List<Wait> gathering(Rank r) {
     var activity = activity(r, State.REJOIN.name());
     var m = view.mds(r);
@@ -206,7 +210,8 @@ record Recoveries(ClusterView view) {
     return waits;
   }
 
-  /// Returns one wait for each file that the rank looks up by inode number to find its authority.
+  /// Returns one [Wait] for each unfinished lookup by inode number. A recovering rank uses such a
+  /// lookup to find a file's authority.
   List<Wait> lookups(Activity activity) {
     var unopened = view.mds(activity.at()).recovery().unopened();
     return unopened.toJavaStream().map(d -> lookup(activity, d)).toList();

@@ -11,16 +11,16 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 
-/// The waits for the three messages that ranks exchange during a recovery: resolves, rejoins and
-/// the acks of rejoins.
+/// Describes a rank's waits for the three kinds of recovery message: `MMDSResolve`,
+/// `MMDSCacheRejoin` and `MMDSCacheRejoinAck`.
 record RecoveryMessages(ClusterView view) {
-  /// Returns one wait for each rank whose resolve has not arrived.
+  /// Returns one [Wait] for each rank whose resolve message has not arrived.
   List<Wait> resolves(Activity activity) {
     var missing = view.mds(activity.at()).recovery().resolveGather();
     return waits(activity, Message.MMDSResolve.class, missing, this::resolve);
   }
 
-  /// Returns one wait for each rank whose rejoin has not arrived.
+  /// Returns one [Wait] for each rank whose rejoin message has not arrived.
   List<Wait> rejoins(Activity activity) {
     var m = view.mds(activity.at());
     var missing =
@@ -30,7 +30,8 @@ record RecoveryMessages(ClusterView view) {
     return waits(activity, Message.MMDSCacheRejoin.class, missing, this::rejoin);
   }
 
-  /// Returns one wait for each rank that has not acked the rejoin of the activity's rank.
+  /// Returns one [Wait] for each rank that has yet to ack a rejoin message from the activity's
+  /// rank.
   List<Wait> acks(Activity activity) {
     var m = view.mds(activity.at());
     var all = m.recovery().rejoinAckGather();
@@ -54,7 +55,7 @@ record RecoveryMessages(ClusterView view) {
         .toList();
   }
 
-  /// Returns the blocker of the resolve that rank `at` expects from rank `q`.
+  /// Finds what has to happen before rank `at` receives the resolve message of rank `q`.
   Optional<Blocker> resolve(Rank at, Rank q) {
     boolean deferred = view.runs(q) && view.mds(q).recovery().resolvesPending();
     return message(
@@ -75,8 +76,9 @@ record RecoveryMessages(ClusterView view) {
                 : recoveries().late(State.REPLAY, State.RESOLVE));
   }
 
-  /// Returns the blocker of an ack. A surviving rank acks a rejoin on receipt, and a recovering
-  /// rank acks when it has gathered all rejoins.
+  /// Finds what has to happen before rank `at` receives the rejoin ack of rank `q`. A surviving
+  /// rank acks a rejoin message on receipt, and a recovering rank acks when it has received all
+  /// rejoin messages.
   private Optional<Blocker> ack(Rank at, Rank q) {
     var m = view.mds(q);
     boolean gathers = m.state().isRecovering() && !m.recovery().rejoinAckSent().contains(at);
@@ -90,7 +92,7 @@ record RecoveryMessages(ClusterView view) {
                 .or(() -> gathers ? Blocker.behind(recoveries().gathering(q)) : Optional.empty()));
   }
 
-  /// Returns the blocker of a message that rank `at` expects from rank `q`.
+  /// Finds what has to happen before rank `at` receives a message of the given type from rank `q`.
   ///
   /// @param sender finds the work that has to finish before `q` sends the message
   private Optional<Blocker> message(
@@ -122,7 +124,8 @@ record RecoveryMessages(ClusterView view) {
     };
   }
 
-  /// Returns the task of a rank that defers its resolves until its migrations have ended.
+  /// Returns the [Task] in which rank `q` waits for its migrations to end before it sends its
+  /// resolve messages.
   Task deferredResolves(Rank q) {
     var m = view.mds(q);
     var activity = Activity.of(Activity.Kind.RESOLVES, m, "");
@@ -139,8 +142,8 @@ record RecoveryMessages(ClusterView view) {
         : new Task(activity, waits);
   }
 
-  /// Returns the task of a rank that defers its rejoins until all resolves have arrived and all
-  /// lookups by inode number have finished.
+  /// Returns the [Task] in which rank `q` waits to send its rejoin messages. All resolve messages
+  /// must arrive first, and all lookups by inode number must finish.
   Task deferredRejoins(Rank q) {
     var activity = Activity.of(Activity.Kind.REJOINS, view.mds(q), "");
     var waits = new ArrayList<>(resolves(activity));
@@ -148,7 +151,7 @@ record RecoveryMessages(ClusterView view) {
     return new Task(activity, waits);
   }
 
-  /// Returns the task of a surviving rank whose rejoins have not all been acked.
+  /// Returns the [Task] in which surviving rank `r` waits for the acks of its rejoin messages.
   Task unacked(Rank r) {
     var activity = Activity.of(Activity.Kind.UNANSWERED, view.mds(r), "");
     return new Task(activity, acks(activity));

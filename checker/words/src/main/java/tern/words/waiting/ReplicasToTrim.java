@@ -14,8 +14,8 @@ import tern.kernel.Waiter.On;
 import tern.kernel.cache.Trimming;
 import tern.kernel.importing.Import;
 
-/// The waits of a stopping rank for the trimming of its replicas. A rank trims a replica when
-/// nothing in its cache needs it.
+/// Describes the replicas that a stopping rank has yet to trim from its cache. A rank trims a
+/// replica when nothing in its cache needs it.
 record ReplicasToTrim(Stops stop) {
   /// Returns one wait for each dirfrag of which the rank has a replica.
   List<Wait> waits() {
@@ -43,7 +43,8 @@ record ReplicasToTrim(Stops stop) {
         "the cache entry is still in use");
   }
 
-  /// Returns the blocker of trimming an inode: first its dirfrag, and then its other users.
+  /// Finds what keeps the inode of `d` from being trimmed. If the dirfrag `d` is cached, it must
+  /// leave the cache first. Otherwise the result is the first other user of the inode.
   private Optional<Blocker> inodeUser(Dir d) {
     if (!stop.m().holds(d)) {
       return Blocker.behind(users(d));
@@ -101,7 +102,7 @@ record ReplicasToTrim(Stops stop) {
         "a reverted import has left the file pinned");
   }
 
-  /// Whether a parked context keeps the dirfrag `d` in the cache.
+  /// Whether a parked callback keeps the dirfrag `d` in the cache.
   private boolean isParkedOn(Waiter waiter, Dir d) {
     return switch (waiter.on()) {
       case Dentry -> waiter.dirs().exists(x -> stop.view().tree().parentOf(x).equals(d));

@@ -39,7 +39,8 @@ final class Reporter {
   private final ClusterView view;
   private final Search search;
 
-  /// The tasks that each rank had in earlier states, cached for the "since" of the report.
+  /// The tasks of each rank after each earlier step. They are cached because the report searches
+  /// them for the step in which each wait began.
   private final Map<Rank, Map<Integer, List<Task>>> earlier = new HashMap<>();
 
   Reporter(Model model, History history, Search search) {
@@ -192,7 +193,8 @@ final class Reporter {
     return new OfWait(wait.what(), since(wait.key()), lines, ending, List.of());
   }
 
-  /// Returns the first step of a path on which its last step causally depends.
+  /// Returns the earliest step of a path that is in the causal past of the path's last step. The
+  /// result may be the last step itself.
   private static Event nextStep(Path<Cluster, Event> path) {
     var causality = Causality.of(path);
     int step = 1;
@@ -202,7 +204,8 @@ final class Reporter {
     return path.steps().get(step - 1).event();
   }
 
-  /// Returns a wait as it is at the end of a path that continues the history.
+  /// Looks up the wait identified by `key` in the last state of `path`. The path starts at the
+  /// reported state.
   private Wait later(Path<Cluster, Event> path, Wait.Key key) {
     return Tasks.waits(new ClusterView(model, path.last(), history.then(path)), key.activity().at())
         .stream()
@@ -211,7 +214,8 @@ final class Reporter {
         .orElseThrow();
   }
 
-  /// Returns a line that lists the steps of a path that continues the history, if it has any.
+  /// Returns the line "if the trace continues with ..., then:", which lists the steps of `path`.
+  /// Returns no line if the path is empty.
   private List<String> continuation(Path<Cluster, Event> path) {
     var steps = new ArrayList<String>();
     for (var step : path.steps()) {
@@ -280,7 +284,7 @@ final class Reporter {
         key.activity().at(), task -> task.waits().stream().anyMatch(w -> w.key().equals(key)));
   }
 
-  /// Returns the step since which a rank has had a wanted task without interruption.
+  /// Returns the step since which rank `r` has continuously had a task that matches `wanted`.
   private Since since(Rank r, Predicate<Task> wanted) {
     var tasks = earlier.computeIfAbsent(r, _ -> new HashMap<>());
     int since =

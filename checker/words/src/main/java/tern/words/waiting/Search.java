@@ -36,22 +36,23 @@ final class Search {
   /// The number of states that a report's search visits for one wait before it gives up.
   static final int LIMIT = 5_000;
 
-  /// The number of states that are searched breadth first, which finds short paths. The rest are
-  /// searched depth first, which finds distant ends when many steps are enabled.
+  /// The number of states that are searched breadth first, which finds short paths. Further states
+  /// are searched depth first, which is better at finding a distant end of the wait when many steps
+  /// are enabled.
   private static final int BREADTH_FIRST = 300;
 
   /// The verdict of a search.
   enum Answer {
-    /// The wait can end. The path ends it.
+    /// The wait can end. The result's path leads to a state in which the wait has ended.
     ENDS,
-    /// The wait cannot end. The path leads to a state that shows the reason.
+    /// The wait cannot end. The result's path leads to a state that shows the reason.
     STUCK,
-    /// The wait cannot end, and the cluster cannot come to rest without an assertion failure. The
-    /// path leads to a state that shows the reason.
+    /// The wait cannot end, and the cluster cannot become quiescent without an assertion failure.
+    /// The result's path leads to a state that shows the reason.
     ABORTS,
-    /// The wait cannot end, and the cluster keeps taking steps forever. The path is empty.
+    /// The wait cannot end, and the cluster keeps taking steps forever. The result's path is empty.
     LOOPS,
-    /// The search reached its limit. The path is empty.
+    /// The search reached its state limit. The result's path is empty.
     UNDECIDED
   }
 
@@ -118,7 +119,8 @@ final class Search {
     }
   }
 
-  /// A visit in which the wait has not ended, with the steps that are left to try from there.
+  /// A visited state in which the wait has not ended, with the steps that are left to try from that
+  /// state.
   private record Open(Visit visit, Chain chain, Iterator<Event> untried) {}
 
   private final Model model;
@@ -148,12 +150,13 @@ final class Search {
     return vertices.computeIfAbsent(new Hashed(state, hash), _ -> new Vertex(state));
   }
 
-  /// Decides a wait of a state in which no assertion has failed.
+  /// Decides whether the wait identified by `key` can end, starting from `state`. No assertion may
+  /// have failed in that state.
   Result decide(Cluster state, Wait.Key key) {
     return new Run(vertex(state), key).run();
   }
 
-  /// Returns the steps that must eventually happen and that end a wait immediately.
+  /// Returns each weakly fair step that would by itself end the wait identified by `key`.
   List<Event> endingSteps(Cluster state, Wait.Key key) {
     var start = vertex(state);
     return start.candidates().stream()
@@ -198,8 +201,9 @@ final class Search {
       return frontier.isEmpty() ? endless() : result(Answer.UNDECIDED, start);
     }
 
-    /// Visits a state, and then the states that the pending steps of the wait's chain lead to.
-    /// Returns the visit in which the wait has ended, if there is one among them.
+    /// Searches greedily from a state: repeatedly takes the step that the wait ultimately depends
+    /// on, which is the end of its [Chain]. Returns the visit in which the wait has ended, or empty
+    /// if these steps do not end it.
     private Optional<Visit> follow(Visit first) {
       var next = Optional.of(first);
       while (next.isPresent() && seen.size() < limit && seen.add(next.get().vertex())) {
@@ -219,7 +223,8 @@ final class Search {
       return Optional.empty();
     }
 
-    /// Classifies a wait that remains in every reachable state.
+    /// Decides why a wait never ends, once the search has found it in every reachable state. The
+    /// answer is `STUCK`, `ABORTS` or `LOOPS`.
     private Result endless() {
       var atRest =
           visited.stream().filter(open -> successors(open).findAny().isEmpty()).findFirst();
@@ -243,8 +248,9 @@ final class Search {
           .map(Optional::get);
     }
 
-    /// Returns the nearest visit whose chain reads like that of a final state. A chain is sure to
-    /// show the true reason only in a final state, but an earlier state needs fewer assumed steps.
+    /// Chooses the state in which to explain a stuck wait. Only a final state, such as `last`, is
+    /// sure to show the true reason, but a shorter path is easier to read. So this method returns
+    /// the visit with the shortest path that gives the same explanation as `last`.
     private Visit nearestLike(Open last) {
       var explanation = last.chain().explanation();
       return visited.stream()

@@ -13,10 +13,11 @@ import tern.kernel.cluster.Instance;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 
-/// The waits of a stopping rank, in the order in which its shutdown passes check them. Ceph:
-/// `MDCache::shutdown_pass`.
+/// Describes what a stopping rank is waiting for, in the order in which its shutdown checks these
+/// conditions. Ceph: `MDCache::shutdown_pass`.
 record Stops(ClusterView view, Rank r) {
-  /// Returns the stop of the rank, or empty if it is not stopping.
+  /// Returns the rank's shutdown with everything that it waits for, or empty if the rank is not
+  /// stopping.
   Optional<Task> task() {
     boolean stopping = view.standing(r) == State.STOPPING || m().state() == State.STOPPING;
     return stopping && view.instance(r) == Instance.RUNS && view.standing(r) != State.FAILED
@@ -64,12 +65,13 @@ record Stops(ClusterView view, Rank r) {
     return new Wait(activity(), what, () -> view.step(event), reason);
   }
 
-  /// Returns the wait for a wanted journal entry to become durable.
+  /// Returns the wait for a journal entry that matches `wanted` to become durable.
   Wait durable(String what, Predicate<Entry> wanted) {
     return new Wait(activity(), what, () -> view.journal(r, wanted), "its journal is empty");
   }
 
-  /// Returns one wait for the end of each export and import whose root `roots` selects.
+  /// Returns one [Wait] for the end of each of the rank's exports and imports. Only migrations
+  /// whose subtree root matches the predicate `roots` are included.
   List<Wait> migrations(Predicate<Dir> roots) {
     return Tasks.migrations(view, r).stream()
         .filter(it -> roots.test(it.activity().dir()))
@@ -96,7 +98,8 @@ record Stops(ClusterView view, Rank r) {
     };
   }
 
-  /// Returns the blocker of closing the sessions, which a rank does once it has no subtrees left.
+  /// Finds what has to happen before the stopping rank closes its client sessions. A rank closes
+  /// them once it has no subtrees left.
   private Optional<Blocker> closingSessions() {
     return view.step(new Event.ShutdownSessions(r))
         .or(() -> Blocker.behind(new SubtreesToDrain(this).waits()))

@@ -8,9 +8,10 @@ import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.stopping.Shutdown;
 
-/// The waits of a stopping rank for the export of the dirfrags for which it has authority.
+/// Describes the dirfrags that a stopping rank still has authority for, and so has yet to export.
 record SubtreesToDrain(Stops stop) {
-  /// Returns one wait for each such dirfrag that is not the root of an export in progress.
+  /// Returns one [Wait] for each dirfrag that the rank still has authority for, except the roots of
+  /// exports in progress.
   List<Wait> waits() {
     var m = stop.m();
     return m.cache()
@@ -55,7 +56,8 @@ record SubtreesToDrain(Stops stop) {
         .or(() -> mayDrain() && m.map().isDegraded() ? degraded() : Optional.empty());
   }
 
-  /// Returns the blocker of a rank that starts no export because its map is degraded.
+  /// Finds what has to happen before the rank's MDS map stops being degraded: another rank's
+  /// recovery, or the delivery of a newer map. The rank starts no export while its map is degraded.
   private Optional<Blocker> degraded() {
     return Blocker.first(stop.view().ranks(), new Recoveries(stop.view())::blocker)
         .or(() -> stop.view().nextMap(stop.r(), ""));

@@ -16,7 +16,8 @@ record Task(Activity activity, List<Wait> waits) {
     return new Task(activity, List.of(new Wait(activity, what, blocker, reason)));
   }
 
-  /// Returns the blocker of a wait that needs this task to make progress.
+  /// Returns a dependency on this task's first wait, for use by another activity that this task
+  /// holds up. The result is empty if the task has no waits.
   Optional<Blocker> blocker() {
     return Blocker.behind(waits);
   }

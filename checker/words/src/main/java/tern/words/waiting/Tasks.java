@@ -64,8 +64,8 @@ final class Tasks {
     }
   }
 
-  /// Returns the task of an import that replay has left ambiguous. Such an import is settled when
-  /// resolve ends, and a rank that recovers alone skips resolve.
+  /// Returns the [Task] of an import that journal replay has left ambiguous. The import is settled
+  /// at the end of the rank's `resolve` state, but a rank that recovers alone skips that state.
   private static Task ambiguousImport(ClusterView view, Mds m, Dir d) {
     return Task.of(
         Activity.of(Activity.Kind.DOUBT, m, d),
@@ -77,7 +77,8 @@ final class Tasks {
         "a rank that recovers alone skips resolve");
   }
 
-  /// Returns the task of the cache expires that a rank defers until the migration of `d` ends.
+  /// Returns the [Task] in which a rank waits for the migration of `d` to end before it handles its
+  /// deferred cache expire messages.
   private static Task expires(ClusterView view, Mds m, Dir d) {
     return Task.of(
         Activity.of(Activity.Kind.EXPIRES, m, d),

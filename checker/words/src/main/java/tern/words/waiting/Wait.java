@@ -19,7 +19,7 @@ record Wait(
     this(activity, what, blocker, () -> reason);
   }
 
-  /// Returns the wait of one activity for the end of a migration at the same rank.
+  /// Returns a [Wait] in which `activity` waits for a migration at the same rank to end.
   ///
   /// @param name the name of the migration in the report
   static Wait forEnd(Activity activity, String name, Task migration) {

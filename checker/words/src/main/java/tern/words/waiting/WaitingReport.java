@@ -92,7 +92,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
       circle = List.copyOf(circle);
     }
 
-    /// Returns an ending that names no step and no cycle.
+    /// Returns a verdict with its text, but without a next step or a deadlock cycle.
     static Ending without(Verdict verdict, String text) {
       return new Ending(verdict, "", "", text, List.of());
     }
@@ -107,7 +107,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     NOBODY,
     /// The wait cannot end, because it depends on waits that form a cycle.
     DEADLOCK,
-    /// The wait cannot end, and the cluster cannot come to rest without an assertion failure.
+    /// The wait cannot end, and the cluster cannot become quiescent without an assertion failure.
     ABORT,
     /// The search reached its state limit before it found an answer.
     UNDECIDED

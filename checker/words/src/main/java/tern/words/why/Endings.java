@@ -81,7 +81,8 @@ public final class Endings {
     return new Ending(true, "✗ " + String.join(" ✗ ", headlines), lines, violated);
   }
 
-  /// Finds failed assertions in a state of an edited spec, provided that it still has the field.
+  /// Finds failed assertions in a state that the kernel cannot decode, such as a state of an edited
+  /// spec. This works only if each rank still has the field `assertion`.
   private void foreignAborts(Value state) {
     var ranks = Fields.get(state, "mds").filter(Fields::isFunction).map(Fields::mappings);
     ranks

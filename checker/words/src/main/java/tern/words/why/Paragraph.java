@@ -33,7 +33,8 @@ abstract class Paragraph {
     sentences.add(format.formatted(arguments));
   }
 
-  /// Returns the step since which `reading` has had its final value at a rank; 0 if it always has.
+  /// Returns the last step that changed the value of the function `reading` for a rank's state, or
+  /// 0 if the value never changed.
   final int since(Mds rank, Function<Mds, ?> reading) {
     return trace.since(last, at(rank, reading));
   }

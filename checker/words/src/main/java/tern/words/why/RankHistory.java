@@ -13,8 +13,9 @@ import tern.words.story.Node;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
-/// Describes the state of a rank at one point of a trace, with the step since which each fact has
-/// held. Each description is a predicate whose subject is the rank.
+/// Describes the state of a rank at one point of a trace, and since which step each detail has been
+/// true. Each description is a phrase that can follow the rank's name, such as "has been in resolve
+/// since step 27".
 ///
 /// @param step the number of steps taken so far
 
@@ -27,18 +28,18 @@ record RankHistory(TraceIndex trace, Node node, int step) {
     return trace.since(step, state -> reading.apply(node.mds(state)));
   }
 
-  /// Whether the rank has a migration of `dir` on this side.
+  /// Whether the rank has an export or an import of `dir`, as `side` selects.
   boolean has(Side side, Dir dir) {
     return side.of(mds(), dir).isPresent();
   }
 
-  /// Whether the rank has or has had a migration of `dir` on this side.
+  /// Whether the rank has or has had an export or an import of `dir`, as `side` selects.
   boolean everHad(Side side, Dir dir) {
     return has(side, dir) || since(mds -> side.of(mds, dir).isPresent()) > 0;
   }
 
-  /// Describes a migration or its absence: `has an import of /a from r0 (t1), DISCOVERED since step
-  /// 4 (HandleExportDiscover)`.
+  /// Describes the rank's export or import of `dir`, or says that there is none. An example is `has
+  /// an import of /a from r0 (t1) that has been in DISCOVERED since step 4 (HandleExportDiscover)`.
   String migration(Side side, Dir dir) {
     int since = since(mds -> side.of(mds, dir).map(Side.Migration::phase));
     var now = side.of(mds(), dir).orElse(null);
@@ -51,7 +52,8 @@ record RankHistory(TraceIndex trace, Node node, int step) {
         : "has had no %s of %s since %s".formatted(side, dir, trace.cite(since));
   }
 
-  /// Describes when a dirfrag left the cache; empty if it is cached or never was.
+  /// Describes when a dirfrag left the rank's cache. The result is empty if the dirfrag is still
+  /// cached, or was never cached.
   Optional<String> uncached(Dir dir) {
     int since = since(mds -> mds.holds(dir));
     return since == 0 || mds().holds(dir)

@@ -14,8 +14,8 @@ public record Reduction(Behaviour behaviour, String sentence) {
   private static final String WHOLE =
       "Not reduced: only a trace that violates a safety property can be reduced, and this one does not.";
 
-  /// Reduces a trace of `model` to a violating state or step, and drops any loop after it. A trace
-  /// that has a loop but no such violation is returned unchanged.
+  /// Shortens a trace of `model` to the steps that its safety violation needs, and drops any loop
+  /// after the violation. A trace that has a loop but no safety violation is returned unchanged.
   ///
   /// @throws BadTrace if the trace has neither a violation nor a loop
   public static Reduction of(Model model, Behaviour behaviour) {

@@ -21,7 +21,8 @@ import tern.words.story.Node;
 import tern.words.story.Scene;
 import tern.words.story.Words;
 
-/// A trace with queries for explanations: what a step concerned, and since when a fact has held.
+/// A trace with the queries that explanations need, such as which directory a step concerned, or in
+/// which step a value last changed.
 ///
 /// Steps are numbered from 1; state 0 is the initial state.
 ///
@@ -52,8 +53,8 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
     return steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
   }
 
-  /// Returns the step since which `reading` has had the value that it has after `steps` steps, or 0
-  /// if it has had that value from the start.
+  /// Returns the last step that changed the value of the function `reading`, or 0 if no step did.
+  /// Only the first `steps` steps are considered.
   int since(int steps, Function<Cluster, ?> reading) {
     var now = reading.apply(state(steps));
     int since = steps;
@@ -68,7 +69,8 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
     return Vector.rangeClosed(1, last).filter(step -> scene(step).actor().equals(actor));
   }
 
-  /// Returns the messages from `from` that `to` received, by the step that received them.
+  /// Returns the messages that node `to` received from node `from`, keyed by the number of the
+  /// receiving step.
   TreeMap<Integer, InFlight> received(Node to, Node from) {
     var received = TreeMap.<Integer, InFlight>empty();
     for (int step : stepsOf(to, path.length())) {
@@ -79,19 +81,21 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
     return received;
   }
 
-  /// Returns `step 3 (FindStaleExportFreeze)`, or `the start` for step 0.
+  /// Formats a reference to a step, such as `step 3 (FindStaleExportFreeze)`, or `the start` for
+  /// step 0.
   String cite(int step) {
     return step == 0 ? "the start" : cite(Vector.of(step));
   }
 
-  /// Returns `steps 1 (ExportDir) and 2 (RemoteWaiter)`.
+  /// Formats a reference to several steps, such as `steps 1 (ExportDir) and 2 (RemoteWaiter)`.
   String cite(Vector<Integer> steps) {
     var cited = steps.map(step -> step + " (" + EventCodec.name(event(step)) + ")");
     return (steps.size() == 1 ? "step " : "steps ") + Words.and(cited);
   }
 
-  /// Cites a step with the message that it received: `step 42 (ClientHandleSession), when it
-  /// received SessionClose from r1, sent in step 39 (HandleClientReconnect)`.
+  /// Formats a reference to a step and to the message that it received, such as `step 42
+  /// (ClientHandleSession), which received SessionClose from r1, sent in step 39
+  /// (HandleClientReconnect)`.
   String cause(int step) {
     return cite(step)
         + message(step)
@@ -104,14 +108,16 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
             .orElse("");
   }
 
-  /// Returns the message from a rank or a client that a step received; empty for step 0.
+  /// Returns the message that a step received from a rank or a client. The result is empty if there
+  /// is no such message, or for step 0.
   Optional<InFlight> message(int step) {
     var arrival = step == 0 ? null : scene(step).arrival();
     return Optional.ofNullable(arrival).filter(it -> !it.from().isMonitor());
   }
 
-  /// Returns the dirfrag that a step concerns: that of its parameter `d`, its message from a rank,
-  /// its context or its journal entry. Returns [Dir#NONE] if there is none.
+  /// Returns the dirfrag that a step concerns, or [Dir#NONE] if there is none. The dirfrag is taken
+  /// from the action's parameter `d`, or else from the message, callback or journal entry that the
+  /// step processes.
   Dir subject(int step) {
     var dir = Actions.call(event(step)).parameters().get("d");
     return switch (event(step)) {

@@ -9,13 +9,15 @@ import tern.kernel.cluster.Model;
 import tern.words.causality.Breach;
 import tern.words.story.Story;
 
-/// Explains in one paragraph why a trace ends in a violation. No text is specific to one finding:
-/// every sentence is derived from the steps, their causal order and the states between them.
+/// Explains in one paragraph why a trace ends in a violation. No text is written for a particular
+/// known bug: every sentence is derived from the steps, their causal order and the states between
+/// them.
 
 final class Why {
   private Why() {}
 
-  /// Returns the explanation; the first of the violations determines its kind.
+  /// Returns a paragraph that explains the violations at the end of `path`. The first element of
+  /// `breaches` determines which kind of explanation is given.
   static String of(Model model, Path<Cluster, Event> path, List<Breach> breaches) {
     var trace = TraceIndex.of(path);
     var sentences =
@@ -33,8 +35,8 @@ final class Why {
     return String.join(" ", sentences);
   }
 
-  /// Describes the violating state, and the step `begin` since which the property has been
-  /// violated.
+  /// Describes the violating state, and the step in which the violation began. `begin` is the
+  /// number of that step.
   private static List<String> broken(
       Model model, TraceIndex trace, List<Breach> breaches, int begin) {
     var facts = new ArrayList<String>();

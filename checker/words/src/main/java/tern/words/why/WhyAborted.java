@@ -16,8 +16,9 @@ import tern.words.story.Node;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
-/// Explains a failed assertion: the message that triggered it, why and when that was sent, the
-/// state of the failing node, and what the sender could not know.
+/// Explains a failed assertion. The explanation covers the message that triggered it, why and when
+/// the message was sent, and the state of the failing node. It also lists the failing node's steps
+/// that the sender could not have known about.
 
 final class WhyAborted extends Paragraph {
   /// The largest number of steps that one sentence cites.
@@ -71,7 +72,8 @@ final class WhyAborted extends Paragraph {
     return sentences;
   }
 
-  /// Returns the dirfrag of the last step, or else all dirfrags that the failing node is migrating.
+  /// Returns the dirfrag that the last step concerns. If there is none, returns all dirfrags that
+  /// the failing rank is migrating.
   private Vector<Dir> dirs() {
     return dir.equals(Dir.NONE) && !node.isClient() ? migrating() : Vector.of(dir);
   }
@@ -103,14 +105,17 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Whether to mention that a migration is absent: it once existed, or the rank had none.
+  /// Whether the explanation should say that the failing rank has no export, or no import, of the
+  /// dirfrag. It should if the rank once had such a migration. A missing import is also mentioned
+  /// if the rank never exported the dirfrag.
   private boolean absenceMatters(Side side) {
     return history.everHad(side, dir)
         || (side == Side.IMPORT && !history.everHad(Side.EXPORT, dir));
   }
 
-  /// Describes the previous message from the same sender about the same dirfrag. If the last step
-  /// receives nothing, describes the failing node's last step that sent a message of a migration.
+  /// Describes the step that led up to the failure. If the failing step receives a message, this is
+  /// the receipt of the previous message from the same sender about the same dirfrag. Otherwise it
+  /// is the last step in which the failing node sent a migration message.
   private void earlier() {
     var steps =
         fatal != null
@@ -160,7 +165,8 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Describes the step that sent the fatal message, and what led to that step.
+  /// Describes the step that sent the message that triggered the assertion, and what led to that
+  /// step.
   private void sender(int sentIn) {
     var scene = trace.scene(sentIn);
     var sender = scene.actor();
@@ -190,12 +196,15 @@ final class WhyAborted extends Paragraph {
     return sender.isMonitor() ? "The monitor" : sender.toString();
   }
 
-  /// Whether the fatal message concerns no dirfrag and is not a map, like those of a recovery.
+  /// Whether the message that triggered the assertion looks like a recovery message: it concerns no
+  /// dirfrag, and is not an MDS map.
   private boolean isRecovery(int sentIn) {
     return dir.equals(Dir.NONE) && !trace.scene(sentIn).actor().isMonitor();
   }
 
-  /// Describes the failing node's steps after step `known`, the last that the sender could know of.
+  /// Describes the steps of the failing node that the sender could not have known about when it
+  /// sent its message. `known` is the failing node's last step in the causal past of the sending
+  /// step, `sentIn`.
   private void crossing(int sentIn, int known) {
     var sender = trace.scene(sentIn).actor();
     var unknown =
@@ -219,7 +228,8 @@ final class WhyAborted extends Paragraph {
     return node.isClient() || trace.since(step, state -> progress.apply(node.mds(state))) == step;
   }
 
-  /// Lists the messages of the same migrations that are still in flight.
+  /// Lists the migration messages that are still in flight and concern the dirfrags involved in the
+  /// failure.
   private void inFlight() {
     var messages =
         Vector.ofAll(trace.inFlight())

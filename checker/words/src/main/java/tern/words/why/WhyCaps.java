@@ -21,7 +21,7 @@ import tern.words.story.Words;
 /// and which steps brought each side into its state.
 
 final class WhyCaps extends Paragraph {
-  /// A cap as a rank or a client has it; [#NONE] stands for no cap.
+  /// One side's record of a cap, either the rank's or the client's; [#NONE] stands for no cap.
   private record Copy(int capId, int mseq, boolean importing) {
     static final Copy NONE = new Copy(0, 0, false);
 
@@ -29,7 +29,8 @@ final class WhyCaps extends Paragraph {
       return !equals(NONE);
     }
 
-    /// Names the cap, with its number of migrations if the other side has a cap too.
+    /// Formats this cap, such as `cap 1` or `no cap`. If `other`, the other side's record, is also
+    /// a cap, the text adds how often this cap has migrated.
     String name(Copy other) {
       var migrated = other.exists() ? " (migrated " + Words.times(mseq) + ")" : "";
       return exists() ? "cap " + capId + migrated : "no cap";
@@ -135,7 +136,8 @@ final class WhyCaps extends Paragraph {
     }
   }
 
-  /// Describes the step in which one side's cap last changed, and the cap that it had before.
+  /// Describes the step in which a rank's or a client's record of a cap last changed, and the cap
+  /// that this node had before.
   private void history(Node node, Function<Cluster, Copy> cap, String whose) {
     Function<Cluster, Integer> id = state -> cap.apply(state).capId();
     int step = trace.since(last, id);

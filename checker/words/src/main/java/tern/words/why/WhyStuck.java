@@ -114,7 +114,8 @@ final class WhyStuck extends Paragraph {
         : below && export instanceof Export.Freezing;
   }
 
-  /// Returns the clients whose acknowledgement of a flush a migration waits for.
+  /// Returns the clients that have yet to acknowledge the session flush of the export of `dir`. The
+  /// result is empty for an import.
   private static TreeSet<Client> flushing(Mds mds, Side side, Dir dir) {
     if (!(export(mds, side, dir) instanceof Export.Warned export
         && export.warningAckWaiting().contains(Rank.NONE))) {
@@ -149,7 +150,8 @@ final class WhyStuck extends Paragraph {
     }
   }
 
-  /// Returns the bystanders that have not acknowledged, or else the peer of the migration.
+  /// Returns the ranks that a migration waits for: the bystanders that have yet to acknowledge a
+  /// notification or, if there are none, the migration's peer.
   private static TreeSet<Rank> awaited(Mds mds, Side side, Dir dir) {
     var bystanders = unacknowledged(export(mds, side, dir));
     return bystanders.isEmpty()
@@ -187,7 +189,9 @@ final class WhyStuck extends Paragraph {
     messages(Node.of(other), Node.of(rank.rank()), dir);
   }
 
-  /// Lists the messages of a migration that a rank dropped, or else the last one that it received.
+  /// Lists the messages about the migration of `dir` that node `to` dropped as stale. If it dropped
+  /// none, describes the last such message that it received. Only messages from node `from` are
+  /// considered.
   private void messages(Node to, Node from, Dir dir) {
     var received =
         trace

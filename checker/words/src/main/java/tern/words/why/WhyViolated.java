@@ -25,7 +25,8 @@ final class WhyViolated extends Paragraph {
     super(trace);
   }
 
-  /// Returns the sentences; none for a property that has no specific explanation.
+  /// Returns the sentences that explain a violation of the named property. The list is empty if
+  /// this class has no explanation for the property.
   List<String> explain(Model model, String property) {
     var running = end.mds().values().reject(Mds::halted);
     switch (property) {
@@ -43,7 +44,8 @@ final class WhyViolated extends Paragraph {
     return sentences;
   }
 
-  /// Returns `since step 3 (Halt)`, or `from the start` if `reading` has never changed.
+  /// Returns a phrase that says when the value of the function `reading` last changed, such as
+  /// `since step 3 (Halt)`. Returns `from the start` if the value never changed.
   private String since(Function<Cluster, ?> reading) {
     return since(reading, "from the start");
   }
@@ -53,8 +55,9 @@ final class WhyViolated extends Paragraph {
     return since == 0 ? never : "since " + trace.cause(since);
   }
 
-  /// Describes each session whose count of import marks differs from the imports that mark it. If
-  /// there is no such session, compares the rank's total count instead.
+  /// Describes miscounted import marks. Each import marks the client sessions that it needs, so a
+  /// session's count of marks should equal the number of such imports in progress. If every
+  /// session's count is right, checks the rank's total count instead.
   private void marks(Mds rank) {
     int told = sentences.size();
     for (var client : rank.sessionMap().sessions().keySet()) {
@@ -87,7 +90,9 @@ final class WhyViolated extends Paragraph {
     return mds.sessionMap().sessions().get(client).map(Session::importing).getOrElse(0);
   }
 
-  /// Counts the pending journal entries and the acknowledged imports that mark a client's session.
+  /// Returns the number of import marks that a client's session should have. Each pending journal
+  /// entry that opens the session accounts for one mark, as does each import in the `ACKING` phase
+  /// that uses the session.
   private static int marking(Mds mds, Client client) {
     return mds.imports()
             .count(it -> it._2 instanceof Import.Acking a && a.sessions().containsKey(client))
@@ -107,7 +112,8 @@ final class WhyViolated extends Paragraph {
         + mds.imports().count(it -> it._2 instanceof Import.Acking);
   }
 
-  /// Describes each file whose count of import pins differs from the imports that bring its caps.
+  /// Describes each file whose pin count is wrong. A file should have one pin for each import in
+  /// progress that brings caps on the file.
   private void files(Mds rank) {
     for (var pins : rank.sessionMap().importingCaps()) {
       var imports = at(rank, mds -> bringing(mds, pins._1));
@@ -156,7 +162,8 @@ final class WhyViolated extends Paragraph {
     }
   }
 
-  /// Describes the sessions that a rank keeps for blacklisted clients without an import mark.
+  /// Describes each session that a rank still keeps for a blacklisted client, although no import
+  /// has marked the session to keep it open.
   private void blacklisted(Mds rank) {
     for (var client : rank.sessionMap().blacklist()) {
       if (rank.sessionMap().sessions().containsKey(client) && marked(rank, client) == 0) {
@@ -205,7 +212,8 @@ final class WhyViolated extends Paragraph {
     return TreeSet.ofAll(ranks.flatMap(mds -> field.apply(mds).keySet()));
   }
 
-  /// If no rank owns a dirfrag, describes when each rank lost it and where it is ambiguous.
+  /// If no rank is the authority of a dirfrag, describes when each rank lost the authority, and
+  /// which ranks see the authority as ambiguous.
   private void owner(Dir dir) {
     Function<Mds, Boolean> owns =
         mds -> !mds.halted() && RankQueries.authority(mds, dir).equals("(" + mds.rank() + ")");
