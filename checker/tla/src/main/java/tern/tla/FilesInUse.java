@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Tracks the input and output files of one command, so that it overwrites no input and writes no
-/// file for two options. The second of two conflicting uses throws a [UserError], before any data
-/// is lost.
+/// Tracks the input and output files of one command, so that the command never overwrites an input,
+/// and two options never write the same file. The second of two conflicting uses throws a
+/// [UserError], before any data is lost.
 ///
 /// Files are tracked only on the command's thread. Pipes and other non-regular files never
 /// conflict.
@@ -33,7 +33,7 @@ public final class FilesInUse {
     }
   }
 
-  /// Records as read every file in `directory` whose name ends in `suffix`.
+  /// Records that the command reads every file in `directory` whose name ends in `suffix`.
   public static void reading(Path directory, String suffix) {
     try (var files = Files.newDirectoryStream(directory, "*" + suffix)) {
       files.forEach(FilesInUse::reading);

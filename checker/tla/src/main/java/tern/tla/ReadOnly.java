@@ -4,8 +4,9 @@ import java.util.Collections;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 
-/// Unmodifiable views of sorted and sequenced maps. The class library of the browser page lacks
-/// these views, so the page substitutes a class that returns the maps themselves.
+/// Creates unmodifiable views of sorted and sequenced maps. Tern also runs in a browser, where the
+/// Java class library lacks these views. The browser build therefore substitutes a class that
+/// returns the maps themselves.
 public final class ReadOnly {
   private ReadOnly() {}
 

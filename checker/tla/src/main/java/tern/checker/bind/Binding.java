@@ -31,10 +31,11 @@ public interface Binding<S, N, E> {
   /// Returns the name of the model or class.
   String name();
 
-  /// Returns the variant of the protocol, such as `seed+MatchCancel`; empty if it has no variants.
+  /// Returns the name of the protocol's variant, or an empty string if it has no variants. For
+  /// example, `seed+MatchCancel` is the unrepaired protocol (`seed`) plus one repair.
   String protocol();
 
-  /// Returns the noun by which messages refer to the Java code, such as `kernel`.
+  /// Returns the word that printed messages use for the protocol's Java code, such as `kernel`.
   String implementation();
 
   /// Returns the header that identifies this protocol in a trace file.
@@ -79,10 +80,11 @@ public interface Binding<S, N, E> {
     return Search.all(name(), system(), List.of(), limits);
   }
 
-  /// Translates the states and events of a path to TLA+ values and action calls.
+  /// Translates a path of Java states and events to a sequence of TLA+ states and actions.
   Behaviour behaviour(Path<S, E> path);
 
-  /// Explains a difference between the [#comparableGraph]s of this protocol and of `other`.
+  /// Explains one difference between the state graphs of this protocol and of `other`. The graphs
+  /// come from [#comparableGraph].
   ///
   /// @param labels the names of the two protocols, this protocol's first
   /// @param first whether this is the first difference printed, which needs a legend
@@ -94,10 +96,12 @@ public interface Binding<S, N, E> {
   /// Replays a trace up to the first step that the protocol does not allow.
   Replay.Outcome replay(Trace trace);
 
-  /// Explains the replayed steps of a trace.
+  /// Returns a readable explanation of the steps of `trace` that were replayed. `outcome` is the
+  /// result of [#replay].
   TraceView view(Trace trace, Replay.Outcome outcome);
 
-  /// Explains a path, with `headline` as its conclusion.
+  /// Returns a readable explanation of a path through the state graph, with `headline` as its
+  /// conclusion.
   TraceView view(Path<S, E> path, String headline);
 
   /// Explains a trace that [#replay] rejects, using the states recorded in the trace. Returns empty
@@ -114,7 +118,8 @@ public interface Binding<S, N, E> {
     return Optional.empty();
   }
 
-  /// Returns the name with the variant, such as `cancel (seed)`.
+  /// Returns the model's name followed by the protocol's variant in parentheses, such as `cancel
+  /// (seed)`.
   default String title() {
     return protocol().isEmpty() ? name() : name() + " (" + protocol() + ")";
   }

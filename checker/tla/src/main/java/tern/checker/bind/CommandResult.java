@@ -10,12 +10,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The result of checking a protocol. Each output form is computed only if the command asks for it.
 ///
-/// @param holds whether nothing is violated. If the check ran out of time, this throws a
-///   [tern.tla.UserError], so a command prints the partial result first.
+/// @param holds returns whether nothing is violated. It throws a [tern.tla.UserError] if the check
+///   ran out of time, so a command should print the partial result before calling it.
 /// @param text the result as human-readable text, ending in a line break
-/// @param counterexample the trace of the first violation, if it has one
-/// @param pageCommand the `tern` arguments that show a violation in a browser; empty if adding
-///   `--format html` to the running command does so
+/// @param counterexample the trace of the first violation, if that violation has a trace
+/// @param pageCommand the `tern` arguments that show a violation in a browser; empty if it is
+///   enough to add `--format html` to the running command
 public record CommandResult(
     BooleanSupplier holds,
     Function<Paper, String> text,

@@ -16,8 +16,9 @@ public interface FuzzTarget {
   /// Returns a new [Triage], which shrinks the violations of [#subject] and finds their causes.
   Triage triage();
 
-  /// Returns the settings from which the name of the corpus directory is derived: first in their
-  /// current form, then in the forms of earlier releases, so that older corpora are still found.
+  /// Returns the keys under which the fuzzer's saved inputs (its corpus) may be stored. Each key
+  /// holds this run's settings, and determines a directory name. The current form comes first,
+  /// followed by the forms of earlier releases, so that older corpora are still found.
   List<?> corpusKeys();
 
   /// Returns the prefix for the names of output files.
@@ -28,10 +29,10 @@ public interface FuzzTarget {
   /// @param cause the repair that removes the violation; empty if none is known
   TraceView view(String name, String cause, List<String> schedule);
 
-  /// Returns a schedule as a trace in Tern's NDJSON format.
+  /// Converts a schedule (a list of step names) to a trace in Tern's NDJSON format.
   String log(List<String> schedule);
 
-  /// Returns the coverage summary with which the report ends, and adds the same facts to `json`.
+  /// Returns the coverage summary that ends the fuzzer's report, and adds the same data to `json`.
   ///
   /// @param early whether the run stopped at its first violation
   List<String> coverage(Campaign campaign, boolean early, ObjectNode json);
@@ -46,8 +47,9 @@ public interface FuzzTarget {
     return false;
   }
 
-  /// Whether a property that [#subject] reports as violated is in fact a reachability goal. If so,
-  /// records the goal as reached.
+  /// Whether the named property is a reachability goal. The fuzzer reports reaching such a goal as
+  /// a violation, although it is no error. If the property is a goal, this method records it as
+  /// reached.
   default boolean reachesGoal(String name) {
     return false;
   }

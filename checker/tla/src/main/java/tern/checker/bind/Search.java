@@ -13,8 +13,8 @@ import tern.checker.engine.StateGraph;
 import tern.tla.Progress;
 import tern.tla.UserError;
 
-/// The result of a breadth-first search for a state. Searches use all processors, and show their
-/// progress on the terminal.
+/// The result of a breadth-first search for a state that satisfies a predicate. Searches use all
+/// processors, and show their progress on the terminal.
 ///
 /// @param path a shortest path to such a state; empty if none is reachable
 /// @param states the number of states visited

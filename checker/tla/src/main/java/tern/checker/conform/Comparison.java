@@ -12,9 +12,9 @@ import tern.checker.value.Diff;
 final class Comparison {
   private Comparison() {}
 
-  /// Returns the steps that only one side has, each paired with the closest step of the other side.
-  /// If both sides have the same action call but different successors, the difference is reported
-  /// once, as a step of the spec.
+  /// Returns the steps that only the spec or only the kernel allows, each paired with the most
+  /// similar step of the other side. If both sides have the same action call but different
+  /// successors, the difference is reported once, as a step of the spec.
   static List<ExtraStep> extraSteps(Collection<TraceStep> spec, Collection<TraceStep> kernel) {
     var extra = new ArrayList<ExtraStep>();
     var onlySpec = spec.stream().filter(step -> !kernel.contains(step)).toList();
@@ -42,9 +42,10 @@ final class Comparison {
                 : Diff.between(nearest.state(), step.state()));
   }
 
-  /// Returns the other side's step of the same action that is closest to `step`, or null if it has
-  /// none. Prefers a step with the same parameters, then a step that is also unmatched, then the
-  /// step whose successor has the fewest differences.
+  /// Returns the step in `allThere` that has the same action name as `step` and is most similar to
+  /// it, or null if no step has that name. Prefers a step with the same parameters, then a step
+  /// that has no match either (`extraThere`), then the step whose successor has the fewest
+  /// differences.
   private static @Nullable TraceStep nearest(
       TraceStep step, Collection<TraceStep> extraThere, Collection<TraceStep> allThere) {
     return allThere.stream()

@@ -72,8 +72,8 @@ public final class Conformance<S, E> implements GraphListener {
     return true;
   }
 
-  /// Describes a mismatch of the initial states. On each side it picks a state that the other side
-  /// lacks, if there is one.
+  /// Describes how the initial states of the spec (`theirs`) and of the kernel (`ours`) differ.
+  /// From each side it picks a state that the other side lacks, if there is one.
   private static Mismatch beginning(List<Value> theirs, Set<Value> ours) {
     var our = firstNotIn(ours, theirs);
     return new Mismatch.Beginning(
@@ -189,8 +189,8 @@ public final class Conformance<S, E> implements GraphListener {
     return kernel.digest();
   }
 
-  /// Converts an evaluation error of TLC into a mismatch at the last state of `behaviour`. Both
-  /// sides agree up to that state.
+  /// Converts an evaluation error of TLC into a mismatch at the last state of `behaviour`. The spec
+  /// and the kernel agree up to that state.
   private static Mismatch unevaluated(Fault fault, Behaviour behaviour) {
     if (behaviour.steps().isEmpty()) {
       throw new TlcException(fault, null);

@@ -27,9 +27,11 @@ public final class Constants {
 
   private Constants() {}
 
-  /// Returns the text of the `.cfg` file beside `module`, if there is one. Otherwise generates a
-  /// configuration for the formula `Spec`, in which each constant that the module declares has the
-  /// value of the record component of `protocol` with the same name.
+  /// Returns the TLC configuration for `module`. If a `.cfg` file is beside the module, its text is
+  /// returned.
+  ///
+  /// Otherwise a configuration for the formula `Spec` is generated. Each constant of the module
+  /// then takes its value from the record component of the same name in `protocol`.
   public static String config(Path module, Object protocol) {
     var name = String.valueOf(module.getFileName());
     var file = module.resolveSibling(name.replaceFirst("\\.tla$", ".cfg"));
@@ -51,8 +53,8 @@ public final class Constants {
     return config.toString();
   }
 
-  /// Checks that each constant that is also a record component of `protocol` has the same value in
-  /// both.
+  /// Checks that the configuration `text` agrees with the record `protocol`. A constant and a
+  /// record component with the same name must have the same value.
   private static void requireSame(Path file, String text, Object protocol) {
     if (!(protocol instanceof Record record)) {
       return;
@@ -105,8 +107,8 @@ public final class Constants {
     return code.append(text, start, text.length()).toString();
   }
 
-  /// Whether TLC reads a value in a configuration as it does in a module. In a configuration it
-  /// rejects a minus sign, and does not decode the backslash escapes of a string.
+  /// Whether a value can be written directly in a `.cfg` file. In such a file, unlike in a module,
+  /// TLC rejects a minus sign and does not decode the backslash escapes of a string.
   private static boolean isLiteral(Value value) {
     return switch (value) {
       case Bool _ -> true;

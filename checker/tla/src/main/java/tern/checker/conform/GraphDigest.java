@@ -3,7 +3,8 @@ package tern.checker.conform;
 import java.util.Optional;
 import tern.checker.engine.StateGraph;
 
-/// Hashes of everything that a [Conformance] compares, 128 bits each, in hexadecimal.
+/// Two hashes that identify a state graph, 128 bits each, in hexadecimal. Together they cover
+/// everything that a [Conformance] compares between the spec and the kernel.
 ///
 /// @param graphHash covers the initial states and all steps, as in a [Certificate]
 /// @param truthHash covers the names of the state predicates, and their values in every state

@@ -32,13 +32,15 @@ final class GraphHash {
     steps.add(digest(sha.digest(label.getBytes(StandardCharsets.UTF_8))));
   }
 
-  /// Adds the values of the predicates in a state, one bit each.
+  /// Adds to the hash the truth values that the predicates have in a state, one bit for each
+  /// predicate.
   void addTruths(Digest state, BitSet values) {
     sha.update(state.bytes());
     truths.add(digest(sha.digest(values.toByteArray())));
   }
 
-  /// Adds the names of the predicates, in the order of their bits.
+  /// Adds the names of the predicates to the hash. They must be in the same order as the bits
+  /// passed to [#addTruths].
   void addPredicates(List<String> names) {
     truths.add(digest(sha.digest(String.join(" ", names).getBytes(StandardCharsets.UTF_8))));
   }

@@ -13,8 +13,9 @@ import tern.checker.value.Value;
 
 /// The kernel's state graph, translated to TLA+ values on demand.
 ///
-/// A translated state is cached from the first step that reaches it until its own steps are taken.
-/// So a state is translated once, and again for each later step that leads back to it.
+/// A state's translation is cached when a step first reaches the state, and dropped once the
+/// state's own steps have been processed. A later step that leads back to the state therefore
+/// translates it again.
 final class KernelSide<S, E> {
   private final StateGraph<S, E> graph;
   private final Translation<S, E> translation;
@@ -65,8 +66,9 @@ final class KernelSide<S, E> {
         : frontier.computeIfAbsent(number, this::translate);
   }
 
-  /// Returns the steps from a state, each mapped to the number of its successor, and adds the state
-  /// and its steps to the hash. Must be called at most once for each state.
+  /// Returns the steps from the state with this number. Each step is mapped to the number of the
+  /// state that it leads to. Also adds the state and its steps to the graph's hash, so it must be
+  /// called at most once for each state.
   Map<TraceStep, Integer> takeSteps(int number) {
     var steps = new LinkedHashMap<TraceStep, Integer>();
     take(number, (event, next) -> steps.put(new TraceStep(action(event), value(next)), next));

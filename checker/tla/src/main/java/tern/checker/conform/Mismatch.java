@@ -8,19 +8,20 @@ import tern.checker.value.Value;
 /// The first difference between the spec and the kernel, in breadth-first order.
 public sealed interface Mismatch {
 
-  /// The two sides have different initial states.
+  /// The spec and the kernel have different initial states.
   ///
   /// @param spec the spec's initial states
-  /// @param kernel an initial state of the kernel; one that the spec lacks, if there is any
+  /// @param kernel an initial state of the kernel, chosen so that the spec lacks it if possible
   /// @param differences the differences between an initial state of the spec (left) and `kernel`
   ///   (right)
   record Beginning(List<Value> spec, Value kernel, List<Difference> differences)
       implements Mismatch {}
 
-  /// The two sides allow different steps from `state`, which `path` leads to.
+  /// The spec and the kernel allow different steps from `state`. `path` leads to that state.
   record Steps(List<ActionCall> path, Value state, List<ExtraStep> extra) implements Mismatch {}
 
-  /// A predicate is true on one side and false on the other in `state`, which `path` leads to.
+  /// The spec and the kernel disagree on whether a predicate holds in `state`. `path` leads to that
+  /// state.
   record Truth(List<ActionCall> path, Value state, String predicate, boolean spec, boolean kernel)
       implements Mismatch {}
 

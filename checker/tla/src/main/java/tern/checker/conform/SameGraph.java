@@ -28,8 +28,8 @@ public final class SameGraph {
   /// Explores the protocol and its spec, and asserts that their state graphs are equal. States and
   /// events are translated with [ByName].
   ///
-  /// @param module the spec's root module; unless a `.cfg` file is beside it, its constants take
-  ///   the values of the protocol's record components of the same names
+  /// @param module the spec's root module. If no `.cfg` file is beside it, each constant takes its
+  ///   value from the protocol's record component of the same name.
   /// @param properties state predicates that the spec defines under the same names
   /// @throws AssertionError if the graphs differ; the message shows the first difference and the
   ///   steps that lead to it

@@ -5,7 +5,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import tern.checker.value.ByteReader;
 
-/// The pending result of a request to a [SpecService]. The thread that calls [#await] decodes it.
+/// The pending result of a request to a [SpecService]. The reply is decoded on the thread that
+/// calls [#await].
 public final class Answer<T> {
   private final CompletableFuture<ByteReader> bytes;
   private final Function<ByteReader, T> decoder;

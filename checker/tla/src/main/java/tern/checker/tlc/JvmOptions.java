@@ -14,19 +14,21 @@ import java.util.stream.Stream;
 /// @param megabytes the maximum heap, 0 for Java's default
 /// @param shortRun whether the JVM ends before the optimising compiler pays off
 record JvmOptions(int threads, int megabytes, boolean shortRun) {
-  /// The system property with more options, separated by spaces.
+  /// The name of the system property that holds additional JVM options, separated by spaces.
   private static final String MORE = "tern.tlc.options";
 
   /// Up to this total number of states, a JVM is faster without the optimising compiler.
   private static final long SHORT_RUN_STATES = 20_000;
 
-  /// The heap for a model of up to `HEAP_STATES` states. It doubles with the model.
+  /// The heap size for a model of up to `HEAP_STATES` states. The heap doubles each time the number
+  /// of states doubles.
   private static final int HEAP_MEGABYTES = 512;
 
   private static final long HEAP_STATES = 64_000;
   private static final int LARGEST_HEAP_MEGABYTES = 4096;
 
-  /// Whether a JVM that searches this total number of states counts as a short run.
+  /// Whether a search of this many states in total ends before the JVM's optimising compiler pays
+  /// off.
   static boolean isShortRun(long states) {
     return states <= SHORT_RUN_STATES;
   }
@@ -51,8 +53,9 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     // Collect garbage on one thread, since the other cores run other child JVMs.
     arguments.add("-XX:+UseSerialGC");
     arguments.add("-Xss16m");
-    // TLC's fingerprint set closes its files again when it is finalized. That puts their buffers
-    // into a static pool twice, so two files of a later run in this JVM would share one buffer.
+    // TLC's fingerprint set closes its files a second time when it is finalized. That puts each
+    // file's buffer into a static pool twice, so two files of a later run in this JVM would share
+    // one buffer.
     arguments.add("--finalization=disabled");
     if (shortRun) {
       arguments.add("-XX:TieredStopAtLevel=1");

@@ -73,8 +73,9 @@ public final class TlcPool implements AutoCloseable {
     return ChildProcess.start(jar, spec.config(), jvm);
   }
 
-  /// Returns the action that releases a child after a successful run. Only the bundled TLC is known
-  /// to be safe to reuse, so a child with any other jar is closed.
+  /// Returns the callback that returns a child JVM to the pool after a successful run. Only the
+  /// bundled TLC is known to be safe to reuse, so the callback closes a child that runs any other
+  /// jar.
   private Consumer<ChildProcess> release(TlcSpec spec, JvmOptions jvm) {
     return jar.equals(TlcJar.bundled())
         ? child -> giveBack(new Idle(spec.module(), jvm, child))

@@ -6,7 +6,8 @@ package tern.checker.tlc;
 /// @param distinct the number of distinct states
 /// @param generated the number of transitions taken plus the number of initial states
 /// @param initial the number of initial states
-/// @param depth the number of states on the longest shortest path
+/// @param depth the number of levels of the breadth-first search, counting the initial states as
+///   one
 public record TlcResult(
     Verdict verdict, long distinct, long generated, long initial, int depth, double seconds) {
 

@@ -12,8 +12,8 @@ public sealed interface Verdict {
   /// The last state of the behaviour violates the named invariant.
   record InvariantViolated(String name, Behaviour behaviour) implements Verdict {}
 
-  /// The behaviour violates the named property of the form `P /\ [][A]_v`, in its last step or, if
-  /// it has only one state, in its initial state.
+  /// The behaviour violates the named action property, of the form `P /\ [][A]_v`. Either its last
+  /// step violates `A`, or the behaviour is a single initial state that violates `P`.
   record StepPropertyViolated(String name, Behaviour behaviour) implements Verdict {}
 
   /// The behaviour violates a temporal property. TLC checks all of `names` together, and does not

@@ -8,8 +8,8 @@ import java.util.TreeSet;
 
 /// Finds the differences between two values, field by field.
 ///
-/// Functions, including records and sequences, are compared key by key. For two sets, the elements
-/// that only one of them contains are reported, at a path that ends in `{}`.
+/// Functions, including records and sequences, are compared key by key. For two sets, each element
+/// that is in only one of the sets is a difference, and its path ends in `{}`.
 public final class Diff {
   private final List<Difference> differences = new ArrayList<>();
 

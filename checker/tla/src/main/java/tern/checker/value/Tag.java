@@ -4,8 +4,8 @@ package tern.checker.value;
 ///
 /// Strings, function domains and composite values (non-empty sets, tuples and functions) are
 /// written in full once, and afterwards referred to by number. Each of the three kinds is numbered
-/// from 0: strings and domains in the order in which their encodings begin, composite values in the
-/// order in which theirs end.
+/// separately, from 0. A string or domain gets its number where its encoding begins, and a
+/// composite value where its encoding ends.
 public final class Tag {
   public static final int FALSE = 0;
   public static final int TRUE = 1;

@@ -97,8 +97,9 @@ public final class ValueEncoder {
     endComposite(function, function.size());
   }
 
-  /// Writes a back-reference to a set or tuple, or else its tag and size. Returns whether its
-  /// elements must follow.
+  /// Begins to write a set or tuple. If the value has been written before, writes a back-reference
+  /// and returns false. Otherwise writes its tag and size and returns true; the caller must then
+  /// write the elements.
   private boolean beginComposite(Value value, int tag, int size) {
     if (writeKnown(value)) {
       return false;

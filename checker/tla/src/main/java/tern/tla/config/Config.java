@@ -119,7 +119,7 @@ public record Config(
     return new Config(behaviours, all, invariants, properties, deadlocks);
   }
 
-  /// Returns a copy without the constants that have their value from `defaults`.
+  /// Returns a copy that omits each constant whose value equals its entry in `defaults`.
   public Config withoutDefaults(Map<String, Value> defaults) {
     SequencedMap<String, Value> some = new LinkedHashMap<>(constants);
     some.entrySet().removeAll(defaults.entrySet());
@@ -161,8 +161,8 @@ public record Config(
     return text.toString();
   }
 
-  /// Returns the TLA+ definitions that the root module needs for the constants that a `.cfg` file
-  /// cannot hold, or an empty string if there are none.
+  /// Returns TLA+ definitions for the constants whose values a `.cfg` file cannot express, or an
+  /// empty string if there are no such constants. The definitions must be added to the root module.
   public String definitions() {
     return constants.entrySet().stream()
         .filter(constant -> !isPlain(constant.getValue()))

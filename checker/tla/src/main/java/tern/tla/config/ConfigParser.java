@@ -66,8 +66,8 @@ public final class ConfigParser {
     return lines;
   }
 
-  /// Returns the argument of each keyword that may occur only once, such as `SPECIFICATION`, `INIT`
-  /// and `NEXT`. Valid after [#parse].
+  /// Returns the keywords that may occur only once, such as `SPECIFICATION`, `INIT` and `NEXT`,
+  /// each mapped to the token that follows it. Valid after [#parse].
   public Map<String, ConfigToken> single() {
     return single;
   }

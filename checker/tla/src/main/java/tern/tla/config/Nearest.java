@@ -9,13 +9,14 @@ public final class Nearest {
   private static final int MAX_SUGGESTIONS = 3;
   private static final int MAX_LISTED = 5;
 
-  /// A longer input is not compared, since no valid name is nearly as long.
+  /// The maximum length of an input that is compared with the valid names. No valid name is nearly
+  /// this long.
   private static final int MAX_NAME_LENGTH = 200;
 
   private Nearest() {}
 
-  /// Returns up to three of `names` that are within a small edit distance of `name` or begin with
-  /// it, closest first.
+  /// Returns up to three of `names` that resemble `name`, closest first. A candidate qualifies if
+  /// it begins with `name`, or is within a small edit distance of it.
   public static List<String> to(String name, Collection<String> names) {
     if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
       return List.of();
@@ -49,11 +50,11 @@ public final class Nearest {
     return near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?";
   }
 
-  /// Returns a suffix for a message about an unknown name: a [#suggestion] if a name is close, or
-  /// else a few valid names and where to find the others.
+  /// Returns a suffix for an error message about an unknown name. The suffix is a [#suggestion] if
+  /// a valid name is close. Otherwise it lists a few valid names and says where to find the others.
   ///
-  /// @param all the subject and verb that precede "them all" in the message, such as `FILE has` or
-  ///   `tern findings lists`
+  /// @param all the text that precedes "them all" in the suffix; for example, `tern findings lists`
+  ///   gives "(tern findings lists them all)"
   public static String hint(String name, Collection<String> names, String all) {
     String suggestion = suggestion(name, names);
     if (!suggestion.isEmpty()) {

@@ -1,5 +1,5 @@
-/// A stream of JSON tokens that is independent of the parser: Jackson on a JVM, and the browser's
-/// own parser in the page.
+/// A stream of JSON tokens that is independent of the parser. The parser is Jackson on a JVM, and
+/// the browser's own parser when Tern runs in a web page.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

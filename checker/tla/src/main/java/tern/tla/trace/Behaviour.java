@@ -9,8 +9,8 @@ import tern.checker.value.Value;
 
 /// An initial state and a sequence of steps, each with its successor state.
 ///
-/// @param repeated the number of final steps that repeat forever; 0 if the last state is final;
-///   empty if the behaviour makes no claim about its future
+/// @param repeated the number of steps at the end that repeat forever; 0 if the behaviour stays in
+///   its last state forever; empty if nothing is known about what follows the last state
 public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
 
   /// One step and its successor state. `call` is null if the action is unknown.
@@ -41,7 +41,7 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
   }
 
   /// Returns a copy without the steps that leave the state unchanged. If the loop consists only of
-  /// such steps, the last state becomes final.
+  /// such steps, the copy stays in its last state forever.
   public Behaviour withoutStuttering() {
     List<Move> moving = new ArrayList<>();
     int before = 0;
@@ -55,7 +55,8 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
     return new Behaviour(initial, moving, repeated.isEmpty() ? repeated : OptionalInt.of(again));
   }
 
-  /// Returns an error message if the loop does not return to its first state, and empty otherwise.
+  /// Checks that the loop at the end of this behaviour returns to the state in which the loop
+  /// began. Returns an error message if it does not, and empty otherwise.
   Optional<String> whyNotRepeated() {
     return last().equals(state(stem()))
         ? Optional.empty()
@@ -92,7 +93,8 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
     return behaviour;
   }
 
-  /// Returns the length of a trace's loop, after checking that it does not exceed `steps`.
+  /// Returns how many steps at the end of a trace repeat forever, after checking that this number
+  /// does not exceed `steps`.
   static OptionalInt repeated(Trace trace, int steps) {
     int repeated = trace.repeated().orElse(0);
     if (repeated < 0 || repeated > steps) {

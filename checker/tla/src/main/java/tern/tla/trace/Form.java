@@ -11,8 +11,8 @@ import tern.tla.ReadOnly;
 /// map with string keys is a record.
 public sealed interface Form {
 
-  /// A value that is not examined further: an integer (`NUMBER`), or a boolean, a string or a pair
-  /// of ranks (`OTHER`).
+  /// The form of a value that is treated as indivisible. `NUMBER` stands for an integer, and
+  /// `OTHER` for a boolean, a string or a pair of ranks.
   enum Atom implements Form {
     NUMBER,
     OTHER

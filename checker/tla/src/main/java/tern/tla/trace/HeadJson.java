@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// of ITF's `#meta`.
 ///
 /// An unknown key is rejected, because ignoring it could change the meaning of the trace. A release
-/// that adds such a key must also raise the format version at the key `tern`.
+/// that adds a key must also raise the format version, which is the value of the key `tern`.
 final class HeadJson {
   /// The key that every header has. Its value is the version of the format.
   static final String FORMAT = "tern";
@@ -50,8 +50,8 @@ final class HeadJson {
     return member == null ? null : member.text();
   }
 
-  /// Returns the protocol's name in its canonical spelling, ignoring case, or null if the header
-  /// names none.
+  /// Returns the name of the protocol that a header selects, in its canonical spelling, or null if
+  /// the header names none. The name in the header may be in upper or lower case.
   private static @Nullable String protocol(@Nullable JsonMember member) {
     String name = member == null ? null : member.text();
     if (member == null || name == null) {

@@ -54,8 +54,9 @@ public final class ItfTrace {
     return source.read(json -> new ItfTrace(file, spec, constants, json).trace());
   }
 
-  /// Returns the names in `params`: the constants that the initial state lists beside the
-  /// variables. This takes a separate pass, since `params` may follow the states.
+  /// Returns the names in the trace's `params` field. These are constants, which the initial state
+  /// lists together with the variables. Reading them takes a separate pass, since `params` may
+  /// follow the states.
   private static Set<String> constants(String file, JsonTokens json) {
     start(json);
     JsonMember params = JsonMember.read(file, json, PARAMS::equals).get(PARAMS);
@@ -142,8 +143,8 @@ public final class ItfTrace {
     }
   }
 
-  /// Reads the state at the current token. Skips the fields in `others`, ITF's `#` fields, and the
-  /// step counter.
+  /// Reads the state at the current token. Skips the fields named in `others`, the metadata fields
+  /// that begin with `#`, and the step counter ([TraceSpec#COUNTER]).
   static Value state(JsonTokens json, TraceSpec spec, Set<String> others) {
     JsonMember.requireObject(json);
     Map<String, Value> variables = new TreeMap<>();
@@ -184,8 +185,8 @@ public final class ItfTrace {
             loop.isPresent() ? ",\n\"%s\":%d".formatted(LOOP, loop.getAsInt()) : "");
   }
 
-  /// Returns the index of the state that follows the last one, or an empty result if the behaviour
-  /// has no loop.
+  /// Returns the index of the state to which the behaviour loops back after its last state, or an
+  /// empty result if it has no loop.
   private static OptionalInt loop(Behaviour behaviour) {
     if (behaviour.repeated().isEmpty()) {
       return OptionalInt.empty();

@@ -39,7 +39,11 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     }
   }
 
-  /// Returns the error message for a key `name` that is not among the `known` keys of `owner`.
+  /// Returns the error message for an unknown key in a JSON object.
+  ///
+  /// @param owner a description of that object
+  /// @param name the unknown key
+  /// @param known the valid keys
   static String unknown(String owner, String name, Collection<String> known) {
     String near = Nearest.suggestion(name, known);
     return "%s has no key %s%s"

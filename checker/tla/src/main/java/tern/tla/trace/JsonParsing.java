@@ -68,9 +68,11 @@ record JsonParsing(String file, String text) {
     }
   }
 
-  /// Checks whether a step in the two lines before the error's line `found` is cut off, and reports
-  /// that instead. Such a step absorbs the next one, so the parser notices the error up to two
-  /// lines late.
+  /// Throws a [BadTrace] if one of the two lines before a parse error holds a truncated step. The
+  /// parser reads the next step as part of the truncated one, so it notices the real error up to
+  /// two lines late.
+  ///
+  /// @param found the line on which the parser reported the error
   private void requireWhole(int found) {
     for (int line = Math.max(1, found - 2); line < found; line++) {
       if (STEP.matcher(line(line)).matches()

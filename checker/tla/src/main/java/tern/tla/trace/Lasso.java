@@ -7,14 +7,15 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Closes the loop of an infinite trace. ITF and TLC write such a trace as a finite list of states,
-/// plus the index of the state that follows the last one.
+/// plus the index of the state to which the trace loops back.
 final class Lasso {
   private Lasso() {}
 
-  /// Returns the trace with the step that closes its loop, and with the number of repeated steps.
-  /// No step is added if the last state already equals the state that follows it.
+  /// Returns a copy of `open` that ends in a loop. Appends a step back to the state at which the
+  /// loop begins, unless the last state already equals that state. The copy also records how many
+  /// steps repeat.
   ///
-  /// @param next the index of the state that follows the last one
+  /// @param next the index of the state at which the loop begins
   /// @param line the line of the file that declares the loop
   /// @param call the action of the closing step, or null if it is unknown
   static Trace close(Trace open, int next, int line, @Nullable Call call) {

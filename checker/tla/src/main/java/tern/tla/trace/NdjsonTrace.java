@@ -158,8 +158,10 @@ public final class NdjsonTrace {
     return parameters;
   }
 
-  /// Returns `name` if it is a plausible TLA+ identifier, which is safe to quote in messages. If
-  /// not, throws an exception whose message begins with `otherwise`.
+  /// Returns `name` after checking that it looks like a TLA+ identifier, and is therefore safe to
+  /// quote in messages.
+  ///
+  /// @param otherwise the beginning of the exception's message if the check fails
   private static String name(String otherwise, String name) {
     if (!name.matches("\\w{1,100}")) {
       throw new IllegalArgumentException(otherwise + JsonSource.brief(name));

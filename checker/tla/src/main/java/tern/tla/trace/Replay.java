@@ -13,9 +13,10 @@ import tern.checker.value.Value;
 
 /// Replays a trace on a [Machine], up to the first step that the machine cannot take.
 ///
-/// A step that gives a state is accepted if the machine can reach that state, by the step's action
-/// if the step names one. A step without a state is accepted if exactly one of the machine's steps
-/// matches its action. A loop at the end of the trace must return to the state in which it began.
+/// A step that records its resulting state is accepted if the machine can reach that state in one
+/// step. If it also records an action, the machine must use that action. A step without a state is
+/// accepted if exactly one of the machine's steps matches its action. A loop at the end of the
+/// trace must return to the state in which it began.
 public final class Replay {
 
   /// The result of a replay.
@@ -82,7 +83,8 @@ public final class Replay {
     return closed(new Behaviour(machine.initial(), done, repeated), steps.getLast());
   }
 
-  /// Returns an agreement, unless the trace has a loop that does not return to its first state.
+  /// Returns the outcome of a replay in which every step succeeded. It is an [Agreement], unless
+  /// the trace ends in a loop that does not return to the state in which the loop began.
   private Outcome closed(Behaviour behaviour, Step last) {
     Optional<String> why = behaviour.whyNotRepeated();
     return why.isEmpty()

@@ -5,10 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// TLC's text output without the decoration that logs, mail and Markdown add, and with the
-/// positions at which its states begin.
+/// TLC's text output, cleaned of the text that logs, mail programs and Markdown add. It also
+/// records where each state begins.
 ///
-/// The prefix before a state's heading is also removed from the lines that follow the heading.
+/// If a state's heading has a prefix, such as a timestamp, that prefix is also removed from the
+/// lines that follow the heading.
 final class TlcLines {
   /// A state's heading, its line number, and the index in [#text] at which its title ends.
   record Place(TlcHead head, int line, int end) {}

@@ -26,7 +26,8 @@ final class TlcTrace {
   private static final Pattern VARIABLE =
       Pattern.compile("\\s*+(/\\\\{1,2}\\s*+)?(\\w++)\\s*+=(?!=)");
 
-  /// The maximum length of a title that a mail program has wrapped onto the next line.
+  /// The maximum length of the title in a state's heading, when a mail program has wrapped that
+  /// title onto the next line.
   private static final int MAX_TITLE = 300;
 
   private final String file;
@@ -149,8 +150,8 @@ final class TlcTrace {
     state = variables;
   }
 
-  /// Whether a matched assignment is another variable of the state. The text after a state may also
-  /// look like an assignment.
+  /// Whether text that looks like `name = value` assigns a variable of the state being read. The
+  /// check is needed because unrelated output after a state may have the same form.
   private boolean belongsToState(Matcher variable, Map<String, Value> before) {
     return variable.group(1) != null || before.isEmpty() || spec.isVariable(variable.group(2));
   }

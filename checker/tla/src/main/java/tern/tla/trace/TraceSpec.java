@@ -9,15 +9,16 @@ import java.util.function.Predicate;
 ///
 /// @param variables the form of each variable's value; needed because other tools write sets as
 ///   JSON lists, and numeric keys as strings
-/// @param actions whether a name is an action's; TLC's traces also name helper operators
+/// @param actions tests whether a name belongs to an action; needed because TLC's traces also name
+///   helper operators
 /// @param parameters returns the names of an action's parameters in order, or an empty list if they
 ///   are unknown
 public record TraceSpec(
     Map<String, Form> variables,
     Predicate<String> actions,
     Function<String, List<String>> parameters) {
-  /// The variable that counts steps when TLC checks a trace as a generated module. It is not part
-  /// of the spec, so the readers drop it.
+  /// The name of the step counter, a variable that Tern adds when it converts a trace to a TLA+
+  /// module for TLC to check. The variable is not part of the spec, so the trace readers drop it.
   public static final String COUNTER = "traceStep";
 
   public TraceSpec {

@@ -13,8 +13,8 @@ import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 
-/// The benchmark of TLC and the explorer. It runs its measurements in sequence, and needs an
-/// otherwise idle machine.
+/// The benchmark that compares the TLC model checker with Tern's state-space explorer. It runs its
+/// measurements in sequence, and needs an otherwise idle machine.
 public final class Bench {
   /// The workload on which TLC and the explorer are compared: more than a million states.
   private static final Workload SHARED_WITH_TLC =
@@ -22,8 +22,8 @@ public final class Bench {
           "bound-all",
           Map.of("MaxExports", 3, "MaxPins", 1, "MaxWaiters", 2, "MaxTrims", 2, "MaxLocks", 1));
 
-  /// The workload that measures the explorer's rate. With more than twenty million states, the
-  /// processor time that the JIT compiler takes at the start is negligible.
+  /// The workload that measures the explorer's states per second. It has more than twenty million
+  /// states, so the JIT compiler's work at the start is negligible.
   private static final Workload LARGE = new Workload("attempts-large", Map.of("MaxExports", 6));
 
   /// The workload that measures memory use: more than a hundred million states.

@@ -53,7 +53,8 @@ public record Results(
   /// The measurement of one exploration with two threads.
   public record SingleRun(String workload, Sample sample) {}
 
-  /// A series of explorations of one model, with increasing values of one bound.
+  /// A series of explorations that shows how the state space grows. Each explores the same model
+  /// with a larger value of one bound, such as `MaxExports`.
   ///
   /// @param rung the name of the bound
   /// @param growth the curve fitted to the last three explorations

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A model to benchmark, with some of its bounds overridden. It runs with all repairs (`sound`), so
-/// that TLC does not stop at a violation.
+/// A model to benchmark, with some of its bounds overridden. It runs the fully repaired protocol
+/// (`sound`), so that TLC does not stop at a violation.
 ///
 /// @param model the model's name
 /// @param set the overridden constants and their values

@@ -27,8 +27,9 @@ import tern.checker.phases.Edge;
 import tern.checker.rows.Row;
 import tern.kernel.cluster.Model;
 
-/// The cells, phase transitions and rows that each model of a set reaches, under both `seed` and
-/// `sound`.
+/// The protocol coverage of a set of models, for both the unrepaired (`seed`) and the repaired
+/// (`sound`) protocol. For each model it records the phase transitions taken, the pairs of phase
+/// and received message ([Cell]), and the protocol rules exercised ([Row]).
 public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
   public Coverage {
     var copy = new EnumMap<Protocol, Map<String, Reached>>(Protocol.class);
@@ -44,8 +45,9 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
     ExploreProgress watch(Protocol protocol, String model);
   }
 
-  /// Explores the models under both protocols and returns their coverage. Each thread explores one
-  /// model at a time, because a single model is too small to keep several threads busy.
+  /// Explores the models under both the unrepaired and the repaired protocol, and returns their
+  /// coverage. Each thread explores one model at a time, because a single model is too small to
+  /// keep several threads busy.
   public static Coverage of(List<ModelFile> models, int threads, Watch watch) {
     var workers =
         Executors.newFixedThreadPool(
@@ -83,22 +85,24 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
     return new Coverage(reached);
   }
 
-  /// Returns the name of the model with the fewest states that reaches this cell.
+  /// Returns the name of the smallest model, by number of states, that reaches `cell`. A cell is
+  /// the arrival of one type of message in one phase of its receiver.
   public Optional<String> smallest(Protocol protocol, Cell cell) {
     return smallest(protocol, model -> model.cells().contains(cell));
   }
 
-  /// Returns the name of the model with the fewest states that takes this phase transition.
+  /// Returns the name of the smallest model, by number of states, that takes this phase transition.
   public Optional<String> smallest(Protocol protocol, Edge edge) {
     return smallest(protocol, model -> model.edges().contains(edge));
   }
 
-  /// Returns the name of the model with the fewest states that covers this row.
+  /// Returns the name of the smallest model, by number of states, that exercises the protocol rule
+  /// `row`.
   public Optional<String> smallest(Protocol protocol, Row row) {
     return smallest(protocol, model -> model.rows().containsKey(row.id()));
   }
 
-  /// Returns the number of steps of a model that cover this row.
+  /// Returns how many steps of a model exercise the protocol rule `row`.
   public int steps(Protocol protocol, String model, Row row) {
     var reached = models(protocol).get(model);
     return reached == null ? 0 : reached.rows().getOrDefault(row.id(), 0);
@@ -113,7 +117,7 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
         .map(Map.Entry::getKey);
   }
 
-  /// Returns the cells that at least one model reaches.
+  /// Returns the pairs of phase and received message that occur in at least one model.
   public SortedSet<Cell> cells(Protocol protocol) {
     return union(protocol, Reached::cells);
   }

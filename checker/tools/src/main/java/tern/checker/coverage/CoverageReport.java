@@ -18,17 +18,20 @@ import tools.jackson.databind.node.ObjectNode;
 public record CoverageReport(Coverage coverage, Matrix matrix) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /// Returns the problems of the matrix, followed by the coverage that the repairs remove
-  /// ([#lost]).
+  /// Returns all error messages of the report. First come the disagreements between the measured
+  /// coverage and the hand-written reasons for gaps, then the messages of [#lost].
   public List<String> problems() {
     var problems = new ArrayList<>(matrix.problems());
     problems.addAll(lost());
     return problems;
   }
 
-  /// Returns a message for each cell or phase transition that some model reaches under `seed` but
-  /// none under `sound`. A repair must not remove behaviour, so only cells listed as `forbidden`
-  /// are exempt. Phases need no check of their own, because each is the target of a transition.
+  /// Checks that the repairs remove no behaviour. Returns a message for each phase transition, and
+  /// each pair of phase and message, that occurs in the unrepaired protocol (`seed`) but not in the
+  /// repaired one (`sound`).
+  ///
+  /// Pairs that are listed as `forbidden` are exempt. Phases need no check of their own, because
+  /// each is the target of a transition.
   public List<String> lost() {
     var lost = new ArrayList<String>();
     for (var cell : coverage.cells(SEED)) {
@@ -44,8 +47,8 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     return lost;
   }
 
-  /// Returns the report as text: one line per phase transition and per cell, with the smallest
-  /// model that reaches it, and then the reasons for unreached cells.
+  /// Returns the report as text. Each phase transition and each pair of phase and message has one
+  /// line, which names the smallest model that reaches it. The reasons for unreached pairs follow.
   public String text() {
     var text = new StringBuilder();
     for (var edge : edges()) {

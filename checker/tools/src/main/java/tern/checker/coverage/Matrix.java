@@ -25,22 +25,26 @@ public record Matrix(
     problems = List.copyOf(problems);
   }
 
-  /// The coverage status of a cell.
+  /// The coverage status of one cell of the matrix, that is, of one pair of phase and message.
   public sealed interface Entry {
-    /// A cell that is reached under at least one protocol, with the smallest model that reaches it
-    /// under each.
+    /// A pair of phase and message that some model reaches. The components name the smallest such
+    /// model for the unrepaired protocol (`seed`) and for the repaired protocol (`sound`).
     record Reached(Optional<String> seed, Optional<String> sound) implements Entry {
-      /// Returns the smallest model under `seed`, or under `sound` if `seed` has none.
+      /// Returns the smallest model that reaches the cell in the unrepaired protocol (`seed`), or
+      /// else the smallest in the repaired protocol (`sound`).
       public String model() {
         return seed.or(() -> sound).orElseThrow();
       }
     }
 
-    /// A cell that no model reaches, with the number of its reason, and whether a larger model
-    /// could reach it.
+    /// A pair of phase and message that no model reaches, and whose absence has a hand-written
+    /// reason.
+    ///
+    /// @param number the position of that reason in the matrix's list, from 1
+    /// @param possible whether a larger model could reach the pair
     record Explained(int number, boolean possible) implements Entry {}
 
-    /// A cell that no model reaches and that has no reason.
+    /// A pair of phase and message that no model reaches, and whose absence is not explained.
     record Empty() implements Entry {}
   }
 
@@ -83,7 +87,8 @@ public record Matrix(
     return new Matrix(cells, unreached.reasons(), problems);
   }
 
-  /// Whether this cell is listed as a situation that a repair is meant to prevent.
+  /// Whether a repair is meant to prevent this pair of phase and message, according to the
+  /// hand-written reasons for coverage gaps.
   public boolean forbids(Cell cell) {
     return new Unreached(reasons).forbids(cell);
   }
@@ -98,7 +103,7 @@ public record Matrix(
     return numbers;
   }
 
-  /// Returns the coverage status of this cell.
+  /// Returns the coverage status of this pair of phase and message.
   public Entry entry(Cell cell) {
     return cells.getOrDefault(cell, new Entry.Empty());
   }

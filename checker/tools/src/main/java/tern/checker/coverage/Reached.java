@@ -25,10 +25,12 @@ import tern.kernel.Rules;
 import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 
-/// The cells, phase transitions and rows that the state graph of one model reaches.
+/// The parts of the protocol that one model exercises.
 ///
-/// @param states the number of states in the graph
-/// @param rows the number of steps that cover each row, by row id
+/// @param states the number of states in the model's graph
+/// @param cells the pairs of phase and received message that occur
+/// @param edges the phase transitions that occur
+/// @param rows the number of steps that exercise each protocol rule, by the rule's id
 public record Reached(
     int states, SortedSet<Cell> cells, SortedSet<Edge> edges, SortedMap<String, Integer> rows) {
   public Reached {
@@ -93,8 +95,8 @@ public record Reached(
     }
   }
 
-  /// Adds the cell for a message that a client receives. Messages that are lost, or sent to a dead
-  /// client, do not count.
+  /// Records a message that a client receives, together with the client's phase, in `cells`.
+  /// Messages that are lost, or sent to a dead client, do not count.
   private static void addCells(SortedSet<Cell> cells, Cluster before, Event.Listening event) {
     boolean lost = event instanceof Event.DropCall || event instanceof Event.ResetSession;
     var call = Calls.line(before.calls(), event.c(), event.r()).heard();

@@ -10,37 +10,41 @@ import tern.checker.model.LocatedJson;
 import tern.checker.phases.Cell;
 import tern.checker.phases.Machine;
 
-/// The hand-written reasons why no model reaches certain cells of the coverage matrix, from
-/// `spec/coverage/unreached.json`.
+/// The hand-written reasons why certain pairs of phase and received message ([Cell]) occur in no
+/// model. They are read from `spec/coverage/unreached.json`.
 public record Unreached(List<Reason> reasons) {
   public Unreached {
     reasons = List.copyOf(reasons);
   }
 
-  /// A reason why no model reaches these cells.
+  /// A reason why no model reaches the pairs of phase and message in `cells`.
   ///
   /// @param kind the category of the reason
   /// @param why the explanation, in full sentences
   public record Reason(SortedSet<Cell> cells, Kind kind, String why) {
-    /// Whether a model larger than those in the report could reach the cells.
+    /// Whether a larger model than those in the coverage report could reach this reason's pairs of
+    /// phase and message.
     public boolean possible() {
       return kind == Kind.BEYOND || kind == Kind.LARGE;
     }
   }
 
-  /// The categories of reasons why a cell is not reached.
+  /// The categories of reasons why a pair of phase and message occurs in no model.
   public enum Kind {
-    /// The protocol makes the cell impossible.
+    /// The protocol never delivers the message in that phase.
     CANNOT,
-    /// Reaching the cell needs larger bounds than any model has.
+    /// The message could arrive in that phase, but only with larger bounds than any model has.
     BEYOND,
-    /// Only a large model reaches the cell, and the report omits large models.
+    /// The message arrives in that phase only in a large model, and the coverage report omits large
+    /// models.
     LARGE,
-    /// A repair is meant to prevent the cell, so it is reached only under `seed`.
+    /// A repair is meant to prevent the message from arriving in that phase, so it does so only in
+    /// the unrepaired protocol (`seed`).
     FORBIDDEN
   }
 
-  /// Whether this cell is listed as a situation that a repair is meant to prevent.
+  /// Whether this pair of phase and message is listed as `forbidden`, which means that a repair is
+  /// meant to prevent it.
   public boolean forbids(Cell cell) {
     return reasons.stream().anyMatch(r -> r.kind() == Kind.FORBIDDEN && r.cells().contains(cell));
   }

@@ -15,7 +15,8 @@ public final class ActionSources {
     this.kernel = kernel;
   }
 
-  /// The places that define one action. A component is empty if there is no such place.
+  /// The source locations of one action in the spec, the kernel and Ceph. A component is empty if
+  /// the action has no definition there.
   ///
   /// @param module the name of the spec's module
   /// @param method the kernel's method, as `Type.method`
@@ -33,7 +34,7 @@ public final class ActionSources {
     return new ActionSources(SpecActions.read(home.resolve("spec")), KernelMethods.read(home));
   }
 
-  /// Returns the places that define the action with this name.
+  /// Returns where the named action is defined in the spec, the kernel and Ceph.
   public Source of(String action) {
     var inSpec = spec.get(action);
     var inKernel = kernel.get(action);

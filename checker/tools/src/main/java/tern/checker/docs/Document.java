@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 
-/// A Markdown file with generated parts.
+/// A Markdown file in which some marked sections ("parts") are generated.
 ///
 /// @param home the root directory of the repository
 /// @param file the file's path relative to `home`
@@ -34,7 +34,8 @@ public record Document(Path home, Path file, Map<String, String> contents) {
         });
   }
 
-  /// Returns the names of the parts whose text in the file differs from the expected text.
+  /// Returns the names of the generated sections that are out of date: their text in the file
+  /// differs from the expected text.
   public List<String> stale() {
     return parts().stale(contents);
   }

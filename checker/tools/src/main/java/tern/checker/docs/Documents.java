@@ -16,7 +16,7 @@ import tern.checker.model.Seconds;
 import tern.checker.phases.Role;
 import tern.words.situation.Situation;
 
-/// Assigns each generated part of the manual to its file.
+/// Lists the manual's files that have generated sections, and generates the text of those sections.
 public final class Documents {
   private Documents() {}
 

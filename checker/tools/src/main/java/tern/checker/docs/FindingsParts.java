@@ -11,13 +11,15 @@ import tern.checker.findings.Likelihood;
 import tern.checker.findings.Today;
 import tern.checker.findings.Witness;
 
-/// Generates the manual's tables of findings, and a section for each finding.
+/// Generates the manual's tables and sections on findings, the defects that Tern has found in its
+/// model of Ceph.
 final class FindingsParts {
   private static final String PAGE = "docs/reference/findings.md";
 
   private FindingsParts() {}
 
-  /// Returns a table of the likelihood classes, with the number of findings in each.
+  /// Returns a table that counts the findings (defects found in the model) by how likely they are
+  /// to occur.
   static String scale(Findings findings) {
     return Tables.head(List.of("likelihood", "what the trace needs", "findings"))
         + Arrays.stream(Likelihood.values())
@@ -31,7 +33,8 @@ final class FindingsParts {
         .count();
   }
 
-  /// Returns a table with one row for each finding, the likeliest first.
+  /// Returns a table with one row for each finding (a defect found in the model). The findings that
+  /// are likeliest to occur come first.
   static String table(Findings findings) {
     return Tables.head(
             List.of("finding", "what an operator sees", "component", "likelihood", "later Ceph"))
@@ -62,12 +65,13 @@ final class FindingsParts {
     };
   }
 
-  /// Returns a sentence that names the later Ceph sources with which the findings were compared.
+  /// Returns a sentence for the manual that names the later versions of Ceph's source against which
+  /// the findings (defects found in the model) were checked.
   static String compared(Findings findings) {
     return "The later sources are " + findings.compared() + ".\n";
   }
 
-  /// Returns a list of the Ceph components that have at least one finding.
+  /// Returns a list of the Ceph components in which at least one defect was found.
   static String components(Findings findings) {
     return Arrays.stream(Component.values())
         .filter(it -> findings.all().stream().anyMatch(f -> f.source().component() == it))
@@ -75,7 +79,8 @@ final class FindingsParts {
         .collect(joining());
   }
 
-  /// Returns a Markdown section for each finding, in the given order.
+  /// Returns a Markdown section for each finding (a defect found in the model), in the order of
+  /// `witnesses`.
   static String sections(List<Witness> witnesses) {
     return witnesses.stream().map(FindingsParts::section).collect(joining("\n"));
   }

@@ -43,8 +43,8 @@ final class KernelCitations {
     }
   }
 
-  /// Returns, for each cited function of `Migrator`, the methods and types that cite it, ordered by
-  /// file name.
+  /// Returns a map from each function of Ceph's `Migrator` to the kernel methods and types whose
+  /// Javadoc cites it. Each list is ordered by file name.
   static SequencedMap<String, List<Citation>> read(Path home) {
     var cited = new LinkedHashMap<String, List<Citation>>();
     try (var files = Files.walk(home.resolve(ROOT))) {

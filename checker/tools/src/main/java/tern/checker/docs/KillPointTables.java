@@ -18,8 +18,9 @@ final class KillPointTables {
 
   private KillPointTables() {}
 
-  /// Explores every pair of an exporter's and an importer's kill point, and returns a table of
-  /// which rank owns the subtree after recovery.
+  /// Returns a table that shows which rank owns the subtree after both ranks have recovered. It
+  /// explores each combination of a kill point (a place for an injected crash) in the exporter with
+  /// one in the importer.
   static String matrix(Path spec) {
     var model = ModelFile.find(spec.resolve("models"), MODEL).model(SEED);
     var matrix =
@@ -32,7 +33,8 @@ final class KillPointTables {
     return text.toString();
   }
 
-  /// Returns a table that locates each kill point in the spec and in Ceph.
+  /// Returns a table that locates each kill point (a place for an injected crash) in the spec and
+  /// in Ceph.
   static String places() {
     var text =
         new StringBuilder(

@@ -22,8 +22,9 @@ final class Lists {
 
   private Lists() {}
 
-  /// Returns a table of all models: purpose, number of states under `seed` and `sound`, violations
-  /// under `seed`, and the time of a check.
+  /// Returns a table of all models. Each row gives the model's purpose, its number of states
+  /// without and with repairs, the violations in the unrepaired protocol, and the time that a check
+  /// takes.
   static String models(Manifest manifest, Seconds seconds) {
     var text =
         new StringBuilder(
@@ -61,8 +62,8 @@ final class Lists {
         .collect(joining(", "));
   }
 
-  /// Returns a table of all repairs: the change, its place in Ceph, and the violation that returns
-  /// if only this repair is switched off.
+  /// Returns a table of all repairs to the protocol. Each row gives the change, its location in
+  /// Ceph, and the violation that reappears if only this repair is switched off.
   static String repairs(List<Need> needs) {
     var text =
         new StringBuilder(

@@ -15,7 +15,8 @@ import tern.checker.liveness.Migrations;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 
-/// Generates the manual's table of liveness results, by checking each model under both protocols.
+/// Generates the manual's table of liveness results, by checking each model under the unrepaired
+/// and the repaired protocol.
 final class LivenessTable {
   private static final LivenessRun RUN =
       new LivenessRun(
@@ -36,8 +37,8 @@ final class LivenessTable {
     return text.toString();
   }
 
-  /// Returns one model's row. Each cell has the result under `seed`, followed by the result under
-  /// `sound` if that differs.
+  /// Returns the table row for one model. Each cell has the result for the unrepaired protocol
+  /// (`seed`), followed by the result for the repaired protocol (`sound`) if that differs.
   private static String row(ModelFile file) {
     var seed = answers(file, SEED);
     var sound = answers(file, SOUND);

@@ -11,8 +11,8 @@ import tern.checker.phases.Machine;
 final class MatrixTables {
   private MatrixTables() {}
 
-  /// Returns one collapsed table for each state machine, followed by the reasons why some cells are
-  /// not reached.
+  /// Returns a collapsed table of phases and messages for each state machine. The tables are
+  /// followed by the reasons why some messages never arrive in some phases.
   static String of(Matrix matrix) {
     var text = new StringBuilder();
     for (var machine : Machine.all()) {

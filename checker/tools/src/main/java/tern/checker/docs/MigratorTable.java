@@ -63,8 +63,9 @@ final class MigratorTable {
     return "[`%s`](%s)".formatted(citation, citation.file());
   }
 
-  /// Maps each TLA+ definition to the module that has it. If a name is also defined in an abstract
-  /// module (a module without `EXTENDS`), the concrete module wins.
+  /// Maps the name of each TLA+ definition to the module that defines it. If both an abstract
+  /// module (a module without `EXTENDS`) and a concrete module define a name, the concrete module
+  /// is chosen.
   private static Map<String, String> modules(Path spec) {
     var modules = new HashMap<String, String>();
     var abstractModules = new HashMap<String, String>();

@@ -17,8 +17,9 @@ public record Parts(String name, String text) {
       Pattern.compile(
           "(?ms)^(<!-- generated: (?<name>[\\w-]+) -->)\n(?<content>.*?)^<!-- end -->$");
 
-  /// Returns the text with each part replaced by the entry of the same name in `contents`. Throws a
-  /// [UserError] unless the parts and the entries have exactly the same names.
+  /// Returns the text with each generated section replaced by the entry of the same name in
+  /// `contents`. Throws a [UserError] unless the sections and the entries have exactly the same
+  /// names.
   public String with(Map<String, String> contents) {
     var names = new TreeSet<String>();
     var text =
@@ -42,8 +43,8 @@ public record Parts(String name, String text) {
     return text;
   }
 
-  /// Returns the names of the parts that differ from their entry in `contents`, including names
-  /// that occur on only one side.
+  /// Returns the names of the generated sections that differ from their entry in `contents`. A
+  /// section without an entry, or an entry without a section, also counts as different.
   public List<String> stale(Map<String, String> contents) {
     var present = new HashMap<String, String>();
     PART.matcher(text)

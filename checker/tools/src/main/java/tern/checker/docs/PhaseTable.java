@@ -46,8 +46,9 @@ final class PhaseTable {
     return text.toString();
   }
 
-  /// Returns the actions that lead to each phase, by the phase's title. Within each role, the
-  /// actions that end the export, import or recovery come last.
+  /// Groups the actions by the phase that they lead to. The keys are the phases' titles in the
+  /// table. For each role (exporter, importer, recovering rank), the last group holds the actions
+  /// that end its export, import or recovery.
   private static SequencedMap<String, SequencedSet<String>> actionsByPhase(SortedSet<Edge> edges) {
     var all = new LinkedHashMap<String, SequencedSet<String>>();
     for (var role : Role.values()) {

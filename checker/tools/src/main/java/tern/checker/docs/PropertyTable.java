@@ -7,7 +7,7 @@ import tern.checker.liveness.Migrations;
 import tern.checker.model.PropertySentence;
 import tern.kernel.invariant.Invariants;
 
-/// Generates the manual's descriptions of properties and goals.
+/// Generates the manual's descriptions of the checked properties and of the reachability goals.
 final class PropertyTable {
   private PropertyTable() {}
 
@@ -28,7 +28,8 @@ final class PropertyTable {
     return Tables.row(List.of("`" + name + "`", sentence, withoutIt));
   }
 
-  /// Returns a list of the goals: the situations that at least one model must reach.
+  /// Returns a list of the reachability goals. Each goal is a condition that at least one model
+  /// must reach.
   static String goals() {
     return Invariants.mustBeFound()
         .toJavaStream()

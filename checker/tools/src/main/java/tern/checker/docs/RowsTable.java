@@ -13,7 +13,8 @@ import tern.checker.rows.RowReport.Line;
 /// Generates the report on recovery coverage. A row is one rule read from Ceph's source; the report
 /// shows which model exercises each row, or why none does.
 final class RowsTable {
-  /// The subject of each section of rows, by section number.
+  /// The title of each section of the report, by section number. A section groups related protocol
+  /// rules.
   private static final Map<String, String> ABOUT =
       Map.ofEntries(
           entry("1.8", "cancelling an export"),

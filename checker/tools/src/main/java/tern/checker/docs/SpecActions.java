@@ -54,7 +54,8 @@ final class SpecActions {
         var names = NAME.matcher(header.group("names")).results().map(n -> n.group(1)).toList();
         var functions =
             ceph.find() ? List.of(ceph.group("functions").split(", ")) : List.<String>of();
-        // Take at most one function for each action: further words in the list are a remark.
+        // A header may name several actions. Take at most one Ceph function for each, since any
+        // further words in the list are a remark.
         var action =
             new Action(module, functions.subList(0, Math.min(names.size(), functions.size())));
         names.forEach(name -> actions.put(name, action));

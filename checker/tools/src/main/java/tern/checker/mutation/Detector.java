@@ -57,8 +57,8 @@ public final class Detector {
           "split-drained",
           "split-resized");
 
-  /// The number of mutants with a new detection after which `tern coverage --state` stops trying a
-  /// component.
+  /// The point at which `tern coverage --state` stops mutating a field of the state. It stops once
+  /// this many mutated states have each violated a property or assertion that no earlier one did.
   public static final int ENOUGH = 3;
 
   private static final int TRIES = 400;
@@ -79,17 +79,18 @@ public final class Detector {
         models.parallelStream().map(file -> Samples.of(file.model(Protocol.SOUND))).toList());
   }
 
-  /// Returns, for each component, the properties and assertions that detect its mutants. Only a
-  /// limited number of mutants is tried, so the sets may be incomplete.
+  /// Gives each of these state fields wrong values, and returns the properties and assertions that
+  /// fail as a result, by field. Only a limited number of wrong values is tried, so the sets may be
+  /// incomplete.
   ///
-  /// @param enough the number of mutants with a new detection after which to stop trying a
-  ///   component
+  /// @param enough the search for a field stops once this many mutated states have each added a new
+  ///   name to its set
   public Map<String, SortedSet<String>> of(SortedSet<String> components, int enough) {
     return of(components, enough, TRIES);
   }
 
-  /// Returns, for each component, the properties and assertions that detect its mutants, trying at
-  /// most `tries` mutants per component.
+  /// Gives each of these state fields at most `tries` wrong values, and returns the properties and
+  /// assertions that fail as a result, by field.
   Map<String, SortedSet<String>> of(SortedSet<String> components, int enough, int tries) {
     return components.parallelStream()
         .collect(toMap(it -> it, it -> of(it, enough, tries), (one, _) -> one, TreeMap::new));

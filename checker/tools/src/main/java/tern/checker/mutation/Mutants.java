@@ -16,7 +16,8 @@ final class Mutants {
   private final String component;
   private final List<Origin> origins;
 
-  /// A reachable state that contains the component, with the samples of its model.
+  /// A reachable state to mutate, which contains the field being tested. `samples` supplies
+  /// replacement values from the same model.
   private record Origin(Samples samples, Cluster cluster) {}
 
   /// A state of a model in which one value has been replaced.
@@ -30,8 +31,9 @@ final class Mutants {
             .toList();
   }
 
-  /// Returns a random mutant, or null if no other value is known or the record's constructor
-  /// rejects the chosen value.
+  /// Returns a random reachable state in which the field being tested has been given a wrong value.
+  /// Returns null if no wrong value is known, or if the constructor of the enclosing record rejects
+  /// the chosen value.
   @Nullable Mutant draw(Random random) {
     if (origins.isEmpty()) {
       return null;
@@ -58,8 +60,9 @@ final class Mutants {
     }
   }
 
-  /// Returns the candidate replacements for a value: the other sampled values of its type, and also
-  /// the negation of a boolean, the successor of a number, or an empty map or set.
+  /// Returns the wrong values that could replace the value at `place`. These are the other `known`
+  /// values of its type, plus the negation of a boolean, the successor of a number, or an empty map
+  /// or set.
   private static List<Optional<Object>> others(Place place, List<Optional<Object>> known) {
     var others = new ArrayList<>(known);
     place

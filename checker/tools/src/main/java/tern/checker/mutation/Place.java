@@ -24,7 +24,8 @@ record Place(
     Optional<Object> value,
     Function<Optional<Object>, Cluster> change) {
 
-  /// Passes every occurrence of a component in the ranks, the clients and the monitor to `found`.
+  /// Calls `found` for every field in the state of the ranks, the clients and the monitor,
+  /// including the fields of nested records.
   @SuppressWarnings("unchecked")
   static void in(Cluster cluster, Consumer<Place> found) {
     in(cluster.mds(), x -> with(cluster, (TreeMap<Rank, Mds>) x), found);

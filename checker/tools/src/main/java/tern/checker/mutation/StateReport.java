@@ -20,8 +20,9 @@ public record StateReport(List<Line> lines) {
   ///
   /// @param noticedBy the properties and assertions that detect a wrong value
   public record Line(String component, SortedSet<String> noticedBy, Optional<String> reason) {
-    /// Returns an error message if a wrong value is detected although the component has a reason,
-    /// or is undetected without a reason.
+    /// Checks this line against the hand-written list of state fields whose wrong values go
+    /// undetected. Returns an error message if the field is listed although a wrong value is
+    /// detected, or if it is neither listed nor detected.
     Optional<String> problem() {
       if (!noticedBy.isEmpty()) {
         return reason.map(_ ->
@@ -35,7 +36,10 @@ public record StateReport(List<Line> lines) {
     }
   }
 
-  /// Builds the report from the detections and the reasons for undetected components.
+  /// Builds the report.
+  ///
+  /// @param noticed the properties and assertions that detect a wrong value, by state field
+  /// @param reasons the hand-written reasons why wrong values of the other fields go undetected
   public static StateReport of(Map<String, SortedSet<String>> noticed, Unnoticed reasons) {
     return new StateReport(
         Structure.components().stream()
@@ -43,7 +47,9 @@ public record StateReport(List<Line> lines) {
             .toList());
   }
 
-  /// Returns a message for each component that has both a detection and a reason, or neither.
+  /// Returns an error message for each state field whose hand-written reason disagrees with the
+  /// results. A field must be listed in `unnoticed.json` exactly if no property or assertion
+  /// detects a wrong value in it.
   public List<String> problems() {
     return lines.stream().flatMap(line -> line.problem().stream()).toList();
   }

@@ -24,7 +24,8 @@ public final class Structure {
 
   private Structure() {}
 
-  /// Returns the names of all components, derived from the declared types.
+  /// Returns the names of all record fields that make up a state, such as `Import.Acking.tid`. They
+  /// are derived from the declared types.
   public static SortedSet<String> components() {
     var found = new TreeSet<String>();
     ROOTS.forEach(root -> add(root, found));
@@ -47,8 +48,8 @@ public final class Structure {
     }
   }
 
-  /// Whether this type is a record whose fields count as components. Identifiers such as `Dir` and
-  /// `Rank` count as single values.
+  /// Whether this type is a record whose fields are mutated one by one. Identifiers such as `Dir`
+  /// and `Rank` count as single values.
   static boolean hasComponents(Class<?> type) {
     return type.isRecord() && !NAMES.contains(type);
   }

@@ -16,8 +16,8 @@ import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// Coverage rows for adjusting and merging subtrees, and for cache expires that arrive during a
-/// migration.
+/// The protocol rules that the models should exercise ([Row]) for adjusting and merging subtrees,
+/// and for cache expire messages that arrive during a migration.
 final class CacheRows {
   private CacheRows() {}
 
@@ -83,7 +83,8 @@ final class CacheRows {
                                         step.tree().parentOf(held._1)))));
   }
 
-  /// Returns the subtrees that the received message names, each with its bounds.
+  /// Returns the subtrees that the received message names. Each subtree's root is mapped to its
+  /// bounds, the roots of the subtrees nested in it.
   private static TreeMap<Dir, TreeSet<Dir>> trees(RankStep step) {
     if (step.input() instanceof Input.Mail(Message.MExportDirNotify m)) {
       return TreeMap.of(m.dir(), m.bounds());
@@ -103,7 +104,8 @@ final class CacheRows {
         && Dirfrags.has(step.after(), b, Authority.authorityOf(step.tree(), step.before(), b));
   }
 
-  /// Whether the step absorbs a subtree root below `d` that lies outside the given bounds.
+  /// Whether the step merges a nested subtree into the subtree rooted at `d`. Nested subtrees at or
+  /// below one of the dirfrags in `bounds` do not count.
   private static boolean absorbsRoot(RankStep step, Dir d, TreeSet<Dir> bounds) {
     return step.before().holds(d)
         && step.after().holds(d)

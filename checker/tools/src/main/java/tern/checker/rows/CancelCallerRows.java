@@ -15,8 +15,8 @@ import tern.kernel.exporting.Export.Locking;
 import tern.kernel.exporting.Export.Prepping;
 import tern.kernel.exporting.Export.Warning;
 
-/// Coverage rows for the causes of an export's cancellation, and for whether the importer is
-/// notified.
+/// The protocol rules that the models should exercise ([Row]) for the causes of an export's
+/// cancellation, and for whether the importer is notified.
 final class CancelCallerRows {
   private CancelCallerRows() {}
 

@@ -20,7 +20,8 @@ import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.exporting.Export.Prepping;
 import tern.kernel.exporting.Export.Warning;
 
-/// Coverage rows for cancelling an export: the effect in each phase, and the cleanup afterwards.
+/// The protocol rules that the models should exercise ([Row]) for cancelling an export: the effect
+/// in each phase, and the cleanup afterwards.
 final class CancelRows {
   private CancelRows() {}
 

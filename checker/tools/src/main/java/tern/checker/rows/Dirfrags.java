@@ -19,7 +19,8 @@ final class Dirfrags {
     return m.cache().get(d).exists(Dirfrag::auth);
   }
 
-  /// Whether the dirfrag's own authority field, not an inherited one, equals this pair.
+  /// Whether the authority that is set on the dirfrag itself equals `pair`. An authority inherited
+  /// from an ancestor does not count.
   static boolean has(Mds m, Dir d, DirAuth pair) {
     return m.cache().get(d).exists(f -> f.dirAuth().equals(pair));
   }

@@ -14,7 +14,9 @@ import tern.kernel.Message.MMDSResolve;
 import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 
-/// Coverage rows for settling ambiguous imports after all resolve messages have arrived.
+/// The protocol rules that the models should exercise ([Row]) for ambiguous imports: imports whose
+/// outcome is unknown after a failure. A rank decides their outcome once all resolve messages have
+/// arrived.
 final class DisambiguateRows {
   private DisambiguateRows() {}
 
@@ -118,8 +120,11 @@ final class DisambiguateRows {
             .exists(e -> e instanceof Entry.EImportFinish f && f.success() == mine);
   }
 
-  /// Whether the step settles another rank's ambiguous import: in favour of the importer if
-  /// `imported` is true, otherwise against it.
+  /// Whether the step decides the outcome of another rank's ambiguous import, which a failure had
+  /// left open.
+  ///
+  /// @param imported true to match a decision that the importer owns the subtree, false to match
+  ///   the opposite
   private static boolean settlesOther(RankStep step, boolean imported) {
     return step.recoveryAfter().otherAmbiguousImports().isEmpty()
         && otherAmbiguousImports(step)

@@ -13,7 +13,8 @@ import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.exporting.Export.Warning;
 import tern.kernel.journal.Entry;
 
-/// Coverage rows for the effect of another rank's failure or stop on a rank's exports.
+/// The protocol rules that the models should exercise ([Row]) for a rank's exports when another
+/// rank fails or stops.
 final class ExportLossRows {
   private ExportLossRows() {}
 

@@ -34,32 +34,38 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
         m -> m.dir().equals(dir) && m.wantsAck() && !m.newAuth().isAmbiguous());
   }
 
-  /// Returns the bystanders whose ack of the outcome is outstanding before the step.
+  /// Returns the bystanders that, before the step, have yet to acknowledge the notification of the
+  /// export's outcome.
   TreeSet<Rank> notifyAcksBefore() {
     return before instanceof Export.Notified e ? e.notifyAckWaiting() : TreeSet.empty();
   }
 
-  /// Returns the bystanders whose ack of the outcome is outstanding after the step.
+  /// Returns the bystanders that, after the step, have yet to acknowledge the notification of the
+  /// export's outcome.
   TreeSet<Rank> notifyAcksAfter() {
     return after instanceof Export.Notified e ? e.notifyAckWaiting() : TreeSet.empty();
   }
 
-  /// Returns the bystanders whose ack of the warning is outstanding before the step.
+  /// Returns the bystanders that, before the step, have yet to acknowledge the warning that the
+  /// subtree is about to move.
   TreeSet<Rank> warningAcksBefore() {
     return before instanceof Export.Warned e ? e.warningAckWaiting() : TreeSet.empty();
   }
 
-  /// Returns the bystanders whose ack of the warning is outstanding after the step.
+  /// Returns the bystanders that, after the step, have yet to acknowledge the warning that the
+  /// subtree is about to move.
   TreeSet<Rank> warningAcksAfter() {
     return after instanceof Export.Warned e ? e.warningAckWaiting() : TreeSet.empty();
   }
 
-  /// Whether the step stops waiting for this bystander's ack of the outcome.
+  /// Whether the exporter, in this step, stops waiting for the bystander `who` to acknowledge the
+  /// export's outcome.
   boolean forgets(Rank who) {
     return notifyAcksBefore().contains(who) && !notifyAcksAfter().contains(who);
   }
 
-  /// Whether the only rank lost in this step is a bystander whose ack is outstanding.
+  /// Whether the step handles the failure or stop of exactly one rank, a bystander that has yet to
+  /// acknowledge the export's outcome.
   boolean losesAwaited() {
     return losesAnother() && notifyAcksBefore().contains(step.lost().head());
   }

@@ -14,7 +14,8 @@ import tern.kernel.importing.Import.Finishing;
 import tern.kernel.importing.Import.LoggingStart;
 import tern.kernel.importing.Import.Prepped;
 
-/// Coverage rows for the effect of another rank's failure or stop on a rank's imports.
+/// The protocol rules that the models should exercise ([Row]) for a rank's imports when another
+/// rank fails or stops.
 final class ImportLossRows {
   private ImportLossRows() {}
 

@@ -20,8 +20,9 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
 
-/// Coverage rows for writing and replaying journal entries. The kernel replays each entry as soon
-/// as it is durable, and a new incarnation starts from the result.
+/// The protocol rules that the models should exercise ([Row]) for writing and replaying journal
+/// entries. The kernel replays each entry as soon as it is durable, and a restarted rank begins
+/// with the result.
 final class JournalRows {
   private JournalRows() {}
 

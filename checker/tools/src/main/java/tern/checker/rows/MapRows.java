@@ -25,7 +25,8 @@ import tern.kernel.Waiter;
 import tern.kernel.exporting.Export;
 import tern.kernel.exporting.Export.Prepping;
 
-/// Coverage rows for the guarantees of MDS maps, message delivery and the journal.
+/// The protocol rules that the models should exercise ([Row]) for the guarantees of MDS maps,
+/// message delivery and the journal.
 final class MapRows {
   private MapRows() {}
 
@@ -200,8 +201,8 @@ final class MapRows {
             step -> step.before().journal().size() > 1);
   }
 
-  /// Adds the rows for exceptions to the staleness check and to the ordering of messages after MDS
-  /// maps.
+  /// Adds the coverage rules for exceptions to two guarantees: that stale messages are dropped, and
+  /// that messages are ordered after MDS maps.
   private static Table corrections(Table table) {
     return table
         .section("3.1")
@@ -250,8 +251,8 @@ final class MapRows {
         && step.rank(d.r()).map().epoch() < step.rank(d.p()).map().epoch();
   }
 
-  /// Adds the rows for the remaining cases of handling a new MDS map, and for the order of that
-  /// handling.
+  /// Adds the coverage rules for the remaining cases of handling a new MDS map, and for the order
+  /// in which a rank handles the map's changes.
   private static Table cases(Table table) {
     return table
         .section("3.8")
@@ -320,7 +321,7 @@ final class MapRows {
                     && !step.after().waiting().exists(w -> w.on() == Waiter.On.Map));
   }
 
-  /// Adds the rows for the ways in which a rank can fail.
+  /// Adds the coverage rules for the ways in which a rank can fail.
   private static Table environment(Table table) {
     return table
         .section("3.1")

@@ -45,12 +45,13 @@ sealed interface MigrationStep<P> permits ExportStep, ImportStep {
     return before().equals(after());
   }
 
-  /// Whether the migration's peer is the only rank lost in this step.
+  /// Whether the step handles the failure or stop of the migration's peer, and of no other rank.
   default boolean losesPeer() {
     return step().losesOnly(peer());
   }
 
-  /// Whether cache expires for the subtree were deferred before the step.
+  /// Whether, before the step, the rank was holding back cache expire messages for the migrating
+  /// subtree.
   default boolean hasDeferredExpires() {
     return step().before().delayedExpires().containsKey(dir());
   }

@@ -13,9 +13,10 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// Coverage rows for a crash of the exporter or the importer, one for each combination of their
-/// phases. A row's description states the required outcome, but the row checks only that the crash
-/// occurs. `tern killpoints` checks the outcome.
+/// The protocol rules that the models should exercise ([Row]) for a crash of the exporter or the
+/// importer, one for each combination of their phases. A rule's description states the required
+/// outcome, but its predicate checks only that the crash occurs. `tern killpoints` checks the
+/// outcome.
 final class OutcomeRows {
   private OutcomeRows() {}
 
@@ -123,7 +124,7 @@ final class OutcomeRows {
                         exports.contains(e._2.getClass()) && isAt(step, r, e._1, e._2, imports)));
   }
 
-  /// Whether the importer of this export is in one of the phases `imports`.
+  /// Whether the importer's side of this export is in one of the phases that `imports` lists.
   private static boolean isAt(
       ClusterStep step, Rank exporter, Dir d, Export export, Set<Class<?>> imports) {
     return step.rank(export.peer())
@@ -269,7 +270,8 @@ final class OutcomeRows {
 
   /// Whether the step crashes an importer whose exporter has already crashed.
   ///
-  /// @param keeps whether the exporter's durable journal must still list the subtree as its own
+  /// @param keeps true to match only if the exporter's durable journal still lists the subtree as
+  ///   its own, false to match only if it does not
   private static boolean haltsToo(ClusterStep step, boolean keeps) {
     return step.event() instanceof Halt(var r)
         && step.rank(r)

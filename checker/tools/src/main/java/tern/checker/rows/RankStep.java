@@ -19,7 +19,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.recovery.Recovery;
 
-/// One step of one rank, with the queries that coverage rows use.
+/// One step of one rank, with the queries that coverage predicates use to classify it.
 ///
 /// @param input the step's input, such as a message, an MDS map, or the rank's state at the monitor
 /// @param after the rank's state after the step; if an assertion fails, the previous state with
@@ -121,8 +121,8 @@ public record RankStep(
     return others(q -> map().stateOf(q) == State.FAILED && before.map().isUp(q));
   }
 
-  /// Returns the other ranks that have a new incarnation in replay or resolve, whether or not this
-  /// rank saw them fail.
+  /// Returns the other ranks that the step's new MDS map shows as taken over by a new daemon in the
+  /// state `replay` or `resolve`. This rank need not have seen them fail.
   TreeSet<Rank> replaced() {
     return others(q -> isNewIncarnation(q) && isReplayOrResolve(map().stateOf(q)));
   }
@@ -155,25 +155,26 @@ public record RankStep(
     return TreeSet.ofAll(map().state().keySet()).remove(rank()).filter(are);
   }
 
-  /// Returns the ranks whose failure the step handles: the failed and the replaced ranks. A failure
-  /// can be handled twice, once in each of these roles.
+  /// Returns the ranks whose failure the step handles: those in [#failed] and in [#replaced]. The
+  /// same failure can be handled twice, first when the rank is shown as failed and again when it is
+  /// replaced.
   TreeSet<Rank> failures() {
     return failed().addAll(replaced());
   }
 
-  /// Returns the ranks that the migrator handles as lost in this step: the failed, replaced,
-  /// restarted and stopped ranks.
+  /// Returns the ranks whose failure or stop the migrator handles in this step: those in [#failed],
+  /// [#replaced], [#restarted] and [#stopped].
   TreeSet<Rank> lost() {
     return failures().addAll(restarted()).addAll(stopped());
   }
 
-  /// Whether `who` is the only rank lost in this step, so that the step's effects are due to that
-  /// loss.
+  /// Whether the step handles the failure or stop of `who` and of no other rank. The step's effects
+  /// are then due to `who` alone.
   boolean losesOnly(Rank who) {
     return lost().equals(TreeSet.of(who));
   }
 
-  /// Whether exactly one rank is lost in this step, and that rank is not `peer`.
+  /// Whether the step handles the failure or stop of exactly one rank, and that rank is not `peer`.
   boolean losesOneBeside(Rank peer) {
     return lost().size() == 1 && !lost().head().equals(peer);
   }

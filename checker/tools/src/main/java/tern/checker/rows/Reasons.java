@@ -7,23 +7,25 @@ import java.util.Optional;
 import java.util.TreeSet;
 import tern.checker.model.LocatedJson;
 
-/// The hand-written reasons why no model covers certain rows, from `spec/coverage/rows.json`.
+/// The hand-written reasons why no model exercises certain protocol rules ([Row]), from
+/// `spec/coverage/rows.json`.
 public record Reasons(List<Reason> reasons) {
   public Reasons {
     reasons = List.copyOf(reasons);
   }
 
-  /// The categories of reasons why a row is not covered.
+  /// The categories of reasons why no model exercises a protocol rule.
   public enum Kind {
-    /// The row describes a part of Ceph that is not modelled.
+    /// The rule describes a part of Ceph that is not modelled.
     LEFT_OUT("leftOut", "not modelled"),
-    /// The row holds by construction of the model, so no particular step covers it.
+    /// The rule holds by construction of the model, so no particular step exercises it.
     ALWAYS("always", "holds by construction"),
-    /// The protocol makes the row impossible.
+    /// The case that the rule describes cannot occur in the protocol.
     CANNOT("cannot", "impossible"),
-    /// Covering the row would need larger bounds than any model has.
+    /// Exercising the rule would need larger bounds than any model has.
     BEYOND("beyond", "beyond the models"),
-    /// The row is covered outside this report, by a large model or a finding.
+    /// The rule is exercised outside the coverage report, by a large model or by the counterexample
+    /// of a known defect.
     ELSEWHERE("elsewhere", "shown elsewhere");
 
     private final String field;
@@ -45,8 +47,9 @@ public record Reasons(List<Reason> reasons) {
     }
   }
 
-  /// A reason why no model covers these rows.
+  /// A reason why no model exercises certain protocol rules.
   ///
+  /// @param rows the ids of those rules
   /// @param why the explanation, in full sentences
   public record Reason(List<String> rows, Kind kind, String why) {
     public Reason {
@@ -55,7 +58,7 @@ public record Reasons(List<Reason> reasons) {
   }
 
   /// Reads the reasons from a JSON file. Throws a [tern.tla.UserError] with `file:line:column:` if
-  /// the file is malformed, names an unknown row, or gives a row two reasons.
+  /// the file is malformed, names an unknown rule, or gives a rule two reasons.
   public static Reasons read(Path file) {
     var named = new TreeSet<String>();
     var reasons = new ArrayList<Reason>();
@@ -93,7 +96,7 @@ public record Reasons(List<Reason> reasons) {
     return id;
   }
 
-  /// Returns the reason why no model covers this row, if one is listed.
+  /// Returns the reason why no model exercises the protocol rule `row`, if one is listed.
   public Optional<Reason> of(Row row) {
     return reasons.stream().filter(reason -> reason.rows().contains(row.id())).findFirst();
   }

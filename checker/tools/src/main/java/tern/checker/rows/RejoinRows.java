@@ -15,8 +15,8 @@ import tern.kernel.Message.MMDSCacheRejoinAck;
 import tern.kernel.Rank;
 import tern.kernel.cache.Authority;
 
-/// Coverage rows for rejoin, in which recovering and surviving ranks agree on which rank holds
-/// which replicas.
+/// The protocol rules that the models should exercise ([Row]) for the `rejoin` stage of recovery.
+/// In that stage, recovering and surviving ranks agree on which rank holds which replicas.
 final class RejoinRows {
   private RejoinRows() {}
 
@@ -190,8 +190,8 @@ final class RejoinRows {
             step -> dropsFrom(step, State.REJOIN));
   }
 
-  /// Whether the step trims a replica, whose authority is in this state, without sending a cache
-  /// expire.
+  /// Whether the step drops a replica from the cache without sending a cache expire message. Only
+  /// replicas whose authoritative rank is in the given state count.
   private static boolean dropsFrom(RankStep step, State state) {
     return step.serves()
         && step.after().cache().size() < step.before().cache().size()

@@ -20,8 +20,8 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.importing.Import;
 import tern.kernel.recovery.Recovery;
 
-/// Coverage rows for handling a resolve message, in which another rank lists the subtrees that it
-/// owns.
+/// The protocol rules that the models should exercise ([Row]) for handling a resolve message, in
+/// which another rank lists the subtrees that it owns.
 final class ResolveRows {
   private ResolveRows() {}
 
@@ -159,8 +159,9 @@ final class ResolveRows {
     return Authority.authorityOf(step.tree(), m, d).equals(DirAuth.sole(who));
   }
 
-  /// Whether one of `ranks` is, both before and after the step, in the set that `some` selects from
-  /// the recovery state.
+  /// Whether at least one of `ranks` is in a given set of ranks both before and after the step.
+  ///
+  /// @param some extracts that set from the recovery state
   private static boolean keeps(
       RankStep step, TreeSet<Rank> ranks, Function<Recovery, Set<Rank>> some) {
     return ranks.exists(q ->

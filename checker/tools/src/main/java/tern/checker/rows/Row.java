@@ -12,7 +12,7 @@ import tern.kernel.Event;
 /// @param words a one-line description of the rule
 /// @param proof the condition under which a step covers the row
 public record Row(String id, String section, String words, Proof proof) {
-  /// The condition under which a step covers a row.
+  /// The condition under which a step counts as exercising a protocol rule.
   public sealed interface Proof {
     /// Matches a step of one rank that fails no assertion and satisfies the predicate `taken`.
     ///
@@ -25,7 +25,8 @@ public record Row(String id, String section, String words, Proof proof) {
     /// Matches a step that satisfies a predicate on the state of the whole cluster.
     record OfCluster(Class<? extends Event> event, Predicate<ClusterStep> taken) implements Proof {}
 
-    /// Matches no step. Such a row needs a reason in `spec/coverage/rows.json`.
+    /// Matches no step. A rule with this condition is never exercised, so it needs a reason in
+    /// `spec/coverage/rows.json`.
     record None() implements Proof {}
   }
 

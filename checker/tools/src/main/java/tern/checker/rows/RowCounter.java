@@ -17,8 +17,8 @@ import tern.kernel.Rules;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 
-/// Counts the steps that cover each row. A rank's local step counts once, however many cluster
-/// states it occurs in.
+/// Counts the steps that exercise each protocol rule ([Row]). A rank's local step counts once,
+/// however many cluster states it occurs in.
 public final class RowCounter {
   private final Rules rules;
   private final Set<Seen> seen = new HashSet<>();
@@ -29,15 +29,16 @@ public final class RowCounter {
     this.rules = rules;
   }
 
-  /// Returns the number of steps that cover each row, by row id. Uncovered rows are absent.
+  /// Returns the number of steps that exercise each protocol rule, by the rule's id. Rules that no
+  /// step exercises are absent.
   public SortedMap<String, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
   }
 
-  /// Counts the rows that a step covers.
+  /// Adds a step to the count of each protocol rule that it exercises.
   ///
-  /// @return false if the rank has already taken this step, from the same local state and with the
-  ///   same input, in another cluster state
+  /// @return false if the step is a duplicate: the rank has already taken it, from the same local
+  ///   state and with the same input, in another cluster state
   public boolean see(Cluster before, Event event) {
     var whole = new ClusterStep(before, event);
     for (var row : Rows.of(event.getClass())) {

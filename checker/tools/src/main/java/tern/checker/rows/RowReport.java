@@ -9,11 +9,11 @@ import tern.checker.coverage.Coverage;
 import tern.checker.model.Manifest.Protocol;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The output of `tern coverage --rows`: for each row, the smallest model that covers it, or the
-/// reason why none does.
+/// The output of `tern coverage --rows`: for each protocol rule ([Row]), the smallest model that
+/// exercises it, or the reason why none does.
 ///
-/// @param ofAll whether the report is on all models, in which case every uncovered row needs a
-///   reason
+/// @param ofAll whether the report is on all models, in which case every rule that is not exercised
+///   needs a reason
 public record RowReport(List<Line> lines, boolean ofAll) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -21,13 +21,13 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     lines = List.copyOf(lines);
   }
 
-  /// A model that covers a row.
+  /// A model that exercises a protocol rule.
   ///
-  /// @param steps the number of the model's steps that cover the row; the count can vary between
-  ///   runs
+  /// @param steps the number of the model's steps that exercise the rule; the count can vary
+  ///   between runs
   public record Taking(Protocol protocol, String model, int steps) {
-    /// Returns the model's name, followed by "(sound only)" if no model covers the row under
-    /// `seed`.
+    /// Returns the model's name. Appends "(sound only)" if the rule is exercised only in the
+    /// repaired protocol (`sound`), and not in the unrepaired one (`seed`).
     public String where() {
       return model + (protocol == SEED ? "" : " (sound only)");
     }
@@ -38,10 +38,11 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     }
   }
 
-  /// The result for one row: the smallest model that covers it, and its listed reason, if any.
+  /// The result for one protocol rule: the smallest model that exercises it, or the hand-written
+  /// reason why none does.
   public record Line(Row row, Optional<Taking> taking, Optional<Reasons.Reason> reason) {
-    /// Returns an error message if the row is covered although it has a reason, or is uncovered
-    /// without a reason.
+    /// Checks this rule against `rows.json`, which lists the rules that no model exercises. Returns
+    /// an error message if the rule is both listed and exercised, or neither.
     Optional<String> problem() {
       if (taking.isPresent()) {
         return reason.map(_ ->
@@ -54,12 +55,14 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     }
   }
 
-  /// Builds the report from the coverage of all models and the reasons for uncovered rows.
+  /// Builds the report from the coverage of all models and the hand-written reasons why some rules
+  /// are not exercised.
   public static RowReport of(Coverage coverage, Reasons reasons) {
     return of(coverage, reasons, true);
   }
 
-  /// Builds the report from the coverage of only some models. Such a report lists no problems.
+  /// Builds the report from the coverage of only some models. The [#problems] of such a report are
+  /// always empty, because other models may exercise the remaining rules.
   public static RowReport ofSome(Coverage coverage, Reasons reasons) {
     return of(coverage, reasons, false);
   }
@@ -82,8 +85,10 @@ public record RowReport(List<Line> lines, boolean ofAll) {
         .map(model -> new Taking(protocol, model, coverage.steps(protocol, model, row)));
   }
 
-  /// Returns a message for each row that has both a covering model and a reason, or neither. The
-  /// list is empty for a report on only some models, because other models may cover a row.
+  /// Checks the coverage against `rows.json`, which lists the rules that no model exercises.
+  /// Returns an error message for each rule that is both listed and exercised, or neither.
+  ///
+  /// The list is empty for a report on only some models, because other models may exercise a rule.
   public List<String> problems() {
     return !ofAll ? List.of() : lines.stream().flatMap(line -> line.problem().stream()).toList();
   }
@@ -93,12 +98,13 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     return lines.stream().map(line -> line.row().section()).distinct().toList();
   }
 
-  /// Returns the results for the rows of one section.
+  /// Returns the results for the protocol rules in one section of the report.
   public List<Line> of(String section) {
     return lines.stream().filter(line -> line.row().section().equals(section)).toList();
   }
 
-  /// Returns the reasons for uncovered rows, in the order of the rows.
+  /// Returns the hand-written reasons why some protocol rules are not exercised, in the order of
+  /// the rules.
   public List<Reasons.Reason> reasons() {
     return lines.stream().flatMap(line -> line.reason().stream()).distinct().toList();
   }

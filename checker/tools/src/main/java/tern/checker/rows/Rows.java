@@ -10,14 +10,14 @@ import java.util.SequencedMap;
 import tern.checker.rows.Row.Proof;
 import tern.kernel.Event;
 
-/// The registry of all coverage rows.
+/// The registry of all protocol rules that the models should exercise. Each rule is a [Row].
 public final class Rows {
   private static final SequencedMap<String, Row> ALL = all();
   private static final Map<Class<? extends Event>, List<Row>> BY_EVENT = new HashMap<>();
 
   private Rows() {}
 
-  /// Returns all rows by id, ordered by section.
+  /// Returns all coverage rules by id, ordered by section.
   public static SequencedMap<String, Row> byId() {
     return ALL;
   }
@@ -51,7 +51,7 @@ public final class Rows {
     return Collections.unmodifiableSequencedMap(all);
   }
 
-  /// Returns the rows that a step with this type of event could cover.
+  /// Returns the protocol rules that a step with this type of event could exercise.
   static synchronized List<Row> of(Class<? extends Event> event) {
     return BY_EVENT.computeIfAbsent(event, Rows::find);
   }

@@ -2,8 +2,8 @@ package tern.checker.rows;
 
 import java.util.Comparator;
 
-/// The ordering of the section numbers that group rows. A section number has the form
-/// `chapter.number` or `chapter`.
+/// The ordering of the section numbers that group the rules in a coverage report. A section number
+/// has the form `chapter.number` or `chapter`.
 final class Sections {
   /// Orders rows by section number. A stable sort keeps the rows of one section in their order of
   /// definition.

@@ -11,8 +11,8 @@ import tern.kernel.Event.AtRank;
 import tern.kernel.Event.ReleaseLock;
 import tern.kernel.queue.ExportBase;
 
-/// Coverage rows for splitting a large export: the choice of parts, the end of each part, and the
-/// export of the rest of the subtree.
+/// The protocol rules that the models should exercise ([Row]) for splitting a large export: the
+/// choice of parts, the end of each part, and the export of the remaining subtree.
 final class SplitRows {
   private SplitRows() {}
 
@@ -48,7 +48,7 @@ final class SplitRows {
     return fresh && s.tree().childrenOf(d).exists(s.after()::holds);
   }
 
-  /// Whether the step starts a split.
+  /// Whether the step starts to split a large export into smaller ones.
   private static boolean begins(RankStep s) {
     return after(s).splits().keySet().exists(tid -> !before(s).splits().containsKey(tid));
   }
@@ -145,8 +145,8 @@ final class SplitRows {
         .exists(e -> !e._2.restart() && after(s).splits().get(e._1).exists(ExportBase::restart));
   }
 
-  /// Whether the step ends a split, and the rest of the subtree is exported, split again, or put
-  /// first in the queue.
+  /// Whether the step ends the partial exports of a split subtree, and continues with the remainder
+  /// of that subtree. The remainder may be exported, split again, or put first in the export queue.
   private static boolean requeuesSplitTree(RankStep s) {
     return over(
         s,

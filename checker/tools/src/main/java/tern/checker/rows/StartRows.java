@@ -20,8 +20,8 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.queue.Queued;
 
-/// Coverage rows for starting an export: the reasons for refusing it, the conditions that it waits
-/// for, and the automatic export of empty subtrees.
+/// The protocol rules that the models should exercise ([Row]) for starting an export: the reasons
+/// for refusing it, the conditions that it waits for, and the automatic export of empty subtrees.
 final class StartRows {
   private StartRows() {}
 
@@ -90,8 +90,8 @@ final class StartRows {
                     s, next -> s.before().dirfrag(next.dir()).state().contains(Flag.EXPORTING)));
   }
 
-  /// Whether the step drops a requested export that matches the predicate, although the queue is
-  /// empty.
+  /// Whether the step receives an export request that matches the predicate, and discards it. The
+  /// export queue must be empty before and after the step, and no export may start.
   private static boolean dropsExport(RankStep s, Predicate<Queued> is) {
     return s.event() instanceof ExportDirNicely(_, var d, var p)
         && QueueRows.before(s).entries().isEmpty()
@@ -160,7 +160,7 @@ final class StartRows {
                             && s.map().stateOf(e.before().peer()) == State.STOPPING));
   }
 
-  /// Whether the step makes the dispatch of an export wait for this condition.
+  /// Whether the step postpones the start of an export until the condition `on` is met.
   private static boolean waits(RankStep s, On on) {
     return s.after().waiting().exists(w -> isDispatch(w, on) && !s.before().waiting().contains(w));
   }

@@ -14,7 +14,8 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.cache.DirAuth;
 
-/// Coverage rows for the periodic shutdown pass of a stopping rank.
+/// The protocol rules that the models should exercise ([Row]) for the periodic shutdown pass of a
+/// stopping rank.
 final class StopRows {
   private StopRows() {}
 
@@ -70,8 +71,8 @@ final class StopRows {
             s -> s.before().cache().keySet().exists(d -> isBusy(s, d)));
   }
 
-  /// Whether `d` is a subtree of this rank that cannot be queued, because it is freezing, frozen or
-  /// being migrated.
+  /// Whether `d` is the root of a subtree that this rank owns but cannot queue for export, because
+  /// the subtree is freezing, frozen or being migrated.
   private static boolean isBusy(RankStep s, Dir d) {
     var f = s.before().dirfrag(d);
     boolean mine = f.auth() && f.isSubtreeRoot();

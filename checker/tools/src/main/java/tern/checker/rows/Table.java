@@ -9,23 +9,26 @@ import tern.kernel.Event;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// A builder for a list of coverage rows, grouped into sections.
+/// A builder for a list of protocol rules that the models should exercise ([Row]), grouped into
+/// sections.
 final class Table {
   private final List<Row> rows = new ArrayList<>();
   private String section = "";
 
-  /// Sets the section of the rows that are added next.
+  /// Sets the section number for the rules that are added next.
   Table section(String number) {
     section = number;
     return this;
   }
 
-  /// Adds a row that is covered by a matching step of one rank.
+  /// Adds a protocol rule to the coverage table. A step of one rank exercises the rule if it has
+  /// this type of event and satisfies `taken`.
   Table step(String id, String words, Class<? extends Event> event, Predicate<RankStep> taken) {
     return add(id, words, new Proof.OfRank(event, taken));
   }
 
-  /// Adds a row that is covered by a step with a matching effect on an export in this phase.
+  /// Adds a protocol rule about exports to the coverage table. A step exercises the rule if an
+  /// export was in `phase`, and the step's effect on that export satisfies `taken`.
   <E extends Export> Table export(
       String id,
       String words,
@@ -35,7 +38,8 @@ final class Table {
     return step(id, words, event, step -> step.anExport(phase, taken));
   }
 
-  /// Adds a row that is covered by a step with a matching effect on an import in this phase.
+  /// Adds a protocol rule about imports to the coverage table. A step exercises the rule if an
+  /// import was in `phase`, and the step's effect on that import satisfies `taken`.
   <I extends Import> Table imported(
       String id,
       String words,
@@ -45,18 +49,20 @@ final class Table {
     return step(id, words, event, step -> step.anImport(phase, taken));
   }
 
-  /// Adds a row that is covered by a step in which this assertion fails.
+  /// Adds a protocol rule to the coverage table. A step exercises the rule if this assertion fails
+  /// in the step.
   Table assertion(String id, String words, Assertion assertion) {
     return add(id, words, new Proof.OfAssertion(assertion));
   }
 
-  /// Adds a row whose predicate needs the state of the whole cluster.
+  /// Adds a protocol rule to the coverage table. A step exercises the rule if it satisfies `taken`,
+  /// which may inspect the state of the whole cluster.
   Table cluster(
       String id, String words, Class<? extends Event> event, Predicate<ClusterStep> taken) {
     return add(id, words, new Proof.OfCluster(event, taken));
   }
 
-  /// Adds a row that no step can cover, and that therefore needs a reason in
+  /// Adds a protocol rule that no step can exercise. Such a rule needs a reason in
   /// `spec/coverage/rows.json`.
   Table none(String id, String words) {
     return add(id, words, new Proof.None());

@@ -11,7 +11,8 @@ import tern.tla.Progress;
 final class Coverages {
   private Coverages() {}
 
-  /// Explores these models under both protocols and returns their coverage.
+  /// Explores these models under both the unrepaired and the repaired protocol, and returns their
+  /// coverage.
   static Coverage explore(List<ModelFile> models) {
     int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new Progress()) {

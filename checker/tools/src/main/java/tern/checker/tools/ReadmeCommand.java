@@ -52,8 +52,8 @@ public final class ReadmeCommand implements ToolCommand {
     return holds ? Main.HOLDS : Main.VIOLATED;
   }
 
-  /// Prints which parts of a document are stale, and rewrites them if `--write` is given. Returns
-  /// whether the document is up to date afterwards.
+  /// Prints which generated sections of a document are out of date, and rewrites them if `--write`
+  /// is given. Returns whether the document is up to date afterwards.
   private boolean reportOrWrite(Document document) {
     var name = document.file();
     var parts = String.join(", ", document.stale());

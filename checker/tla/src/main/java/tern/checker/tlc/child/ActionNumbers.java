@@ -9,10 +9,11 @@ import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.ITool;
 
-/// Maps each of TLC's own actions to the index of the [NamedAction] that it is part of.
+/// Maps each of TLC's internal actions to the index of the [NamedAction] that contains it.
 ///
-/// Both lists split the next-state relation in the same order, TLC's more finely. So one pass over
-/// both suffices, and the parameter values that TLC has bound show where one named action ends.
+/// TLC splits the next-state relation more finely than the list of named actions does, but in the
+/// same order. So one pass over both lists suffices. The parameter values that TLC has bound show
+/// where one named action ends.
 final class ActionNumbers {
   private final IdentityHashMap<Action, Integer> numbers = new IdentityHashMap<>();
 
@@ -33,8 +34,9 @@ final class ActionNumbers {
     return numbers;
   }
 
-  /// Returns the index of the next action that differs in name or parameters. A disjunct may occur
-  /// twice in a row.
+  /// Returns the index of the first action after index `at` that has a different name or different
+  /// parameters. Equal actions are skipped, because the next-state relation may list the same
+  /// disjunct twice in a row.
   private static int next(List<NamedAction> named, int at) {
     NamedAction here = named.get(at);
     int next = at + 1;
@@ -44,7 +46,7 @@ final class ActionNumbers {
     return next;
   }
 
-  /// Returns the index of the named action that one of TLC's actions is part of.
+  /// Returns the index of the [NamedAction] that contains this internal action of TLC.
   int of(Action action) {
     Integer number = numbers.get(action);
     if (number == null) {
@@ -53,8 +55,8 @@ final class ActionNumbers {
     return number;
   }
 
-  /// Whether TLC's `action` is part of `named`: it binds the parameters of `named` to the same
-  /// values or, if there are no parameters, it has the same operator.
+  /// Whether TLC's internal `action` belongs to the action `named`. If `named` has parameters,
+  /// `action` must bind them to the same values. Otherwise both must have the same operator.
   private static boolean isPart(Action action, NamedAction named) {
     OpDefNode operator = named.action().getOpDef();
     List<?> parameters = named.parameters();

@@ -49,11 +49,12 @@ final class ActionSplitter {
     return splitter.actions;
   }
 
-  /// The bindings in effect at a position in the next-state relation.
+  /// The variable bindings in effect at a position in the next-state relation.
   ///
   /// @param bound all bindings
-  /// @param outside the bindings that the bodies of operators can see: those around the innermost
-  ///   `LET`. TLC searches bindings linearly, so a shorter list is faster
+  /// @param outside the bindings made outside the innermost `LET`, which are all that an operator's
+  ///   body can see. They are kept separately because TLC searches bindings linearly, so a shorter
+  ///   list is faster
   /// @param inside the enclosing operator, or null if there is none
   private record Scope(Context bound, Context outside, @Nullable OpDefNode inside) {
     Scope let() {
@@ -111,7 +112,7 @@ final class ActionSplitter {
         bindings.add(next);
       }
     } catch (TLCRuntimeException | EvalException _) {
-      // The set depends on the state.
+      // The quantified set depends on the state, so this disjunct cannot be split.
       whole(exists, scope);
       return;
     }

@@ -23,7 +23,8 @@ import util.SimpleFilenameToStream;
 final class Check {
   private static final int PROGRESS_MILLIS = 250;
 
-  /// Numbers the metadata directories, since TLC refuses to use one twice.
+  /// A counter that gives each check its own directory for TLC's metadata, since TLC refuses to use
+  /// a directory twice.
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
   private final Frames frames;

@@ -9,8 +9,8 @@ import tlc2.value.impl.StringValue;
 import tlc2.value.impl.Value;
 import util.UniqueString;
 
-/// The domain of functions received from the parent, sorted into TLC's order once for all functions
-/// that share it.
+/// The domain of a TLA+ function received from the parent JVM. Its keys are sorted into TLC's order
+/// once, and then reused for all functions with the same domain.
 ///
 /// The domain is never stored as an interval, although that would be more compact: TLC's `EXCEPT`
 /// on such a function updates the wrong element unless the interval begins at 0.
@@ -19,7 +19,7 @@ final class Domain {
   private final Value[] keys;
   private final UniqueString @Nullable [] names;
 
-  /// Creates a domain from keys in the parent's order.
+  /// Creates a domain from keys in the order in which the parent JVM sent them.
   Domain(Value[] keys) {
     this.order =
         IntStream.range(0, keys.length)
@@ -40,7 +40,8 @@ final class Domain {
     return order.length;
   }
 
-  /// Returns the function with these values, which are given in the parent's order of the keys.
+  /// Returns the function that maps this domain's keys to `values`. The values must be in the order
+  /// in which the parent JVM sent the keys.
   Value function(Value[] values) {
     Value[] sorted = sort(values);
     return names != null

@@ -3,8 +3,8 @@ package tern.checker.tlc.child;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 
-/// Carries a [Fault] that is to be sent to the parent, optionally with the index of the request's
-/// state that caused it.
+/// Carries a [Fault] that is to be sent to the parent JVM. If one of the states in the parent's
+/// request caused the fault, it also carries that state's index.
 final class FaultException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

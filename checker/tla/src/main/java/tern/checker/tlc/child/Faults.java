@@ -43,8 +43,8 @@ final class Faults {
     return new Fault(kind, message, spots.isEmpty() ? spots(message) : spots);
   }
 
-  /// Returns the positions in the spec at which `failing` fails, outermost first. Runs it again
-  /// with a tool that records TLC's call stack.
+  /// Returns the positions in the spec at which the evaluation `failing` throws, outermost first.
+  /// To find them, runs the evaluation again while recording TLC's call stack.
   static List<Spot> stackOf(ITool tool, Function<ITool, ?> failing) {
     CallStackTool recorder = new CallStackTool(tool);
     try {
@@ -85,7 +85,7 @@ final class Faults {
     };
   }
 
-  /// Returns the message for a full disk under TLC's working directory.
+  /// Returns the error message to report when the disk that holds TLC's working directory is full.
   static String fullDisk() {
     return "no space left on the disk that holds TLC's working files, in %s"
         .formatted(directory().getParent());

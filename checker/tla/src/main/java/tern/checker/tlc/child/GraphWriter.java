@@ -189,8 +189,8 @@ final class GraphWriter implements InvocationHandler {
 
   /// Sends the states that are still pending.
   ///
-  /// @param all whether TLC has expanded every state; if not, the last state may lack steps and is
-  ///   dropped
+  /// @param all whether TLC has expanded every state. If it has not, the last state is dropped,
+  ///   because its list of steps may be incomplete
   void finish(boolean all) {
     if (initial.isEmpty()) {
       return;

@@ -3,8 +3,9 @@ package tern.checker.tlc.child;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A hash map from objects, by identity, to numbers. TLC shares the values that a step leaves
-/// unchanged, so most parts of a successor are found in this map.
+/// A hash map from objects, compared by identity, to numbers. Identity is enough to recognise most
+/// parts of a successor state, because TLC reuses the objects for values that a step leaves
+/// unchanged.
 final class IdentityNumbers {
   private @Nullable Object[] keys = new @Nullable Object[1024];
   private int[] numbers = new int[1024];

@@ -38,8 +38,8 @@ final class TlcEncoder {
   private int message;
   private int stateDomain = -1;
 
-  /// A cached function domain: the parent's order of its keys, and its number in the message that
-  /// last used it.
+  /// Cached data about a function's domain: the order in which the parent JVM expects the keys, and
+  /// the number by which the most recent message referred to the domain.
   private static final class Keys {
     final boolean sequence;
     final int[] order;
@@ -98,7 +98,8 @@ final class TlcEncoder {
     }
   }
 
-  /// Writes a state as a record of these variables, which must be in the parent's order.
+  /// Writes a state as a record of these variables, which must be sorted in the order that the
+  /// parent JVM expects.
   void writeState(TLCState state, UniqueString[] variables) {
     if (stateDomain >= 0) {
       out.writeByte(Tag.OLD_DOMAIN);

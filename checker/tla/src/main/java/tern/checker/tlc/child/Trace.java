@@ -10,8 +10,9 @@ import tlc2.tool.TLCState;
 /// action that allows it.
 ///
 /// @param states the states; empty if there is no counterexample
-/// @param loop the number, from 1, of the state that follows the last one; 0 if the behaviour is
-///   finite. If it is the last state itself, the behaviour stutters there
+/// @param loop the number, from 1, of the state to which an infinite behaviour returns after its
+///   last state; 0 if the behaviour is finite. The number of the last state means that the
+///   behaviour stutters there
 record Trace(List<TLCState> states, int loop) {
 
   /// Returns a finite behaviour.

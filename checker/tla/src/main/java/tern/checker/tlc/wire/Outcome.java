@@ -1,7 +1,7 @@
 package tern.checker.tlc.wire;
 
-/// The kind of result of a check. In the result frame, the constant's name is followed by the data
-/// that its comment lists.
+/// The kind of result of a TLC check. The child JVM's result frame holds the constant's name,
+/// followed by data that depends on the constant. Each constant's comment lists that data.
 public enum Outcome {
   /// No error was found; an empty trace follows.
   OK,

@@ -23,8 +23,8 @@ public final class Reply {
   /// The start of a graph: the same data as in [#READY], then the initial states.
   public static final int BEGINNING = 7;
 
-  /// A batch of expanded states. Each has the values of the predicates, the state, and its steps as
-  /// pairs of an action number (from 1) and a successor, ended by 0.
+  /// A batch of expanded states. Each entry holds the values of the predicates, then the state,
+  /// then its steps. A step is an action number (from 1) and a successor state; a 0 ends the steps.
   public static final int GRAPH = 8;
 
   /// A state in which a predicate cannot be evaluated, and the [Fault].
