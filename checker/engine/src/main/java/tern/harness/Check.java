@@ -124,8 +124,8 @@ public final class Check<S, E> {
     return evaluate(protocol.explore(limits));
   }
 
-  /// Returns the result for a graph that the caller has explored. The graph's first questions must
-  /// be this check's `always` and `sometimes` properties, in their order.
+  /// Builds the result from a graph that the caller has already explored. The graph's list of
+  /// questions must begin with this check's `always` and `sometimes` properties, in the same order.
   ///
   /// Internal: this method may change with any release.
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
@@ -158,7 +158,8 @@ public final class Check<S, E> {
 
   private static final int NONE_REPEATED = -1;
 
-  /// Returns the violation of a question. Only a complete graph shows that a state is unreachable.
+  /// Returns the violation of the property at index `question`, if there is one. An unreached
+  /// `sometimes` property counts as a violation only if the graph is complete.
   private Optional<Violation<S, E>> violation(StateGraph<S, E> graph, int question) {
     var verdict = graph.verdicts().get(question);
     var name = verdict.name();

@@ -19,8 +19,8 @@ final class Containers {
 
   private Containers() {}
 
-  /// Returns a map, set, list or [Single] with the elements of `value`, which are not converted. A
-  /// tuple becomes a list. Any value that is not a foreign container is returned unchanged.
+  /// Converts a container from another library to a JDK map, set or list, or to a [Single]. A tuple
+  /// becomes a list. The elements are not converted. Any other value is returned unchanged.
   static @Nullable Object toJdk(@Nullable Object value) {
     return switch (value) {
       case null -> null;
@@ -34,7 +34,8 @@ final class Containers {
     var elements = new ArrayList<@Nullable Object>();
     iterable.forEach(elements::add);
     if (is(iterable, "Value") && !is(iterable, "Traversable")) {
-      // Vavr's None and Left iterate over nothing, so only their own text describes them.
+      // Vavr's None and Left have no elements to iterate over, so they are shown by their own
+      // toString.
       return elements.size() == 1
           ? new Single(iterable.getClass().getSimpleName(), elements.getFirst())
           : iterable;
@@ -45,7 +46,8 @@ final class Containers {
     return is(iterable, "Map") ? ofPairs(elements) : elements;
   }
 
-  /// Returns the map with these entries or pairs, or `elements` if they are something else.
+  /// Converts a list of map entries or pairs to a map. Returns the list unchanged if its elements
+  /// are of any other kind.
   private static Object ofPairs(List<@Nullable Object> elements) {
     var map = new LinkedHashMap<@Nullable Object, @Nullable Object>();
     for (var element : elements) {

@@ -151,7 +151,8 @@ public final class Fuzz<S, E> {
             threads,
             steps,
             strategy);
-    // A `sometimes` property is detected as a violation of its negation.
+    // The fuzzer only detects violations. So it checks the negation of each `sometimes` property: a
+    // violation of the negation shows that the property was reached.
     var negated = ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), it.test().negate()));
     var subject = protocol.apply(Stream.concat(ofKind(Kind.ALWAYS), negated).toList()).subject();
     var goals = ofKind(Kind.SOMETIMES).map(Property::name).toList();

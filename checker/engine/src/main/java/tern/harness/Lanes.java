@@ -44,7 +44,8 @@ public final class Lanes {
   private final int spacing;
   private final char[] strokes;
 
-  /// The number of messages in flight on the track in each column.
+  /// For each text column, the number of messages in flight that are drawn as a vertical line in
+  /// that column.
   private final int[] flying;
 
   /// The messages that each step sends, by step number.
@@ -67,7 +68,8 @@ public final class Lanes {
     Arrays.fill(strokes, Line.SOLID.stroke);
   }
 
-  /// Returns the width of the lifelines' part, which is the column at which the text begins.
+  /// Returns the width of the left part of the diagram, which holds the lifelines. The text of each
+  /// step begins at this column.
   public int width() {
     return at(names.size() - 1) + 4;
   }
@@ -97,8 +99,9 @@ public final class Lanes {
     }
   }
 
-  /// Returns the row in which a step's messages leave their sender. A message for which this row is
-  /// not drawn gets a horizontal arrow when it arrives.
+  /// Returns the diagram row that shows a step's messages leaving their sender. Calling this is
+  /// optional. Without it, each of those messages is drawn as one horizontal arrow in the row where
+  /// it arrives.
   public String departures(int step) {
     char[] row = lines();
     for (var flight : flights.getOrDefault(step, List.of())) {
@@ -115,11 +118,13 @@ public final class Lanes {
     return new String(row);
   }
 
-  /// Returns the row of step `number` at `node`. From this row on, the node's lifeline has the
-  /// style `line`.
+  /// Returns the diagram row for one step.
   ///
+  /// @param number the step's number
+  /// @param node the node that takes the step
   /// @param from the sender of the message that the step consumes, or `node` if it consumes none
   /// @param message the name of that message
+  /// @param line the style of the node's lifeline from this row on
   public String row(int number, int node, int from, String message, Line line) {
     char[] row = lines();
     String step = Integer.toString(number);

@@ -37,8 +37,9 @@ final class Names {
     return format(Containers.toJdk(value), Names::text);
   }
 
-  /// Returns a value as [#text] does, except that only the JDK's collections are rewritten. Corpora
-  /// and calls of [Fuzz#replay] store this text, so it must never change.
+  /// Formats a value like [#text], except that collections of other libraries keep their own
+  /// `toString`. This text is stored in fuzzing corpora and in calls of [Fuzz#replay], so its
+  /// format must never change.
   static String stored(@Nullable Object value) {
     return format(value, Names::stored);
   }
@@ -65,7 +66,8 @@ final class Names {
     return texts.collect(joining(", ", begin, end));
   }
 
-  /// Whether a record uses the generated `toString`, which is recognisable because it is final.
+  /// Whether a record uses the compiler-generated `toString`. The generated method can be
+  /// recognised by its `final` modifier.
   private static boolean isPlain(Record record) {
     try {
       return Modifier.isFinal(record.getClass().getMethod("toString").getModifiers());

@@ -65,8 +65,9 @@ public final class Sampler<S, E> {
         });
   }
 
-  /// Abstracts a value for the fuzzer's coverage signal: the sorted words of its text, without
-  /// numbers. This captures how many of the value's parts are in each phase.
+  /// Summarises a value for the fuzzer's coverage measurement. The summary consists of the words in
+  /// the value's text, sorted and without numbers. It thus shows how many parts of the value are in
+  /// each protocol phase.
   private static String words(Object value) {
     return WORD.matcher(Names.stored(value))
         .results()
@@ -124,9 +125,9 @@ public final class Sampler<S, E> {
     return !subject.violated().isEmpty();
   }
 
-  /// Returns shrinking candidates for a schedule. If the schedule has a violation, its fully shrunk
-  /// form comes first. The other candidates each omit a run of steps, and any later steps that this
-  /// disables.
+  /// Returns shorter variants of a schedule, as candidates for shrinking. If the schedule has a
+  /// violation, its fully shrunk form comes first. Each other candidate omits some consecutive
+  /// steps, and also any later steps that are then not enabled.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
     var steps = schedule.steps();
     var reduced =

@@ -72,7 +72,8 @@ public final class Unreliable<S, N, M, E>
     }
   }
 
-  /// Notifies a receiver that a channel was emptied, so that it drops the message held back there.
+  /// A notification to a channel's receiver that the channel was emptied. The receiver then also
+  /// drops any delayed or duplicated message from that channel.
   private record Emptied(int link) {}
 
   private Unreliable(
@@ -194,7 +195,8 @@ public final class Unreliable<S, N, M, E>
     return lifted;
   }
 
-  /// Returns `effects`, extended so that emptying a channel also drops the message held back on it.
+  /// Returns `effects` with extra notifications, so that emptying a channel also drops any delayed
+  /// or duplicated message from that channel.
   private List<Effect<M>> reachingHeld(List<Effect<M>> effects) {
     var all = new ArrayList<>(effects);
     for (var effect : effects) {

@@ -71,8 +71,8 @@ public record LeaseLock(int clients, int lease)
     return state.client().values().stream().filter(client -> client.left() > 0).count() <= 1;
   }
 
-  /// Returns the number of ticks for which a client assumes that it holds the lock when its grant
-  /// arrives.
+  /// Returns how long a client believes that it holds the lock, in ticks from the arrival of the
+  /// grant message.
   int held(Client client) {
     return lease;
   }

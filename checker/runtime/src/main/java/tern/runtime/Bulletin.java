@@ -14,13 +14,13 @@ import tern.kernel.session.Client;
 /// @param number the sequence number, from 1
 /// @param cause the kernel event that caused this update, if any
 /// @param map the kernel's MDS map
-/// @param lives for each rank, the process that is its current incarnation, as a
+/// @param lives for each rank, the number of the process that is its current incarnation; see
 ///   [Report.Beacon#life]
 /// @param gone the clients that were evicted because they sent no beacon in time
 /// @param treeVersion the number of changes to the directory tree so far
-/// @param change the latest change to the tree; no rank lags further, because all ranks vote on
-///   each change
-/// @param proposal a change to the tree on which the ranks vote until the next bulletin
+/// @param change the latest change to the tree. No rank can be more than one change behind, because
+///   all ranks vote on each change.
+/// @param proposal a proposed change to the tree; the ranks vote on it until the next bulletin
 public record Bulletin(
     int number,
     Option<Event> cause,
@@ -30,7 +30,8 @@ public record Bulletin(
     int treeVersion,
     Option<TreeChange> change,
     Option<TreeChange> proposal) {
-  /// Returns bulletin 0, which applies until the monitor publishes its first one.
+  /// Returns the placeholder bulletin, with number 0, that is used until the monitor publishes its
+  /// first update.
   static Bulletin none(MdsMap first) {
     return new Bulletin(
         0,

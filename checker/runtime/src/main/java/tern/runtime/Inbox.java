@@ -91,7 +91,8 @@ final class Inbox {
       case Event.ReconnectTick(_, var c) when gone.contains(c) -> new Input.Lease(true);
       case Event.Hearing e when !from(e.c()).isEmpty() -> new Input.Said(from(e.c()).element());
       case Event.FindIdleSessions(_, var c) -> new Input.Lease(gone.contains(c));
-      // A server keeps no blacklist of its own. It takes this step only when its host orders it.
+      // A server keeps no list of blacklisted clients. It takes an `ApplyBlacklist` step only on
+      // request from the embedding application, so the client is assumed to be blacklisted.
       case Event.ApplyBlacklist _ -> new Input.Blacklisted();
       default -> Input.NOTHING;
     };

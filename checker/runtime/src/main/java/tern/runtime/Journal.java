@@ -5,9 +5,9 @@ import io.vavr.collection.Vector;
 /// The write-ahead log of one rank.
 ///
 /// Contract: records become durable in order and atomically. [#saved] must not count a record
-/// before it would survive a power loss. Only one process may have the journal open at a time. This
-/// is the fence: opening the journal proves that the previous process no longer writes to it or to
-/// the [Storage].
+/// before it would survive a power loss. Only one process may have the journal open at a time. The
+/// runtime relies on this for fencing: once a process has opened the journal, the previous process
+/// must be unable to write to the journal or to the [Storage].
 public interface Journal {
   /// Returns the records that were durable when the journal was opened, starting at the last
   /// checkpoint. Empty for a new rank.

@@ -93,8 +93,8 @@ final class JournalQueue {
     return contents.foldLeft((long) OVERHEAD, (sum, dir) -> sum + OVERHEAD + dir._2.size());
   }
 
-  /// Whether a record goes to disk. `ExportGo` does not: it is only a barrier that waits for
-  /// earlier records.
+  /// Whether a record is written to disk. Every record is, except for an `ExportGo` entry, which
+  /// only serves to wait until the earlier records are durable.
   private static boolean isWritten(JournalRecord record) {
     return !(record instanceof Logged(Entry.ExportGo _, _));
   }
@@ -118,9 +118,12 @@ final class JournalQueue {
     head.then().run();
   }
 
-  /// Commits durable records up to the next kernel entry, and writes a checkpoint if one is due. A
-  /// checkpoint needs an empty queue, because only then does the storage match the journal. One
-  /// that is not urgent is postponed during a migration.
+  /// Applies the pending records that have become durable, and writes a checkpoint if one is due.
+  /// Stops at the first of the kernel's own journal entries, because a kernel step must complete
+  /// that entry.
+  ///
+  /// A checkpoint is written only when no record is pending, because only then does the storage
+  /// match the journal. During a migration, a checkpoint is postponed unless it is urgent.
   void advance() {
     while (durable() != null && !(durable() instanceof Logged)) {
       commit();
@@ -145,7 +148,7 @@ final class JournalQueue {
     }
   }
 
-  /// Requests a checkpoint, because some state has changed that no other record stores.
+  /// Requests a checkpoint. Call this after changing state that is stored only in checkpoints.
   void demandCheckpoint() {
     due = true;
   }

@@ -63,8 +63,9 @@ public final class MonitorNode {
   private int votingTicks;
   private boolean led;
 
-  /// Creates a monitor from the latest bulletins that earlier monitor processes saved. With none
-  /// saved, it publishes nothing until every rank and client has sent a beacon.
+  /// Creates a monitor, and restores its state from the latest bulletins that earlier monitor
+  /// processes saved. If `saved` is empty, the monitor publishes nothing until every rank and
+  /// client has sent a beacon.
   public MonitorNode(Rules rules, Vector<Bulletin> saved, World world) {
     this.rules = rules;
     this.world = world;
@@ -117,8 +118,9 @@ public final class MonitorNode {
     return life._2 == beacon.life() && Names.of(life._1).equals(beacon.member());
   }
 
-  /// Sends a process the bulletins that it has not seen: all since it became its rank's
-  /// incarnation, and always the latest.
+  /// Sends the missed bulletins to the process that sent the given beacon. The process always gets
+  /// the latest bulletin. It gets an older one only if that bulletin names the process as a rank's
+  /// current incarnation.
   private void inform(Report.Beacon to) {
     for (var bulletin : history.takeRight(last().number() - to.seen())) {
       if (bulletin.number() == last().number() || bulletin.lives().exists(it -> isFrom(to, it))) {
@@ -187,8 +189,9 @@ public final class MonitorNode {
     return last().lives().map((r, life) -> Tuple.of(r, instance(r, life)));
   }
 
-  /// Infers from the latest beacon whether a rank's incarnation runs, has crashed or has stopped. A
-  /// stopping rank keeps asking to stop until it has seen the map that marks it stopped.
+  /// Infers from a rank's latest beacon whether its current incarnation is running, has crashed or
+  /// has stopped. A rank counts as stopped only once its beacons no longer request a state change.
+  /// This shows that it has seen the MDS map that marks it `STOPPED`.
   private Instance instance(Rank r, int life) {
     var beacon = beacon(r);
     if (beacon.life() > life) {
@@ -235,8 +238,8 @@ public final class MonitorNode {
     };
   }
 
-  /// Handles an administrator's request. The answer goes to [World#answer]; for a tree change,
-  /// after the vote.
+  /// Handles an administrator's request, and passes the answer to [World#answer]. A request to
+  /// change the directory tree is answered only after the ranks have voted on it.
   public void request(Request request) {
     switch (request.operation()) {
       case Operation.Wish(var event) ->

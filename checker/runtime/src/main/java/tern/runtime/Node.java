@@ -57,8 +57,9 @@ public final class Node {
     epoch = shared.mds.map().epoch();
   }
 
-  /// Returns `rules`, adjusted to permit `event`. A model allows only the exports that it lists,
-  /// whereas a server allows any.
+  /// Returns a copy of `rules` that permits the export that `event` starts. This is needed because
+  /// a model permits only the exports that it lists, whereas a real server permits any. For other
+  /// events, returns `rules` unchanged.
   public static Rules allowing(Rules rules, Event event) {
     return switch (event) {
       case Event.ExportDir(var r, var d, var p) ->
@@ -150,8 +151,8 @@ public final class Node {
     return stepper.take(event);
   }
 
-  /// Returns the MDS maps that have arrived and are not yet processed. An event's parameter `k`
-  /// indexes this list from 1.
+  /// Returns the MDS maps that have arrived and are not yet processed. An event that processes a
+  /// map selects it by its parameter `k`, which is a position in this list, counted from 1.
   public Vector<MdsMap> maps() {
     return inbox.maps();
   }
@@ -214,8 +215,9 @@ public final class Node {
     return true;
   }
 
-  /// Sends a beacon on each tick, and when the requested state changes. The process and its request
-  /// are announced only after the journal has recorded them.
+  /// Sends a beacon to the monitor on each tick, and whenever the rank asks for a different MDS
+  /// state. The first beacon, and any new request, wait until a pending checkpoint is durable. So
+  /// the monitor only learns what the journal has recorded.
   private void beacon() {
     boolean news = !journalQueue.awaitsCheckpoint() && (!opened || !asked.equals(stepper.wanted()));
     if (news) {

@@ -44,11 +44,12 @@ public sealed interface Parcel {
   /// A message from a rank to a client.
   record ToClient(Rank from, Client to, Call call) implements Parcel {}
 
-  /// A message from a client to a rank, addressed to the incarnation that last asked the client to
-  /// reconnect.
+  /// A message from a client to a rank. `instance` is the rank's incarnation that the message is
+  /// meant for: the last one that asked the client to reconnect.
   record FromClient(Client from, Rank to, int instance, Call call) implements Parcel {}
 
-  /// A barrier for the vote on a [TreeChange]: the sender sends no further message until the
-  /// proposal in this bulletin is decided.
+  /// A barrier message that ranks exchange before they vote on a [TreeChange]. After it, the sender
+  /// sends nothing until the vote is decided. `bulletin` is the number of the [Bulletin] that
+  /// proposed the change.
   record Marker(Rank from, Rank to, int bulletin) implements Parcel {}
 }

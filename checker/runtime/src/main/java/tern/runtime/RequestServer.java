@@ -13,9 +13,9 @@ import tern.kernel.Rank;
 import tern.kernel.cache.Authority;
 import tern.runtime.wire.Bytes;
 
-/// Serves users' requests at a rank. The kernel has one client auth pin per directory, which all
-/// writes there share. The pin is held until they are durable, and then until a freeze or the next
-/// tick.
+/// Serves users' requests at a rank. All writes to a directory share one auth pin, because the
+/// kernel has only one client auth pin per directory. Once the writes are durable, the pin is
+/// released at the next tick, or earlier if it blocks a freeze.
 final class RequestServer {
   private static final int MOST_WAITING = 100_000;
   private static final int LONGEST_UPDATE = 1 << 20;
@@ -43,8 +43,8 @@ final class RequestServer {
     }
   }
 
-  /// Serves the queued requests of one directory that need not wait. Returns false if there is
-  /// none.
+  /// Picks one directory whose queued requests can be handled now, and handles them all. Returns
+  /// false if there is no such directory.
   boolean serve() {
     for (var d : waiting.keySet()) {
       if (d.equals(Dir.NONE) || Access.of(shared.mds, d) != Access.WAIT) {
@@ -125,8 +125,9 @@ final class RequestServer {
     shared.answer(request, new Answer.Refused(why));
   }
 
-  /// Returns the rank to redirect to: the authority of the nearest directory on the path to `d`
-  /// that this rank has in its cache.
+  /// Returns the rank to which a request for directory `d` is redirected. This is the authority of
+  /// `d` if `d` is in this rank's cache, and otherwise the authority of its nearest cached
+  /// ancestor.
   private Rank hint(Dir d) {
     var tree = shared.rules.tree();
     return tree.path(d)

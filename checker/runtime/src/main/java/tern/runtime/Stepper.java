@@ -24,8 +24,8 @@ final class Stepper {
   private final Inbox inbox;
   private final JournalQueue journalQueue;
 
-  /// The directory contents of imported subtrees that have arrived but have no `EImportStart` entry
-  /// yet.
+  /// The directory contents received for each subtree that is being imported. They are kept here
+  /// until the import's `EImportStart` entry is submitted to the journal.
   private final Map<Dir, TreeMap<Dir, Bytes>> arrived = new HashMap<>();
 
   private Option<State> wanted = Option.none();
@@ -100,8 +100,9 @@ final class Stepper {
       journalQueue.submit(
           new Logged(entry, contents == null ? TreeMap.empty() : contents), () -> {});
     }
-    // No journal entry stores these two fields, so they need a checkpoint. A stopped rank that
-    // starts again changes askedToStop, which thereby also empties its journal.
+    // Only a checkpoint stores askedToStop and maxSize, so a change to either requires one.
+    // Restarting a stopped rank changes askedToStop, so the resulting checkpoint also empties that
+    // rank's journal.
     if (next.askedToStop() != before.askedToStop()
         || next.exportQueue().maxSize() != before.exportQueue().maxSize()) {
       journalQueue.demandCheckpoint();
@@ -128,8 +129,9 @@ final class Stepper {
       }
       case Effect.Ask(var state) -> wanted = Option.some(state);
       case Effect.LoseMail _ -> {
-        // With manual stepping, the driver decides how much of the journal survives, and then kills
-        // the process.
+        // The rank has reached a kill point. When a trace is being replayed, it does not exit by
+        // itself: the replay driver decides how much of the journal survives, and then kills the
+        // process.
         if (!shared.led) {
           shared.stop("has reached a kill point");
         }

@@ -38,8 +38,8 @@ public interface Storage {
   /// Installs a directory's contents from bytes that [#pack] produced.
   void unpack(Dir dir, Bytes contents);
 
-  /// Discards all directories except the selected ones, because other ranks are now authoritative
-  /// for them.
+  /// Keeps the directories that satisfy `dirs`, and discards the rest. Other ranks are
+  /// authoritative for the discarded directories.
   void retain(Predicate<Dir> dirs);
 
   /// Applies a tree change that this storage did not object to. Must be idempotent, because the

@@ -10,7 +10,8 @@ import tern.kernel.Rules;
 /// @param from the old path, or [Dir#NONE] for a creation
 /// @param to the new path, or [Dir#NONE] for a removal
 public record TreeChange(Dir from, Dir to) {
-  /// Returns the change that creates directory `d`. The parent's authority becomes its authority.
+  /// Returns the change that creates directory `d`. The new directory has the same authoritative
+  /// rank as its parent.
   public static TreeChange make(Dir d) {
     return new TreeChange(Dir.NONE, d);
   }

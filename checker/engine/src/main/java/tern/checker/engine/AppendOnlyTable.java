@@ -17,8 +17,8 @@ interface AppendOnlyTable {
   /// Reads the entries that [#write] wrote for the same range, and appends them to the table.
   void read(int from, int to, DataInputStream in) throws IOException;
 
-  /// Checks that a restored entry has received its original number. Otherwise the file is
-  /// inconsistent.
+  /// Checks that an entry read from a checkpoint has the same number as when it was saved. A
+  /// different number means that the checkpoint file is inconsistent.
   static void expect(int number, int found) throws IOException {
     if (number != found) {
       throw new IOException("entry " + number + " was restored under the number " + found);

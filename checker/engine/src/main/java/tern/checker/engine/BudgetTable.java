@@ -3,8 +3,8 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Assigns an id to each distinct remaining budget (see [NodeSystem#purse]), and caches the result
-/// of spending from it.
+/// Assigns an id to each distinct budget, and caches the result of spending from it. A budget is a
+/// list of counters that limit optional moves, such as faults; see [NodeSystem#purse].
 final class BudgetTable {
   private static final int MAX_KINDS = 63;
 
@@ -30,19 +30,20 @@ final class BudgetTable {
     return budgets.find(budget);
   }
 
-  /// Returns the bit that stands for counter `cost`. [Move#FREE] maps to bit 63.
+  /// Returns a mask with one bit set: the bit of the budget counter whose index is `cost`.
+  /// [Move#FREE] maps to bit 63.
   static long need(int cost) {
     return 1L << cost;
   }
 
-  /// Returns the bit set of the counters that are above zero in a budget, plus the bit of
-  /// [Move#FREE].
+  /// Returns a bit set of the counters that are above zero in the budget with the given id. The bit
+  /// of [Move#FREE] is always set, because a free move needs no budget.
   long affordable(int number) {
     return payments(number).affordable;
   }
 
-  /// Returns the id of the budget after counter `cost` is decremented. That counter must be above
-  /// zero.
+  /// Decrements one counter of a budget, and returns the resulting budget's id. `number` is the
+  /// original budget's id, and `cost` is the index of the counter, which must be above zero.
   int pay(int number, int cost) {
     return payments(number).after[cost];
   }

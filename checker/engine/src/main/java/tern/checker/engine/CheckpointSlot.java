@@ -15,12 +15,13 @@ record CheckpointSlot(long end, int number, int sum) {
   /// The size of a slot in bytes.
   static final int SIZE = Long.BYTES + 3 * Integer.BYTES;
 
-  /// The value of a slot that describes no commit.
+  /// The placeholder for a header entry that describes no commit.
   static final CheckpointSlot NONE = new CheckpointSlot(0, 0, 0);
 
   private static final int BUFFER = 1 << 16;
 
-  /// Reads a slot. Returns [#NONE] if it was never written or is damaged.
+  /// Reads a header entry from a buffer. Returns [#NONE] if the entry was never written or is
+  /// damaged.
   static CheckpointSlot read(ByteBuffer from) {
     if (from.remaining() < SIZE) {
       return NONE;

@@ -107,8 +107,8 @@ public final class Checkpoints<N, M, E> {
     }
   }
 
-  /// Starts writing a checkpoint in the background if one is due. Called between two chunks, by the
-  /// thread that merges them.
+  /// Starts writing a checkpoint in the background if one is due. The exploration calls this after
+  /// it has merged a [Chunk] of states into the graph, and before it merges the next.
   void afterChunk() {
     Snapshot snapshot;
     synchronized (this) {

@@ -50,8 +50,9 @@ final class Chunk {
     followed += follow ? 1 : 0;
   }
 
-  /// Copies the collected successors into this chunk, except those that the same worker saw
-  /// recently. Those are already in this chunk or in one that is merged earlier.
+  /// Copies the successor states that a worker has collected into this chunk. Omits each state that
+  /// the worker saw recently, because it is already in this chunk or in a chunk that is merged
+  /// earlier.
   void addSuccessors(Successors successors, RecentRoots recent) {
     unknown = new long[followed];
     asleep = new long[followed];
@@ -90,9 +91,10 @@ final class Chunk {
     }
   }
 
-  /// Records the results for a state whose steps have all been counted.
+  /// Records the property results and the failure of one state. Call this after counting all of the
+  /// state's steps.
   ///
-  /// @param answers the value of each question in the state, as a bit set
+  /// @param answers the value of each [Question] in the state, as a bit set
   /// @param failure the name of the state's fatal failure, or null
   void endState(int number, long answers, @Nullable String failure) {
     tally.add(answers, number);
@@ -115,7 +117,7 @@ final class Chunk {
     return unknown[index];
   }
 
-  /// Returns the sleep set of the new successor at `index`.
+  /// Returns the sleep set (the steps to skip; see [SleepSets]) of the successor state at `index`.
   long asleep(int index) {
     return asleep[index];
   }

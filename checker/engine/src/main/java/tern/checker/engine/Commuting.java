@@ -2,15 +2,19 @@ package tern.checker.engine;
 
 import tern.checker.engine.PackedMoves.PackedMove;
 
-/// Decides whether two moves of the same node commute: each has the same effects after the other,
-/// and both orders lead to the same node value. The answer is computed once the moves of both
-/// intermediate values are cached, and is stored in the [PackedMoves].
+/// Decides whether two moves of the same node commute. They commute if their order changes neither
+/// their effects nor the node's final value.
+///
+/// The decision needs the moves that are enabled after each of the two, so it is postponed until
+/// those are cached. The result is stored in the [PackedMoves].
 final class Commuting {
   private Commuting() {}
 
-  /// Returns the subset of `classes` whose moves are known to commute with a given local move of
-  /// the same node. `classes` is a bit set of [TransitionClasses] that receive no message.
+  /// Returns the subset of `classes` that is known to commute with one given move. The given move
+  /// must be local: it only changes its own node, sends messages and uses budget.
   ///
+  /// @param classes a bit set of [TransitionClasses], each for a move of the same node that
+  ///   receives no message
   /// @param at the offset of the given move in `packed`
   static long among(long classes, Trigger trigger, int[] packed, int at) {
     for (long rest = classes & ~PackedMoves.decided(packed, at); rest != 0; rest &= rest - 1) {
@@ -34,9 +38,13 @@ final class Commuting {
     }
   }
 
-  /// Whether receiving the message offers as many local moves `later` as `now`, and exactly one
-  /// with this event `now`. If that holds for every move and each still exists later, then no new
-  /// move has appeared. True if no message is received.
+  /// Checks that another move of the node does not add a new way to handle the trigger's message.
+  /// True if the trigger has no message.
+  ///
+  /// `now` and `later` are the moves that handle the message before and after the other move. Both
+  /// must have the same number of local moves, and `now` must have exactly one move with the given
+  /// event. If this holds for every move, and every move still exists in `later`, then `later` has
+  /// no new move.
   private static boolean isOfferedTheSame(
       Trigger trigger, PackedMoves now, PackedMoves later, int event) {
     return !trigger.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);

@@ -36,7 +36,8 @@ public final class Counterparts {
     }
   }
 
-  /// Returns the number of the equal state in the other graph, or [#ABSENT].
+  /// Looks up a state of the first graph in the other graph. Returns its number there, or
+  /// [#ABSENT].
   public int state(int number) {
     from.tree.read(from.tree.root().get(number + 1), cells);
     for (int place = 0; place < from.tree.places; place++) {
@@ -58,7 +59,8 @@ public final class Counterparts {
     return now;
   }
 
-  /// Returns the number of the equal event in the other graph, or [#ABSENT].
+  /// Looks up an event of the first graph in the other graph. Returns its number there, or
+  /// [#ABSENT].
   public int event(int number) {
     int before = knownEvents.get(number);
     if (before != 0) {

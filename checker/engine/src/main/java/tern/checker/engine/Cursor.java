@@ -48,9 +48,9 @@ public final class Cursor<S, E> {
     return evaluator.isQuiet(expander);
   }
 
-  /// Whether the work in progress in the current state may legitimately wait forever: either some
-  /// node is permanently down and all work waits for it, or some node is [held
-  /// up][NodeSystem#isHeldUp].
+  /// Whether the unfinished work in the current state is allowed to wait forever. This is so if
+  /// some node is permanently down and all work waits for that node, or if [NodeSystem#isHeldUp] is
+  /// true of some node.
   public boolean isSettled() {
     return evaluator.isSettled(expander);
   }

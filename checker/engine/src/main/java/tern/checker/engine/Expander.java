@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Enumerates the steps of one state at a time, on state vectors. Not thread-safe.
+/// Enumerates the steps of one state at a time. It works on state vectors: arrays of ids that
+/// encode the node values, the channel contents and the budget. Not thread-safe.
 final class Expander<S, N, M, E> implements StateView<S> {
   private final TransitionCache<S, N, M, E> cache;
   private final ThreadCache threadCache;
@@ -27,8 +28,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private @Nullable String failure;
   private long affordable;
 
-  /// The trigger of the current step. The fields below hold the channel contents that the step
-  /// leaves, and the step's move.
+  /// The node that takes the current step, and the message that it receives, if any. The fields
+  /// below hold the step's move, and the messages that remain in the channel afterwards.
   private final Trigger trigger;
 
   private int rest;
@@ -46,7 +47,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
     /// @param changed the inner cells of the [VectorTree] that must be recomputed, as a bit set
     void step(int event, boolean owed, int[] next, long changed);
 
-    /// Visits a step that the state's sleep set skips.
+    /// Visits a step that is skipped because its successor is known to have been found already; see
+    /// [SleepSets].
     ///
     /// @param next the successor's vector, in which only the node values are valid
     default void asleep(int event, int[] next) {
@@ -75,7 +77,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return IntStream.range(0, links.size()).filter(link -> links.get(link).to() == node).toArray();
   }
 
-  /// Makes an initial state the current state, and returns its root pair.
+  /// Makes an initial state the current state, and returns its compressed form (its root pair in
+  /// the [VectorTree]).
   long loadInitial(int start) {
     cache.initial(start, cells);
     long root = writer.write(cells);
@@ -84,14 +87,16 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return root;
   }
 
-  /// Makes the state with the given root pair the current state.
+  /// Decompresses a state and makes it the current state. `root` is its compressed form; see
+  /// [VectorTree].
   void load(long root) {
     tree.read(root, cells);
     System.arraycopy(cells, 0, next, 0, cells.length);
     asleep = 0;
   }
 
-  /// Returns the root pair of a successor vector that was passed to a visitor.
+  /// Compresses a successor's vector, as passed to a [Visitor], and returns its root pair in the
+  /// [VectorTree].
   long root(int[] next, long changed) {
     return writer.write(next, changed);
   }
@@ -132,7 +137,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return failure;
   }
 
-  /// Returns the sleep set of the current step's successor.
+  /// Returns the sleep set (the steps to skip; see [SleepSets]) for the state that the current step
+  /// leads to.
   long asleepNext() {
     return sleep.after(cells, trigger, packed, offset);
   }

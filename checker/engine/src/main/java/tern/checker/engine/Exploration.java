@@ -34,8 +34,8 @@ final class Exploration<S, N, M, E> {
   private boolean over;
   private @Nullable Throwable thrown;
 
-  /// Prepares a run. If `untilTrue` is set, the run stops at the first state that satisfies the
-  /// first question.
+  /// Prepares an exploration. If `untilTrue` is set, it stops at the first state in which the first
+  /// [Question] is true.
   Exploration(
       TransitionCache<S, N, M, E> cache,
       PropertyEvaluator<S, N> evaluator,
@@ -179,8 +179,10 @@ final class Exploration<S, N, M, E> {
     return chunk.found != Chunk.NONE || graph.stopped().isPresent();
   }
 
-  /// Expands only the first `states` states of a chunk again, to get exact counts at the state
-  /// limit.
+  /// Expands the beginning of a chunk again, and returns it as a shorter chunk. This gives exact
+  /// counts when the state limit is reached in the middle of a chunk.
+  ///
+  /// @param states the number of states to expand
   private Chunk expandPrefix(Chunk chunk, int states) {
     var shorter = new Chunk(chunk.sequence, chunk.from, states);
     new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), untilTrue);

@@ -13,9 +13,9 @@ public final class Explorer {
     this.threads = threads;
   }
 
-  /// Explores `system` until it is exhausted or a limit is reached, and evaluates `questions` in
-  /// each state. A violated question never prunes the search. Check [StateGraph#complete] on the
-  /// result.
+  /// Explores the states of `system` until all have been visited or a limit is reached. Evaluates
+  /// the properties in `questions` in each state, and continues past states that violate them. Use
+  /// [StateGraph#complete] to find out whether the result is complete.
   ///
   /// @throws ExplorationException if the system or a question throws
   /// @throws IllegalArgumentException if there are more than 64 questions, or more than 63 nodes
@@ -40,8 +40,9 @@ public final class Explorer {
     return explore(system, questions, limits, progress, false, checkpoints);
   }
 
-  /// Explores `system` until `goal` is true in a state. That state is at the least distance from an
-  /// initial state, and its number is [StateGraph#expanded] minus one.
+  /// Explores `system` until it finds a state in which `goal` is true. No other such state is
+  /// closer to an initial state. In the returned graph, the state found has the number `expanded()
+  /// - 1`.
   public <S, N, M, E> StateGraph<S, E> search(
       NodeSystem<S, N, M, E> system, Question<S, N> goal, Limits limits, ExploreProgress progress) {
     return explore(system, List.of(goal), limits, progress, true, null);

@@ -10,8 +10,8 @@ final class Heap {
   /// The usable fraction of the heap. The rest is reserved for young objects and growing tables.
   private static final double MAX = 0.92;
 
-  /// The fraction of the limit that must be free after a garbage collection for the run to
-  /// continue.
+  /// The fraction of the heap limit that a garbage collection must leave free. With less free
+  /// memory, the exploration stops.
   private static final double WORTHWHILE = 0.03;
 
   private static final Optional<MemoryPoolMXBean> OLD =

@@ -17,11 +17,11 @@ final class LinkContents {
   /// The id of the empty sequence.
   final int empty = contents.number(List.of());
 
-  /// The messages that a receiver can take from a channel with given contents.
+  /// The messages in a channel that its receiver can take next. Both arrays have one element for
+  /// each such message.
   ///
-  /// @param offers for each such message, the id of the pair of the message and its position; see
-  ///   [#offer]
-  /// @param rests for each such message, the id of the contents that remain after taking it
+  /// @param offers an id that encodes the message and its position in the channel; see [#offer]
+  /// @param rests the id of the message sequence that remains after the message is taken
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   record Inbox(int[] offers, int[] rests) {}
 
@@ -33,7 +33,8 @@ final class LinkContents {
     return contents.find(messages);
   }
 
-  /// Returns the id of the sequence `number` with `message` appended.
+  /// Appends a message to a sequence, and returns the new sequence's id. Both arguments are ids:
+  /// `number` identifies the original sequence.
   int append(int number, int message) {
     int pair = appended.number(number, message);
     int known = extended.get(pair);
@@ -72,7 +73,8 @@ final class LinkContents {
     return new Inbox(taken, rests);
   }
 
-  /// Returns the message id and the position in the channel for an offer id, packed as a pair.
+  /// Decodes an id from [Inbox#offers]. Returns the message's id and its position in the channel,
+  /// packed into one `long`.
   long offer(int number) {
     return offers.get(number);
   }

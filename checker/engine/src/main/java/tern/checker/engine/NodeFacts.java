@@ -1,13 +1,13 @@
 package tern.checker.engine;
 
-/// The cached results of all tests on one value of one node.
+/// The cached results of all predicates on one local state (value) of one node.
 ///
-/// @param truths the per-node questions that the value satisfies, as a bit set
+/// @param truths a bit set of the per-node [Question]s that are true of the value
 /// @param quiet the result of [NodeSystem#isQuiet]
 /// @param down the result of [NodeSystem#isDown]
 /// @param settled the result of [NodeSystem#isSettled]
 /// @param heldUp the result of [NodeSystem#isHeldUp]
-/// @param views the id of the value's view, for each [ViewAnswers]
+/// @param views for each [ViewAnswers], the id of its projection of the value
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record NodeFacts(
     long truths, boolean quiet, boolean down, boolean settled, boolean heldUp, int[] views) {}

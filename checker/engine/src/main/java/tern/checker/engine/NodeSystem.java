@@ -42,8 +42,9 @@ public interface NodeSystem<S, N, M, E> {
   ///   the link [skips][Link#skips]; the earlier messages are then discarded.
   List<Move<N, M, E>> receive(int link, N value, M message, int place);
 
-  /// Returns a node's value after another node's move has notified it with an [Effect.Tell]. A
-  /// system that uses this effect must override this method.
+  /// Applies a notification to a node, and returns the node's new value. The notification comes
+  /// from an [Effect.Tell] in another node's move. A system that uses that effect must override
+  /// this method.
   default N told(int node, N value, Object note) {
     throw new IllegalStateException(
         "a move has an Effect.Tell, but the system does not override told(): " + note);
@@ -61,8 +62,8 @@ public interface NodeSystem<S, N, M, E> {
     return true;
   }
 
-  /// Whether the receiver, with this value, has stopped reading a channel. The messages in that
-  /// channel then do not count as in flight.
+  /// Whether a channel's receiver has stopped reading the channel. `value` is the receiver's local
+  /// state. Messages in an ignored channel do not count as in flight.
   default boolean ignores(int link, N value) {
     return false;
   }
@@ -78,8 +79,8 @@ public interface NodeSystem<S, N, M, E> {
     return isQuiet(value);
   }
 
-  /// Whether the node's work in progress may legitimately wait forever, and block the other nodes
-  /// too. Such a state does not count as stuck.
+  /// Whether the node has unfinished work that is allowed to wait forever, even if it blocks the
+  /// other nodes. A state with such a node is not reported as stuck.
   default boolean isHeldUp(N value) {
     return false;
   }

@@ -2,14 +2,15 @@ package tern.checker.engine;
 
 import java.util.function.Function;
 
-/// Abstracts a system's values to short texts, which give the fuzzer its coverage signal. A state
-/// counts as novel if the combination of its node and message texts is new, so the texts should
-/// keep protocol phases and omit counters. Each text must be the same in every JVM run.
+/// Functions that summarise a system's values as short texts, which the fuzzer uses to measure
+/// coverage. A state counts as new coverage if the texts of its nodes and messages form a new
+/// combination. So the texts should include protocol phases and omit counters. Each text must be
+/// the same in every JVM run.
 ///
-/// @param node abstracts a node's value
-/// @param detail abstracts a node's value more finely; a new result is novel regardless of other
-///   nodes
-/// @param message abstracts a message
+/// @param node summarises a node's value
+/// @param detail summarises a node's value in more detail; a new text counts as new coverage,
+///   whatever the other nodes' values
+/// @param message summarises a message
 /// @param event returns an event's name with all its parameters
 public record Outline<N, M, E>(
     Function<N, String> node,

@@ -4,11 +4,15 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The moves of one node value for one [Trigger], packed into int arrays so that they are read
-/// sequentially. Each move consists of: its budget counter or [Move#FREE]; the event id; the id of
-/// the next value; whether it is local; its transition class; two bit sets that cache which classes
-/// it commutes with; the length of its effects; and the effects. An effect is an index into the
-/// state vector and the id of a message or note.
+/// The moves that a node can take from one local state for one [Trigger]. They are packed into int
+/// arrays, so that they can be read sequentially. Each move consists of:
+///
+/// - the index of the budget counter that it decrements, or [Move#FREE];
+/// - the ids of its event and of the node's next value;
+/// - whether it is local, meaning that it only changes its node, sends messages and uses budget;
+/// - its class in [TransitionClasses], and two bit sets that cache which classes it commutes with;
+/// - the length of its effects, then the effects. Each effect is an index into the state vector,
+///   and the id of a message or notification.
 ///
 /// @param failure the name of the node's fatal failure, or null
 /// @param owed the weakly fair moves
@@ -39,7 +43,8 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
       return isLocal(packed, at);
     }
 
-    /// Whether both moves have the same cost, locality and effects. The next value is not compared.
+    /// Whether this move and `other` use the same budget counter, have the same effects, and are
+    /// both local or both not. The node values that they lead to may differ.
     boolean doesTheSame(PackedMove other) {
       return packed[at + COST] == other.packed[other.at + COST]
           && local() == other.local()
@@ -52,7 +57,7 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
               end(other.packed, other.at));
     }
 
-    /// Records whether this move commutes with a transition class.
+    /// Records whether this move commutes with the moves of a class; see [TransitionClasses].
     void decide(int transitionClass, boolean commutes) {
       int word = at + (transitionClass < Integer.SIZE ? 1 : 0);
       int bit = 1 << transitionClass; // the shift wraps at 32 bits
@@ -105,18 +110,20 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
   // Any thread may write the commutation bits without locking. A write that another thread misses,
   // or sees only in part, reads as "not known to commute", which is safe.
 
-  /// Returns the bit set of the classes for which commutation with the move has been decided.
+  /// Returns a bit set of the [TransitionClasses] that have already been tested for whether they
+  /// commute with the move at `offset`.
   static long decided(int[] packed, int offset) {
     return PairTable.pair(packed[offset + DECIDED], packed[offset + DECIDED + 1]);
   }
 
-  /// Returns the bit set of the classes that the move is known to commute with.
+  /// Returns a bit set of the [TransitionClasses] that are known to commute with the move at
+  /// `offset`.
   static long commuting(int[] packed, int offset) {
     return PairTable.pair(packed[offset + COMMUTING], packed[offset + COMMUTING + 1]);
   }
 
-  /// Returns the only move whose `field` equals `number`, or null if there is none or more than
-  /// one.
+  /// Finds a move by one of its packed fields. Returns the move in which that field has the value
+  /// `number`, or null unless there is exactly one such move.
   private @Nullable PackedMove only(int field, int number) {
     PackedMove only = null;
     for (int[] packed : new int[][] {owed, others}) {
@@ -147,7 +154,8 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
     return count(owed, 0) + count(others, 0);
   }
 
-  /// Returns the number of local moves: those that only change their node, send and use budget.
+  /// Returns the number of local moves. A move is local if it does no more than change its own
+  /// node, send messages and use budget.
   int locals() {
     return count(owed, 1) + count(others, 1);
   }

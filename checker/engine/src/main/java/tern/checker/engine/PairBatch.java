@@ -1,7 +1,7 @@
 package tern.checker.engine;
 
-/// A batch of pairs that a [PairTable] looks up together. A lookup in a large table stalls on main
-/// memory, and the stalls of independent lookups overlap. Not thread-safe.
+/// A batch of int pairs that a [PairTable] looks up together. Each lookup in a large table waits
+/// for main memory, and batching lets the CPU overlap those waits. Not thread-safe.
 final class PairBatch {
   static final int MAX = 256;
 
@@ -10,7 +10,8 @@ final class PairBatch {
   /// The result of the lookup: the id of each pair in `wanted`.
   final int[] found = new int[MAX];
 
-  /// Scratch space: the pair that the table stores under each candidate id.
+  /// Scratch space for a lookup. The hash index yields a candidate id for each wanted pair; this
+  /// array holds the pair stored under that id, for comparison.
   final long[] there = new long[MAX];
 
   int size;

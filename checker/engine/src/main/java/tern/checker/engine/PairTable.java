@@ -17,9 +17,9 @@ final class PairTable {
 
   private final Longs pairs = new Longs();
 
-  /// The hash index, with open addressing. An entry's low bits hold the id (as many bits as index
-  /// the array). Its high bits hold part of the hash, which avoids most comparisons with wrong
-  /// pairs.
+  /// The hash index, with open addressing. If the array has `2^n` entries, the low `n` bits of an
+  /// entry hold a pair's id. The remaining bits hold part of the pair's hash, so that most
+  /// mismatches are detected without reading the pair.
   private int[] index = new int[1 << MIN_BITS];
 
   PairTable() {
@@ -66,8 +66,8 @@ final class PairTable {
     }
   }
 
-  /// Looks up every pair of a batch. The lookups are independent, so their cache misses overlap:
-  /// first those on the index, then those on the pairs.
+  /// Looks up every pair of a batch. It first reads the index entries of all pairs, and then the
+  /// stored pairs, so that the CPU can overlap the cache misses.
   void find(PairBatch batch) {
     int[] table = index;
     int mask = table.length - 1;

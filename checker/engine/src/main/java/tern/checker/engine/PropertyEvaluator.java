@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import tern.checker.engine.Question.Kind;
 
-/// Evaluates [Question]s on states and steps. Each result is a bit set in which bit `i` is the
-/// value of question `i`. Results are cached per node value and per combination of views.
-/// Thread-safe.
+/// Evaluates properties ([Question]s) on states and steps. Each result is a bit set in which bit
+/// `i` is the value of question `i`. Results are cached for each node value, and for each
+/// combination of views (projections of node values). Thread-safe.
 final class PropertyEvaluator<S, N> {
   private static final int MAX_QUESTIONS = 64;
 
@@ -17,15 +17,17 @@ final class PropertyEvaluator<S, N> {
   private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
   private final List<ViewAnswers<N>> viewed = new ArrayList<>();
 
-  /// For each node and value id, one plus the id of the views that step questions have of that
-  /// value. 0 means not computed yet.
+  /// A cache that detects quickly when a step changes nothing that a property of steps reads. It is
+  /// indexed by node and by the id of the node's value. Two values have the same entry if all those
+  /// properties project them to the same views. 0 means not computed yet.
   private final List<Ints> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
   private final Interner<Long> answers = new Interner<>();
   private final Ints answersOfNodes = new Ints();
 
-  // The questions grouped by scope: lists for the scopes that have views, bit sets for the others.
+  // The questions, grouped by their Question.Scope. Scopes that read projections of node values
+  // (views) have a list; each other scope has a bit set.
   private final List<Asked> ofNodes = new ArrayList<>();
   private final List<Asked> whenQuiet = new ArrayList<>();
   private final List<Asked> ofSteps = new ArrayList<>();
@@ -36,7 +38,10 @@ final class PropertyEvaluator<S, N> {
   private long ofState;
   private final long allAllowed;
 
-  /// A question that has views: its bit in the result, and its index in `viewed`.
+  /// A [Question] that reads projections of node values.
+  ///
+  /// @param bit the question's bit in a result
+  /// @param views the index of the question's cache in `viewed`
   private record Asked(long bit, int views) {}
 
   PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
@@ -80,12 +85,14 @@ final class PropertyEvaluator<S, N> {
     return new Asked(bit, viewed.size() - 1);
   }
 
-  /// Returns the bit set of all step questions, which is the result when no step violates any.
+  /// Returns the result for a step that violates nothing: a bit set of all [Question]s of kind
+  /// `STEP`.
   long allStepsAllowed() {
     return allAllowed;
   }
 
-  /// Returns the bit set of the step questions that allow a step.
+  /// Checks one step against the [Question]s of kind `STEP`, and returns a bit set of those that it
+  /// satisfies.
   ///
   /// @param cells the state vector before the step
   /// @param next the state vector after the step
@@ -124,13 +131,14 @@ final class PropertyEvaluator<S, N> {
     return stepView;
   }
 
-  /// Returns the bit set of the step questions that accept `cells` as an initial state.
+  /// Checks an initial state against the [Question]s of kind `STEP`, each of which also has a
+  /// condition on initial states. Returns a bit set of the questions whose condition holds.
   long allowedAtStart(int[] cells) {
     return answers(ofSteps, cells);
   }
 
-  /// Returns the bit set of the state questions that are true in a state. Step questions are
-  /// excluded.
+  /// Returns a bit set of the [Question]s that are true in a state. Questions of kind `STEP` are
+  /// not evaluated.
   ///
   /// @param at the state
   /// @param owed whether a weakly fair move is enabled in the state
@@ -162,8 +170,9 @@ final class PropertyEvaluator<S, N> {
     return true;
   }
 
-  /// Whether the work in progress may legitimately wait forever: either some node is permanently
-  /// down and all work waits for it, or some node is [held up][NodeSystem#isHeldUp].
+  /// Whether the unfinished work in a state is allowed to wait forever. This is so if some node is
+  /// permanently down and all work waits for that node, or if [NodeSystem#isHeldUp] is true of some
+  /// node.
   boolean isSettled(StateView<S> at) {
     boolean down = false;
     boolean settled = true;
@@ -189,8 +198,9 @@ final class PropertyEvaluator<S, N> {
     return bits;
   }
 
-  /// Returns the results that depend only on node values, cached by `together`, the id of their
-  /// combination.
+  /// Evaluates the questions that read only node values, and returns the results as a bit set.
+  ///
+  /// @param together the cache key: an id for the combination of all node values in `cells`
   private long ofNodes(int[] cells, int together) {
     int known = answersOfNodes.get(together);
     if (known == 0) {

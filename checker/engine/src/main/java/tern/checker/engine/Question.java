@@ -30,11 +30,12 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// least one.
   public record OfNode<S, N>(Predicate<N> test) implements Scope<S, N> {}
 
-  /// Tests the views of all nodes together.
+  /// A test on all nodes together. It reads a projection ([View]) of each node's value.
   public record OfNodes<S, N>(View<N, Boolean> view) implements Scope<S, N> {}
 
-  /// Tests the views of all nodes in quiescent states only. True whenever a node has work in
-  /// progress or a message is in flight.
+  /// A test on all nodes together that applies only in quiescent states. It reads a projection
+  /// ([View]) of each node's value. It counts as true whenever a node has work in progress or a
+  /// message is in flight.
   public record WhenQuiet<S, N>(View<N, Boolean> view) implements Scope<S, N> {}
 
   /// Checks that the system is not stuck. When no weakly fair move is enabled and no node has
@@ -42,17 +43,19 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// (see [NodeSystem#isSettled] and [NodeSystem#isHeldUp]).
   public record AtRest<S, N>() implements Scope<S, N> {}
 
-  /// Tests each node separately, in quiescent states in which no weakly fair move is enabled and no
-  /// node has failed. True in all other states.
+  /// A test on each node that applies only once the system has come to a stop: the state is
+  /// quiescent, no weakly fair move is enabled, and no node has failed. It counts as true in all
+  /// other states.
   public record OfNodeAtRest<S, N>(Predicate<N> test) implements Scope<S, N> {}
 
-  /// Tests each step by the views of all nodes before and after it. A step that changes no view is
-  /// always allowed.
+  /// A test on steps. It compares a projection ([View]) of each node's value before and after the
+  /// step. A step that changes no projection is always allowed.
   ///
-  /// @param start defines the view, and tests the views of an initial state
+  /// @param start defines the projection, and the test for an initial state
   public record OfSteps<S, N>(View<N, Boolean> start, Allows allows) implements Scope<S, N> {}
 
-  /// A predicate on the views of all nodes before and after a step. True if the step is allowed.
+  /// A predicate on a step, which is true if the step is allowed. It receives the projections
+  /// ([View]) of all nodes before and after the step.
   @FunctionalInterface
   public interface Allows {
     boolean test(List<?> before, List<?> after);
@@ -72,7 +75,10 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
     return new Question<>(name, kind, new OfState<>(test));
   }
 
-  /// Adapts this question to a system whose nodes wrap this system's nodes. `part` unwraps a node.
+  /// Adapts this question to a system with another node type, `W`, that wraps the original node
+  /// type.
+  ///
+  /// @param part extracts the original node value from its wrapper
   public <W> Question<S, W> through(Function<W, N> part) {
     Function<View<N, Boolean>, View<W, Boolean>> seen =
         view -> new View<>(view.of().compose(part), view.then());

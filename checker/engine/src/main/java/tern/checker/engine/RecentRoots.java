@@ -7,7 +7,8 @@ import java.util.Arrays;
 final class RecentRoots {
   private static final int BITS = 14;
 
-  /// Marks an empty slot. No root pair has this value, because ids are not negative.
+  /// Marks an empty cache entry. No compressed state has this value, because it consists of two ids
+  /// that are not negative.
   private static final long NONE = -1;
 
   private final long[] roots = new long[1 << BITS];
@@ -16,7 +17,8 @@ final class RecentRoots {
     Arrays.fill(roots, NONE);
   }
 
-  /// Adds a state by its root pair. Returns false if it was already in the cache.
+  /// Adds a state, given in its compressed form (see [VectorTree]). Returns false if the state was
+  /// already in the cache.
   boolean add(long root) {
     int slot = Slots.of(root, BITS);
     boolean isNew = roots[slot] != root;

@@ -21,7 +21,8 @@ final class SleepSets {
   private volatile long[][] pages = new long[4][];
   private int used;
 
-  /// Returns a state's sleep set, which is empty if it was discarded or never stored.
+  /// Returns the steps to skip in a state (its sleep set), as a bit set of [TransitionClasses]. The
+  /// set is empty if it was discarded or never stored.
   long get(int state) {
     long[][] pages = this.pages;
     int page = state >>> PAGE_BITS;
@@ -41,8 +42,8 @@ final class SleepSets {
     pages[page][state & (PAGE - 1)] = set;
   }
 
-  /// Discards the sleep sets of the states below `before`, a page at a time. Must be called after
-  /// each state is expanded.
+  /// Frees the sleep sets of the states whose numbers are less than `before`. Memory is freed in
+  /// whole pages. Must be called after each state is expanded.
   synchronized void forget(int before) {
     int page = (before >>> PAGE_BITS) - 1;
     if ((before & (PAGE - 1)) == 0 && page >= 0 && page < pages.length && pages[page] != null) {

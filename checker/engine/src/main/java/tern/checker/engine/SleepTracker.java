@@ -16,13 +16,15 @@ final class SleepTracker {
   private final TransitionClasses classes;
   private final ThreadCache threadCache;
 
-  /// A reusable trigger for the message at the head of another channel.
+  /// A reusable [Trigger], for testing whether the current move commutes with receiving the first
+  /// message of a channel.
   private final Trigger other;
 
-  /// The current sleep set: the transition classes whose local steps are skipped.
+  /// The steps to skip in the current state (its sleep set), as a bit set of [TransitionClasses].
   private long asleep;
 
-  /// The transition classes whose local steps have been taken or skipped so far in this state.
+  /// A bit set of the [TransitionClasses] whose steps have already been taken or skipped in the
+  /// current state.
   private long done;
 
   /// For each class in `done`, the nodes and channels that its steps touch, as a bit set.
@@ -41,7 +43,7 @@ final class SleepTracker {
     done = 0;
   }
 
-  /// Whether the current sleep set skips the move at `offset`.
+  /// Whether the move at `offset` is to be skipped, because it is in the current state's sleep set.
   boolean has(int[] packed, int offset) {
     return (asleep >>> packed[offset + PackedMoves.CLASS] & 1) != 0;
   }
@@ -79,7 +81,9 @@ final class SleepTracker {
         : apart(places(trigger, packed, offset));
   }
 
-  /// Returns the classes in `done` whose steps touch none of the nodes and channels in `touched`.
+  /// Finds the steps that are independent of a move. `touched` is a bit set of the nodes and
+  /// channels that the move reads or changes. Returns the transition classes in `done` that use
+  /// none of them.
   private long apart(long touched) {
     long next = 0;
     for (long rest = done; rest != 0; rest &= rest - 1) {
@@ -103,8 +107,11 @@ final class SleepTracker {
     return next | Commuting.among(mine & ~links, trigger, packed, offset);
   }
 
-  /// Returns the subset of `links` whose local receive steps all commute with the receiver's
-  /// spontaneous move of the given class.
+  /// Finds the channels whose next delivery commutes with a given move of the receiver. That move
+  /// receives no message, and belongs to `transitionClass`. A channel qualifies if every local move
+  /// that handles its first message commutes with the given move.
+  ///
+  /// @param links the channels to test, as a bit set; the result is a subset of it
   private long commuting(long links, int[] cells, Trigger trigger, int transitionClass) {
     long commuting = 0;
     for (long rest = links;

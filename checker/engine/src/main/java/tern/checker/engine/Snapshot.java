@@ -10,8 +10,9 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // compared by isSame
 record Snapshot(int[] sizes, byte[] totals) {
 
-  /// Takes a snapshot between two chunks. Each table's size is read before the sizes of the tables
-  /// that it refers to, so the snapshot includes every referenced entry.
+  /// Takes a snapshot, which must happen while no [Chunk] is being merged. Entries of one table can
+  /// refer to entries of another. The referring table's size is read first, so the snapshot
+  /// includes every entry that is referred to.
   static Snapshot of(List<AppendOnlyTable> tables, Totals totals) {
     return new Snapshot(
         tables.stream().mapToInt(AppendOnlyTable::size).toArray(), totals.toBytes());

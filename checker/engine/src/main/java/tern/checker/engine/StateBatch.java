@@ -13,7 +13,8 @@ final class StateBatch {
     this.vectors = new int[MAX][tree.cells()];
   }
 
-  /// Decompresses `count` states, starting at id `from` in the root table.
+  /// Decompresses `count` consecutive states. `from` is the first state's id in the [VectorTree]'s
+  /// root table.
   void read(int from, int count) {
     for (int i = 0; i < count; i++) {
       tree.put(VectorTree.ROOT, tree.root().get(from + i), vectors[i]);

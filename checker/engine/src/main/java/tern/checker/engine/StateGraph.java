@@ -50,7 +50,9 @@ public final class StateGraph<S, E> {
 
   // Methods that the exploration calls.
 
-  /// Adds the new successors of the first unexpanded state, which has index `state` in the chunk.
+  /// Adds the newly found successors of the next unexpanded state to the graph.
+  ///
+  /// @param state that state's index within `chunk`
   void addSteps(Chunk chunk, int state) {
     if (totals.expanded == totals.levelEnd) {
       totals.levels++;
@@ -148,7 +150,7 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns the number of breadth-first levels whose expansion has begun. For a complete graph,
-  /// this is the number of states on the longest shortest path, including the initial state.
+  /// this is one more than the greatest distance of any state from the initial states.
   public int depth() {
     return totals.levels;
   }
@@ -235,8 +237,11 @@ public final class StateGraph<S, E> {
     return questions;
   }
 
-  /// Whether the question at index `question` in [#questions] is true in state `number`. A step
-  /// question is true if it allows every step from that state.
+  /// Whether a property is true in a state. A property of kind `STEP` is true if it allows every
+  /// step from the state.
+  ///
+  /// @param question the property's index in [#questions]
+  /// @param number the state's number
   public synchronized boolean isTrue(int question, int number) {
     if (number != answeredState) {
       answers = worker.answers(root(number), number < starts());
@@ -250,9 +255,11 @@ public final class StateGraph<S, E> {
     return totals.tally.verdicts(questions);
   }
 
-  /// Returns a shortest counterexample or example for the question at this index in [#questions],
-  /// if there is one. The path ends in the first state that violates an invariant, with the first
-  /// step that violates a step question, or in the first state that satisfies a reachability goal.
+  /// Returns a shortest counterexample or example for a property, if there is one. For an
+  /// invariant, the path ends in a violating state. For a property of steps, it ends with a
+  /// violating step. For a reachability goal, it ends in a state that satisfies the goal.
+  ///
+  /// @param question the property's index in [#questions]
   public Optional<Path<S, E>> witness(int question) {
     var witness = verdicts().get(question).witness();
     if (witness.isEmpty()) {

@@ -4,11 +4,12 @@ import java.util.Locale;
 
 /// The strategy by which the fuzzer chooses its random walks.
 public enum Strategy {
-  /// Schedules steps by random priorities. Most walks resume from a saved novel state, and the
-  /// fuzzer backtracks from a step that causes a fatal failure.
+  /// Schedules steps by random priorities. Most walks start from a saved state that gave new
+  /// coverage. If a step causes a fatal failure, the fuzzer undoes it and tries another.
   GUIDED,
-  /// Schedules steps by random priorities, without copying states. The fuzzer reaches a novel state
-  /// again by replaying its schedule, half of the time with one step removed and one inserted.
+  /// Schedules steps by random priorities, and never copies a state. To return to a state that gave
+  /// new coverage, the fuzzer replays the steps that led there. Half of the replays are mutated:
+  /// one step is removed and another is inserted.
   REPLAY,
   /// Chooses uniformly among the enabled steps, and starts every walk in the initial state.
   UNIFORM;

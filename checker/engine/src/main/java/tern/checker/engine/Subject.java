@@ -27,8 +27,8 @@ public interface Subject {
   /// Takes the enabled step with the given index.
   void take(int step);
 
-  /// Returns the names of the properties that the current state or the last step violates, and of a
-  /// fatal failure.
+  /// Returns the names of the properties that the current state or the last step violates. If a
+  /// node has failed fatally, the list also has the failure's name.
   List<String> violated();
 
   /// Whether a node has failed fatally, so that no step is enabled.
@@ -38,7 +38,8 @@ public interface Subject {
   /// must be the same in every JVM run.
   long outline();
 
-  /// Returns a hash of a finer abstraction of one node and of the remaining budget.
+  /// Returns a second coverage signal for the fuzzer: a hash of a detailed summary of one node, and
+  /// of the remaining budget.
   default long detail(int node) {
     return 0;
   }
@@ -53,8 +54,8 @@ public interface Subject {
   /// Returns an independent instance of the same system, for another thread.
   Subject fork();
 
-  /// Frees cached data if memory is short. The caller must not use any fork during the call, and
-  /// must reset or restore each fork afterwards.
+  /// Frees cached data if memory is short. This affects every copy made by [#fork]: none may be in
+  /// use during the call, and each must be reset or restored afterwards.
   default void tidy() {}
 
   /// Returns the index of the enabled step with the given name, or -1.
@@ -67,7 +68,8 @@ public interface Subject {
     return -1;
   }
 
-  /// Returns the index of the enabled step whose name is at `index` in `schedule`.
+  /// Looks up the step name `schedule.get(index)` among the enabled steps, and returns its index
+  /// there.
   ///
   /// @throws IllegalArgumentException if that step is not enabled
   default int require(List<String> schedule, int index) {

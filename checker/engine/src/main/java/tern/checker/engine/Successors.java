@@ -2,9 +2,9 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Compresses the successor vectors of a chunk to their root pairs. It works in batches, one cell
-/// of the [VectorTree] at a time. Each cell has a cache of recent pairs, because neighbouring
-/// states share most of their parts. Not thread-safe.
+/// Compresses the state vectors of the successors found in a [Chunk]; see [VectorTree]. It
+/// processes many vectors together, one tree cell at a time. Each cell has a cache of recent
+/// lookups, because neighbouring states share most of their parts. Not thread-safe.
 final class Successors {
   private final VectorTree tree;
   private final PairCache[] pairCaches;
@@ -12,12 +12,14 @@ final class Successors {
   /// The vectors that are waiting to be compressed.
   private final int[][] vectors;
 
-  /// For each waiting vector, the bit set of the inner cells that must be recomputed.
+  /// For each vector that awaits compression, a bit set of the [VectorTree] cells that must be
+  /// recomputed.
   private final long[] changed = new long[PairBatch.MAX];
 
   private int waiting;
 
-  /// The pairs of one cell that missed the cache. `owners` holds the index of each pair's vector.
+  /// The lookups for one [VectorTree] cell that missed the cache, collected to be done together.
+  /// For each lookup, `owners` holds the index of the vector that needs it.
   private final PairBatch batch = new PairBatch();
 
   private final int[] owners = new int[PairBatch.MAX];
@@ -40,10 +42,11 @@ final class Successors {
     size = 0;
   }
 
-  /// Queues a successor vector for compression.
+  /// Queues a successor's state vector for compression.
   ///
-  /// @param changed the inner cells above the changed elements, as a bit set
-  /// @param asleep the successor's sleep set
+  /// @param changed a bit set of the [VectorTree] cells to recompute: the ancestors of the changed
+  ///   elements
+  /// @param asleep the steps to skip in the successor; see [SleepSets]
   void add(int[] cells, long changed, long asleep) {
     asleepWaiting[waiting] = asleep;
     System.arraycopy(cells, 0, vectors[waiting], 0, cells.length);
@@ -69,8 +72,8 @@ final class Successors {
     waiting = 0;
   }
 
-  /// Computes the id of one inner cell in every waiting vector. The cell's children must be up to
-  /// date.
+  /// Computes one inner cell of the [VectorTree] for all queued vectors. The cell's children must
+  /// already be computed.
   private void number(int cell) {
     var latest = pairCaches[cell];
     int place = tree.places + cell;
@@ -93,7 +96,7 @@ final class Successors {
     }
   }
 
-  /// Returns the sleep set of the successor at `index`.
+  /// Returns the sleep set (the steps to skip; see [SleepSets]) of the successor at `index`.
   long asleep(int index) {
     return asleep[index];
   }

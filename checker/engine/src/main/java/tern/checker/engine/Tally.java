@@ -17,7 +17,8 @@ final class Tally {
   private int used;
   private int latest;
 
-  /// Counts one state, whose question results are `bits`.
+  /// Counts one state. `bits` has one bit for each [Question], which is set if the question is true
+  /// in the state.
   void add(long bits, int state) {
     add(bits, 1, state);
   }

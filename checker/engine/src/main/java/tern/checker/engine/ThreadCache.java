@@ -29,7 +29,8 @@ final class ThreadCache {
     return known;
   }
 
-  /// Applies an effect to one place of a state vector, as [TransitionCache#after] does.
+  /// Applies a move's effect to one element of a state vector, and returns the element's new id.
+  /// This is a cached form of [TransitionCache#after].
   int after(int place, int number, int given) {
     return place < nodes ? cache.after(place, number, given) : afterLink(place, number, given);
   }

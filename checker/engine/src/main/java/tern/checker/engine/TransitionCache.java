@@ -150,7 +150,8 @@ final class TransitionCache<S, N, M, E> {
     return links.get(link).skips();
   }
 
-  /// Returns the spontaneous moves of a node whose value has the id `number`.
+  /// Returns the moves that a node can take without receiving a message. `number` is the id of the
+  /// node's value.
   PackedMoves moves(int node, int number) {
     var known = moves.get(node).get(number);
     return known != null ? known : moves.get(node).get(number, () -> firstMoves(node, number));
@@ -167,8 +168,11 @@ final class TransitionCache<S, N, M, E> {
     return packAll(node, Trigger.NO_LINK, failure, system.moves(node, value));
   }
 
-  /// Returns the moves by which a channel's receiver, whose value has the id `number`, handles a
-  /// message. `offer` identifies the message and its position; see [LinkContents].
+  /// Returns the moves by which a channel's receiver can handle a message.
+  ///
+  /// @param number the id of the receiver's value
+  /// @param offer an id that encodes the message and its position in the channel; see
+  ///   [LinkContents]
   PackedMoves receive(int link, int number, int offer) {
     var table = receipts.get(link);
     int pair = table.pairs.number(number, offer);
@@ -223,8 +227,9 @@ final class TransitionCache<S, N, M, E> {
         && move.effects().stream().allMatch(effect -> isSentFrom(node, effect));
   }
 
-  /// Whether the effect is a send on one of the node's own outgoing channels. Channels that skip
-  /// are excluded, because a send there can add to the receiver's choices.
+  /// Whether the effect sends a message on one of the node's own outgoing channels. False for a
+  /// channel whose receiver may skip messages ([Link#skips]), because a send there can give the
+  /// receiver a new choice.
   private boolean isSentFrom(int node, Effect<M> effect) {
     return effect instanceof Effect.Send<M>(int link, _)
         && links.get(link).from() == node
@@ -240,8 +245,11 @@ final class TransitionCache<S, N, M, E> {
     };
   }
 
-  /// Applies an effect to one place of a state vector, and returns the place's new id. `number` is
-  /// the old id, and `given` is the id of the note or message.
+  /// Applies a move's effect to one element of a state vector, and returns the element's new id.
+  ///
+  /// @param place the element's index, which selects a node or a channel
+  /// @param number the element's old id
+  /// @param given the id of the notification for a node, or of the message for a channel
   int after(int place, int number, int given) {
     if (place < nodeCount) {
       return told(place, number, given);
@@ -258,20 +266,22 @@ final class TransitionCache<S, N, M, E> {
     return values.get(node).number(system.told(node, value(node, number), notes.value(note)));
   }
 
-  /// Returns the bit set of the budget counters that are not exhausted in the budget with id
-  /// `number`.
+  /// Returns a bit set of the counters that are above zero in a budget. `number` is the budget's
+  /// id.
   long affordable(int number) {
     return budgets.affordable(number);
   }
 
-  /// Returns the id of the budget that remains after one unit is taken from counter `cost`.
+  /// Decrements one counter of a budget, and returns the resulting budget's id. `number` is the
+  /// original budget's id, and `cost` is the counter's index.
   int pay(int number, int cost) {
     return budgets.pay(number, cost);
   }
 
   // Translating ids between the caches of two graphs.
 
-  /// Decodes the id at one place of a vector: to a node value, a list of messages, or the budget.
+  /// Decodes one element of a state vector, given its index (`place`) and its id (`number`). The
+  /// result is a node value, a list of messages or the budget, depending on the index.
   Object valueAt(int place, int number) {
     if (place < nodeCount) {
       return value(place, number);
@@ -279,7 +289,8 @@ final class TransitionCache<S, N, M, E> {
     return place == budgetPlace() ? budgets.value(number) : messages(number);
   }
 
-  /// Returns the id that `value` has at a place of the vector, or [Interner#ABSENT].
+  /// Returns the id that encodes `value` at the index `place` of a state vector, or
+  /// [Interner#ABSENT] if there is none.
   int numberAt(int place, Object value) {
     if (place < nodeCount) {
       return values.get(place).find(value);

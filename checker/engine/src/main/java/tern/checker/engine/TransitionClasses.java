@@ -3,12 +3,13 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// Groups moves into the classes that sleep sets store as bits. A class is either all receives from
-/// one channel, or one spontaneous event of one node. Events get classes in order of discovery,
-/// until the 63 bits run out. Thread-safe.
+/// Groups moves into numbered classes, so that a set of moves fits in one `long`; see [SleepSets].
+/// Each channel has one class, for all moves that receive from it. Each event that a node takes
+/// without receiving a message gets its own class when it is first seen, until all 63 classes are
+/// used. Thread-safe.
 final class TransitionClasses {
-  /// The class of moves that are never skipped. Channels always have lower numbers, because
-  /// [VectorTree] limits how many there are.
+  /// The class number for moves that have no class of their own, and so are never skipped. It
+  /// cannot collide with a channel's class, because [VectorTree] limits the number of channels.
   static final int NONE = 63;
 
   private final List<Link> links;
@@ -27,7 +28,8 @@ final class TransitionClasses {
     ofNodes.getAndUpdate(node, classes -> classes | 1L << transitionClass);
   }
 
-  /// Returns the class of a node's spontaneous event, or [#NONE] if no bit is left.
+  /// Returns the class number for an event that a node takes without receiving a message. Returns
+  /// [#NONE] if all class numbers are used.
   int ofOwn(int node, int event) {
     int transitionClass = links.size() + events.number(node, event) - 1;
     if (transitionClass >= NONE) {
@@ -37,12 +39,13 @@ final class TransitionClasses {
     return transitionClass;
   }
 
-  /// Returns the bit set of the classes assigned to a node so far.
+  /// Returns a bit set of the transition classes that a node's moves have been assigned so far.
   long of(int node) {
     return ofNodes.get(node);
   }
 
-  /// Returns the bit set of the classes that stand for channels.
+  /// Returns a bit set of the transition classes whose moves receive a message. There is one such
+  /// class for each channel.
   long links() {
     return (1L << links.size()) - 1;
   }

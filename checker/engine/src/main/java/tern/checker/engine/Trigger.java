@@ -15,8 +15,8 @@ final class Trigger {
 
   int value;
 
-  /// The channel that the message comes from, or [#NO_LINK]; and the id of the message and its
-  /// position.
+  /// The channel that the message comes from, or [#NO_LINK]. The next field, `offer`, is an id that
+  /// encodes the message and its position in the channel.
   int link;
 
   int offer;
@@ -34,14 +34,14 @@ final class Trigger {
     return cache.nodeCount() + link;
   }
 
-  /// Returns this trigger's moves for the node value with id `number`, or null if they are not
-  /// cached.
+  /// Returns the moves that this trigger enables, or null if they are not cached yet. `number` is
+  /// the id of the node value to start from.
   @Nullable PackedMoves known(int number) {
     return hasMessage() ? cache.knownReceipt(link, number, offer) : knownOwn(number);
   }
 
-  /// Returns the node's spontaneous moves for the value with id `number`, or null if they are not
-  /// cached.
+  /// Returns the moves that the node can take without receiving a message, or null if they are not
+  /// cached yet. `number` is the id of the node value to start from.
   @Nullable PackedMoves knownOwn(int number) {
     return cache.knownMoves(node, number);
   }

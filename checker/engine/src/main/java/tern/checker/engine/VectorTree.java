@@ -33,7 +33,8 @@ final class VectorTree {
     build(0, nodes, places);
   }
 
-  /// Checks that a set of inner cells fits in the bits of a `long`, which compression requires.
+  /// Checks that the tree is small enough for a set of its inner cells to be stored as the bits of
+  /// one `long`. Compression relies on this.
   void requireSmall() {
     if (places > MAX_PLACES) {
       throw new IllegalArgumentException(
@@ -78,8 +79,9 @@ final class VectorTree {
     return above[place];
   }
 
-  /// Decompresses a root pair into `cells`, skipping subtrees that already match. `cells` must hold
-  /// a vector of this tree, or be filled with -1.
+  /// Decompresses a state vector from its root pair into `cells`. Subtrees that `cells` already
+  /// holds are not decompressed again. So `cells` must either hold another vector of this tree, or
+  /// be filled with -1.
   void read(long root, int[] cells) {
     read(ROOT, root, cells);
   }
@@ -98,13 +100,14 @@ final class VectorTree {
     }
   }
 
-  /// Writes the two halves of an inner cell's pair to its children in `cells`.
+  /// Unpacks `pair` into two ids, and stores them in `cells` as the two children of the given inner
+  /// cell.
   void put(int cell, long pair, int[] cells) {
     cells[left[cell]] = PairTable.first(pair);
     cells[right[cell]] = PairTable.second(pair);
   }
 
-  /// Returns the table of an inner cell.
+  /// Returns the table that maps the ids of an inner cell's two children to the cell's own id.
   PairTable table(int cell) {
     return tables[cell];
   }
@@ -114,8 +117,8 @@ final class VectorTree {
     return PairTable.pair(cells[left[cell]], cells[right[cell]]);
   }
 
-  /// Returns the root id of the vector at the beginning of `cells`, or [PairTable#ABSENT] if it is
-  /// not stored.
+  /// Looks up a state vector, which is given in the first elements of `cells`. Returns its id in
+  /// the root's table, or [PairTable#ABSENT] if it is not stored.
   int find(int[] cells) {
     for (int cell = inner - 1; cell > ROOT; cell--) {
       int number = tables[cell].find(below(cell, cells));

@@ -14,9 +14,10 @@ final class VectorWriter {
     Arrays.setAll(pairCaches, _ -> new PairCache());
   }
 
-  /// Returns the root pair of a vector in which some elements have changed.
+  /// Compresses a state vector in which some elements have changed, and returns its root pair; see
+  /// [VectorTree].
   ///
-  /// @param changed the inner cells above the changed elements, as a bit set
+  /// @param changed a bit set of the tree cells to recompute: the ancestors of the changed elements
   long write(int[] cells, long changed) {
     for (long rest = changed & ~1L; rest != 0; ) {
       int cell = 63 - Long.numberOfLeadingZeros(rest);
@@ -26,7 +27,8 @@ final class VectorWriter {
     return tree.below(VectorTree.ROOT, cells);
   }
 
-  /// Returns the root pair of the vector at the beginning of `cells`, computing every inner cell.
+  /// Compresses the state vector in the first elements of `cells`, and returns its root pair.
+  /// Recomputes every inner cell of the [VectorTree].
   long write(int[] cells) {
     long all = 0;
     for (int place = 0; place < tree.places; place++) {

@@ -25,12 +25,13 @@ final class ViewAnswers<N> {
     this.allows = allows;
   }
 
-  /// Returns the id of the view of a node's value.
+  /// Projects a node's value to the part that the question reads (its view), and returns the view's
+  /// id.
   int number(N value) {
     return views.number(view.of().apply(value));
   }
 
-  /// Returns the question's result for a combination of views.
+  /// Evaluates the question on the views (projected values) of all nodes.
   ///
   /// @param numbers the id of each node's view
   boolean answer(int[] numbers) {
@@ -43,7 +44,8 @@ final class ViewAnswers<N> {
     return known == TRUE;
   }
 
-  /// Whether the question allows a step, given the ids of each node's view before and after it.
+  /// Whether the question allows a step. The arrays hold the id of each node's view (projected
+  /// value) before and after the step.
   boolean allows(int[] before, int[] after) {
     int from = combination(before);
     int to = combination(after);
@@ -59,7 +61,8 @@ final class ViewAnswers<N> {
     return known == TRUE;
   }
 
-  /// Returns the number of cached view combinations and steps.
+  /// Returns the number of cache entries: the combinations of projected node values, plus the steps
+  /// between them.
   long size() {
     return (long) combined.size() + steps.size();
   }
@@ -80,8 +83,9 @@ final class ViewAnswers<N> {
         + allowed.bytes();
   }
 
-  /// Folds the view ids of all nodes into one id. Partial combinations share the table with
-  /// complete ones, which is harmless because results are stored only for complete ones.
+  /// Combines the ids of all nodes' views (projected values) into one id, adding one node at a
+  /// time. The intermediate ids come from the same table as the final ones. This is harmless,
+  /// because results are stored only under final ids.
   private int combination(int[] numbers) {
     int combination = numbers[0];
     for (int node = 1; node < numbers.length; node++) {

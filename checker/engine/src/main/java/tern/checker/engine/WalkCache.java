@@ -10,7 +10,8 @@ final class WalkCache<S, N, M, E> {
   final TransitionCache<S, N, M, E> cache;
   final PropertyEvaluator<S, N> evaluator;
 
-  /// Identifies this cache in saved states, which must not keep the cache itself reachable.
+  /// A token that identifies this cache. A saved state holds the token rather than the cache, so
+  /// that a replaced cache can be garbage-collected.
   final Object stamp = new Object();
 
   private final Outline<N, M, E> outline;
@@ -42,14 +43,17 @@ final class WalkCache<S, N, M, E> {
     return number;
   }
 
-  /// Returns the hash of the [Outline] text of a node value or of a channel's contents.
+  /// Returns a coverage hash for one element of a state vector: the hash of the [Outline] summary
+  /// of a node's value or of a channel's messages. `place` is the element's index, and `number` is
+  /// its id.
   int outline(int place, int number) {
     var column = outlines.get(Math.min(place, cache.nodeCount()));
     var known = column.get(number);
     return known != null ? known : column.get(number, () -> firstOutline(place, number));
   }
 
-  /// Returns the hash of the detailed [Outline] text of a node value, or the hash of a budget.
+  /// Returns a finer coverage hash for one element of a state vector. For a node, this is the hash
+  /// of its [Outline#detail] text; for the budget, it is the budget's own hash.
   int detail(int place, int number) {
     boolean node = place < cache.nodeCount();
     var column = details.get(node ? place : cache.nodeCount());

@@ -37,8 +37,9 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// An enabled step: its packed move, the channel that it receives from, and the contents that
-  /// remain there.
+  /// An enabled step. `packed` and `offset` locate its move in a [PackedMoves] array. If the step
+  /// receives a message, `link` is the channel, and `rest` is the id of the messages that remain in
+  /// it.
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Candidate(Choice choice, int name, int[] packed, int offset, int link, int rest) {
     int event() {

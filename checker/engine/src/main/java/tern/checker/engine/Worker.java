@@ -19,7 +19,8 @@ final class Worker<S, N, M, E> {
   /// A callback for the steps of a state.
   @FunctionalInterface
   interface StepVisitor {
-    /// Visits one step, given its event id and its successor's root pair.
+    /// Visits one step. `event` is the event's id, and `root` is the successor state in compressed
+    /// form; see [VectorTree].
     void step(int event, long root);
   }
 
@@ -102,7 +103,7 @@ final class Worker<S, N, M, E> {
 
   // Queries on stored states, for StateGraph.
 
-  /// Returns the root pair of the initial state with index `start`.
+  /// Returns the initial state with index `start`, in compressed form; see [VectorTree].
   long initial(int start) {
     return expander.loadInitial(start);
   }
@@ -118,7 +119,8 @@ final class Worker<S, N, M, E> {
         (event, _, next, changed) -> visitor.step(event, expander.root(next, changed)));
   }
 
-  /// Returns the first event that leads from one state to another, both given as root pairs.
+  /// Returns the first event that leads from one state to another. Both states are in compressed
+  /// form; see [VectorTree].
   E eventBetween(long from, long to) {
     var between = new ArrayList<Integer>();
     forEachStep(
@@ -131,7 +133,8 @@ final class Worker<S, N, M, E> {
     return cache.event(between.getFirst());
   }
 
-  /// Returns the first step from a state that violates a step question, if there is one.
+  /// Returns the first step from a state that violates a property of steps, if there is one.
+  /// `question` is the property's index, and `root` is the state in compressed form.
   Optional<Step<S, E>> firstWrong(int question, long root) {
     var wrong = new FirstWrong(1L << question);
     expander.load(root);

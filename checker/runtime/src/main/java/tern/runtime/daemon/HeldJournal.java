@@ -7,8 +7,8 @@ import tern.runtime.Journal;
 import tern.runtime.JournalRecord;
 import tern.runtime.JournalRecord.Checkpoint;
 
-/// A journal that delays the kernel's entries, like a slow disk, until the trace being replayed
-/// releases them.
+/// A journal for replaying a trace. It holds back the kernel's entries, as a slow disk would, until
+/// the replay reaches the step at which they become durable.
 final class HeldJournal implements Journal {
   private final Journal journal;
   private final Queue<JournalRecord> held = new ArrayDeque<>();

@@ -23,13 +23,15 @@ public sealed interface Note {
   /// A bulletin that the monitor has published.
   record OfMonitor(Bulletin bulletin) implements Note {}
 
-  /// Records that a new process has recovered a rank's journal. The digest is computed by [#kept].
+  /// Records that a new process has recovered a rank's journal. `digest` is the checksum of the
+  /// recovered state, from [#kept].
   record Opened(Rank rank, int treeVersion, int digest) implements Note {}
 
   /// The digest of a rank's state between two steps, written on request.
   record Audited(Rank rank, int treeVersion, int digest) implements Note {}
 
-  /// Returns the digest of the durable state that a rank's journal represents.
+  /// Returns a checksum of the durable part of a rank's state: the part that the rank can recover
+  /// from its journal.
   static int kept(Mds m) {
     record Kept(Vector<Entry> entries) {}
     return Wire.digest(new Kept(Segments.head(m)));

@@ -9,12 +9,14 @@ import tern.runtime.wire.Wire;
 /// A control command from `tern run` to a process. The process answers with its [Status], or
 /// refuses a command that it cannot execute yet.
 public sealed interface Order {
-  /// Encodes this command as a request: a read of the directory [Dir#NONE].
+  /// Encodes this command so that it can be sent like a user's request. It is sent as a read of the
+  /// placeholder directory [Dir#NONE].
   default Operation operation() {
     return new Operation.Read(Dir.NONE, Wire.write(Order.class, this));
   }
 
-  /// Asks only for the status, including the rank's access to these directories.
+  /// Asks only for the process's [Status]. For each directory in `dirs`, a rank also reports
+  /// whether it would serve, delay or redirect a request.
   record Look(TreeSet<Dir> dirs) implements Order {}
 
   /// Asks a rank to log a digest of its state.

@@ -39,8 +39,9 @@ final class Orders implements Requests {
     requests.answer(request, answer);
   }
 
-  /// Executes and answers all queued commands. `act` executes one, and returns the reason if it
-  /// cannot.
+  /// Executes and answers all queued commands.
+  ///
+  /// @param act executes one command; returns empty on success, or else the reason for refusing it
   void obey(Function<Order, Option<String>> act, Function<Order, Status> status) {
     while (!orders.isEmpty()) {
       var request = orders.remove();

@@ -8,16 +8,18 @@ import tern.runtime.Access;
 import tern.runtime.Answer;
 import tern.runtime.wire.Wire;
 
-/// The status that a process reports to `tern run`.
+/// The status that a process reports to `tern run`. Some fields differ with manual stepping, in
+/// which a process takes only the steps that it is ordered to take.
 ///
-/// @param seen the number of the latest bulletin that the process has
+/// @param seen the number of the latest update from the monitor that the process has
 /// @param states for the monitor, the state of every rank; for a rank, its own state once its
 ///   incarnation has started
-/// @param access a rank's access to each directory that the command asked about
-/// @param idle whether the process has no work in progress; with manual stepping, no journal write
-///   in progress
+/// @param access whether a rank serves, delays or redirects requests, for each directory that the
+///   command asked about
+/// @param idle whether the process has no work in progress; with manual stepping, whether it has no
+///   journal write in progress
 /// @param dirtyFiles the number of files that a rank has not written back
-/// @param digest the digest of the process's state; a rank computes it only with manual stepping
+/// @param digest a checksum of the process's state; a rank computes it only with manual stepping
 public record Status(
     int seen,
     TreeMap<Rank, State> states,

@@ -168,8 +168,8 @@ final class Codecs {
       while (in.hasMore()) {
         var key = keys.read(in.part());
         var part = in.part();
-        // Reuse the previous value if the bytes match: most dirfrags of a subtree have the same
-        // replica holders.
+        // If this map value has the same bytes as the previous one, reuse the decoded object. This
+        // is common, because most dirfrags of a subtree are replicated on the same ranks.
         value = value != null && part.hasSameBytes(before) ? value : values.read(part);
         before = part;
         all = all.put(key, value);

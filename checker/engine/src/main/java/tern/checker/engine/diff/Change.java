@@ -4,7 +4,8 @@ import java.util.Optional;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// One kind of difference in the steps of one action, among the states that both graphs have.
+/// A difference between two compared state graphs, called left and right. It covers the steps of
+/// one action that differ in the same way, from states that both graphs have.
 ///
 /// @param states the number of shared states with this difference
 /// @param way a shortest path that ends with a differing step; in the right graph for [Kind#NEW],

@@ -38,10 +38,11 @@ final class Steps {
     return successors[step];
   }
 
-  /// Removes from both lists the steps that they have in common.
+  /// Removes the steps that this list and `others` have in common, from both lists. The lists come
+  /// from different graphs, so the numbers in `others` must be translated first.
   ///
-  /// @param event maps an event number of `others` to this list's graph
-  /// @param state maps a state number of `others` to this list's graph
+  /// @param event translates an event number from the other graph to this list's graph
+  /// @param state translates a state number in the same way
   void cancel(Steps others, IntUnaryOperator event, IntUnaryOperator state) {
     for (int other = others.size - 1; other >= 0; other--) {
       int same =

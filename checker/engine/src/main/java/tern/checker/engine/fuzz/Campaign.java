@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 
-/// A fuzzing run. It executes random walks in rounds of a fixed number of events. Threads exchange
-/// novel states only between rounds and in a fixed order, so the result does not depend on thread
-/// timing.
+/// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
+/// the states that gave new coverage only between rounds and in a fixed order, so the result does
+/// not depend on thread timing.
 public final class Campaign {
   private static final int FIRST_ROUND = 250;
   private static final int ROUND = 8_000;
@@ -27,7 +27,7 @@ public final class Campaign {
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
 
-  /// The event count at the end of the last round that found a novel state.
+  /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
 
   /// Creates a campaign, which [#run] starts.
@@ -136,12 +136,14 @@ public final class Campaign {
     return fuzzers.stream().mapToLong(fuzzer -> fuzzer.walks).sum();
   }
 
-  /// Returns the number of novel states in the corpus.
+  /// Returns the size of the corpus: the number of states that were kept because they gave new
+  /// coverage.
   public int corpus() {
     return fuzzers.getFirst().corpus.size();
   }
 
-  /// Whether the run is long and its last nine tenths have found no novel state.
+  /// Whether coverage has stopped growing: the run is long, and the last 90 % of its steps have
+  /// found no new coverage.
   public boolean isSaturated() {
     return events() > 10 * Math.max(eventsAtLastNovelty, ROUND);
   }

@@ -8,7 +8,8 @@ public interface Causes {
   /// The cause of a violation that no known change removes.
   String UNKNOWN = "";
 
-  /// An implementation that knows no changes, so all violations of a property count as the same.
+  /// An implementation that never identifies a cause, so all violations of the same property count
+  /// as duplicates.
   Causes NONE =
       new Causes() {
         @Override
@@ -22,9 +23,16 @@ public interface Causes {
         }
       };
 
-  /// Returns the change that removes the violation `name` at the end of a schedule, or [#UNKNOWN].
+  /// Returns the cause of a violation: the name of a change to the protocol, such as a repair, that
+  /// prevents it. Returns [#UNKNOWN] if no known change does.
+  ///
+  /// @param name the violated property
+  /// @param schedule the steps that lead to the violation
   String of(String name, List<String> schedule);
 
-  /// Whether `change` removes the violation `name` at the end of a schedule.
+  /// Whether a change to the protocol, such as a repair, prevents a violation.
+  ///
+  /// @param name the violated property
+  /// @param schedule the steps that lead to the violation
   boolean removes(String change, String name, List<String> schedule);
 }

@@ -7,7 +7,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/// One thread's collection of novel states, each with the schedule that first reached it.
+/// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
+/// reached it.
 final class Corpus {
   /// The capacity for each kind of entry. Beyond it, a new entry replaces a random old one.
   private static final int MAX = 250_000;
@@ -16,16 +17,17 @@ final class Corpus {
 
   private final Set<Long> features = new HashSet<>();
 
-  /// The two kinds of entry: states that are novel as a whole, and states that are novel at one
-  /// node. The second kind is rarer, but is drawn equally often.
+  /// The entries, in two lists. The first has states whose summary over all nodes was new. The
+  /// second has states in which the detailed summary of one node was new. The second kind is rarer,
+  /// but both lists are drawn from equally often.
   private final List<List<Entry>> kinds = List.of(new ArrayList<>(), new ArrayList<>());
 
   private final SplittableRandom random;
 
   /// A state with new coverage, from which later walks can resume.
   static final class Entry {
-    /// A hash of the abstracted state and of the action that led to it. The lowest bit is the
-    /// entry's kind.
+    /// The coverage hash, computed from a summary of the state and from the action that led to it.
+    /// Its lowest bit selects the entry's list in `kinds`.
     final long feature;
 
     final Trail trail;
@@ -51,7 +53,7 @@ final class Corpus {
     return features.contains(feature);
   }
 
-  /// Adds a copy of an entry, unless an entry with the same feature hash is present.
+  /// Adds a copy of an entry, unless the corpus already has an entry with the same coverage hash.
   void add(Entry entry) {
     if (features.add(entry.feature)) {
       var copy = new Entry(entry.feature, entry.trail, entry.state);

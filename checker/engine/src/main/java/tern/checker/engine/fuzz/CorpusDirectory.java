@@ -103,7 +103,8 @@ public final class CorpusDirectory {
             "invalid line in a corpus file; delete this file, the others do not depend on it"));
   }
 
-  /// Buffers novel states, and writes the buffer if the last write was more than a few seconds ago.
+  /// Queues corpus entries for writing. Writes all queued entries to disk if the last write was
+  /// more than a few seconds ago.
   void add(List<Corpus.Entry> entries) {
     entries.forEach(entry -> append(entry.trail, HexFormat.of().toHexDigits(entry.feature)));
     if (System.nanoTime() - flushed > INTERVAL.toNanos()) {

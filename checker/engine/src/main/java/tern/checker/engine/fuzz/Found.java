@@ -2,10 +2,11 @@ package tern.checker.engine.fuzz;
 
 import java.util.List;
 
-/// A violation whose schedule has been shrunk.
+/// A violation that the fuzzer found, with its schedule shrunk to fewer steps.
 ///
 /// @param hit the original walk that found the violation
-/// @param cause the change that removes the violation; see [Causes]
+/// @param cause the change to the protocol, such as a repair, that prevents the violation; see
+///   [Causes]
 /// @param shortest whether a search has proved that no shorter schedule exists
 public record Found(Hit hit, String cause, List<String> schedule, boolean shortest) {
   /// Returns the name of the violated property or of the failure.

@@ -50,8 +50,9 @@ final class Fuzzer {
     this.corpus = new Corpus(random);
   }
 
-  /// Walks until at least `more` further events are executed, the thread's share is used, or time
-  /// is up.
+  /// Runs random walks for one round. The round ends once it has taken at least `more` steps, once
+  /// this thread has used up its share of the campaign's steps, or when `late` reports that time is
+  /// up.
   void round(int more, BooleanSupplier late) {
     long until = Math.min(share, events + more);
     while (events < until && !late.getAsBoolean()) {
@@ -118,9 +119,11 @@ final class Fuzzer {
     }
   }
 
-  /// Takes one step, and returns false if no usable step is left. A guided walk backtracks from a
-  /// step that fails fatally, because shallow failures would hide deep ones. It also backtracks
-  /// from a step that changes nothing, which would keep the top priority forever.
+  /// Takes one step, and returns false if no usable step is left.
+  ///
+  /// With the `GUIDED` strategy, two kinds of step are undone and replaced by another. One is a
+  /// step that fails fatally, because early failures would hide later ones. The other is a step
+  /// that changes nothing, because the scheduler would pick it forever.
   private boolean step() {
     var before = strategy == Strategy.GUIDED ? subject.save() : null;
     barred.clear();
@@ -178,8 +181,9 @@ final class Fuzzer {
     }
   }
 
-  /// Whether to report this violation. Among violations with the same name and feature hash, the
-  /// 1st, 2nd, 4th, 8th and so on are reported, because their causes may differ.
+  /// Whether to report this occurrence of a violation. Occurrences with the same name and coverage
+  /// hash (`feature`) may still have different causes. So the 1st, 2nd, 4th, 8th and so on are
+  /// reported.
   private boolean isNotable(String name, long feature) {
     return Long.bitCount(violations.merge(Subject.mix(feature, name.hashCode()), 1L, Long::sum))
         == 1;

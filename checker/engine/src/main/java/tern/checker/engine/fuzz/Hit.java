@@ -5,6 +5,6 @@ import java.util.List;
 /// A random walk that ends in a violation, before shrinking.
 ///
 /// @param name the name of the violated property or of the failure
-/// @param events the campaign's event count at the time, estimated as the finding thread's count
-///   times the number of threads
+/// @param events an estimate of the steps that the campaign had taken when the violation was found:
+///   one thread's count times the number of threads
 public record Hit(String name, List<String> schedule, long events) {}

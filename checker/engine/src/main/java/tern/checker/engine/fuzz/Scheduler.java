@@ -24,7 +24,8 @@ public final class Scheduler {
   private final SplittableRandom random;
   private double[] priorities = new double[0];
 
-  /// For each priority, the number of the walk in which it was drawn. Older priorities are stale.
+  /// For each scheduling priority, the number of the walk in which it was chosen. A priority from
+  /// an earlier walk is stale.
   private long[] drawn = new long[0];
 
   private long walk;

@@ -66,7 +66,8 @@ public final class Shrinker {
     return taken;
   }
 
-  /// Returns a copy of `list` without the up to `size` elements that precede index `end`.
+  /// Returns a copy of `list` with a range removed. The range ends just before index `end`, and has
+  /// at most `size` elements.
   public static <T> List<T> without(List<T> list, int end, int size) {
     var rest = new ArrayList<>(list);
     rest.subList(Math.max(0, end - size), end).clear();
@@ -92,9 +93,9 @@ public final class Shrinker {
     return dropped;
   }
 
-  /// Replays a candidate schedule, and returns the steps taken if they reach the violation within
-  /// `most` steps. Appends weakly fair steps at the end, because some properties apply only when no
-  /// fair step is enabled.
+  /// Tests whether a candidate schedule still leads to the violation. Returns the steps taken if it
+  /// does so within `most` steps, or else empty. Weakly fair steps are appended after the schedule,
+  /// because some properties are checked only when no fair step is enabled.
   private Optional<List<String>> violating(List<String> schedule, int most) {
     var taken = follow(subject, schedule, this::isViolated);
     for (int step = 0; step < subject.steps() && taken.size() < most && !isViolated(); step++) {
@@ -146,8 +147,9 @@ public final class Shrinker {
     }
   }
 
-  /// Returns a random mutation of a schedule. One step is moved, dropped, or dropped while a later
-  /// step is replaced by another of the same node, since one step may do the work of two.
+  /// Returns a random mutation of a schedule. The mutation either moves one step or drops it. After
+  /// a drop, it may also replace a later step by another step of the same node, because one step
+  /// can sometimes do the work of two.
   private List<String> changed(List<String> schedule, SplittableRandom random) {
     var changed = new ArrayList<>(schedule);
     int place = random.nextInt(changed.size());
@@ -175,8 +177,8 @@ public final class Shrinker {
     return changed;
   }
 
-  /// Returns the budget that the best schedule uses: the counter index of each step that has a
-  /// cost.
+  /// Returns the budget that the shortest schedule so far uses. The list has one element for each
+  /// step that uses budget: the index of the counter that the step decrements.
   private List<Integer> costs() {
     var costs = new ArrayList<Integer>();
     subject.reset();
@@ -188,9 +190,11 @@ public final class Shrinker {
     return costs.stream().filter(cost -> cost != Move.FREE).toList();
   }
 
-  /// Searches breadth first for a shorter violating schedule that uses only `allowed` steps and, if
-  /// `costs` is not null, only that budget. Returns whether the result is proved shortest under
-  /// these restrictions.
+  /// Searches breadth first for a shorter schedule that leads to the violation. Returns whether the
+  /// search has proved that its result is the shortest under the given restrictions.
+  ///
+  /// @param allowed selects the steps that the schedule may use
+  /// @param costs the budget that the schedule may use, or null for no restriction
   private boolean search(Predicate<Choice> allowed, @Nullable List<Integer> costs, int states) {
     subject.reset();
     var seen = new HashSet<>(Set.of(state()));

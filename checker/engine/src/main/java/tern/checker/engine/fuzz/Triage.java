@@ -10,9 +10,10 @@ import tern.checker.engine.Subject;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {
-  /// The initial work allowance of each property, needed because violations are frequent and
-  /// finding a cause is slow. A property earns one unit every [#EVENTS] events. Examining a
-  /// violation costs one unit, and shrinking it costs [#REDUCTION].
+  /// The work units that each property starts with. Work is rationed because violations are
+  /// frequent and finding their cause is slow. Examining a violation costs one unit, and shrinking
+  /// it costs [#REDUCTION] units. A property gains one more unit for every [#EVENTS] steps of the
+  /// fuzzer.
   private static final int CREDIT = 100;
 
   private static final int EVENTS = 1_000;
@@ -38,7 +39,8 @@ public final class Triage {
     return List.copyOf(found);
   }
 
-  /// Examines a violation. Returns it shrunk if its property or cause is new.
+  /// Examines a violation. Returns its shrunk form if no earlier violation had the same property
+  /// and cause, or else empty.
   public Optional<Found> add(Hit hit) {
     var name = hit.name();
     var known = found.stream().filter(it -> it.name().equals(name)).map(Found::cause).toList();
@@ -54,8 +56,8 @@ public final class Triage {
       return Optional.empty();
     }
     spent.merge(name, (long) REDUCTION, Long::sum);
-    // First drop steps regardless of the cause. Steps that were kept only to avoid a known cause
-    // would make the violation look new.
+    // First shorten the schedule without regard to the violation's cause. Otherwise, steps might be
+    // kept only because they avoid a known cause, and a duplicate would look like a new violation.
     var dropping = new Shrinker(subject, name, hit.schedule(), _ -> true);
     dropping.drop();
     var needed = dropping.schedule();
@@ -73,8 +75,8 @@ public final class Triage {
     return Optional.of(found.getLast());
   }
 
-  /// Whether the property has work allowance left. Violations from a stored corpus are always
-  /// examined.
+  /// Whether another violation of this property may be examined, given the limit on work for each
+  /// property (see [#CREDIT]). Always true for a violation from a stored corpus.
   private boolean hasCredit(Hit hit) {
     return hit.events() == 0 || spent.getOrDefault(hit.name(), 0L) < CREDIT + hit.events() / EVENTS;
   }

@@ -17,12 +17,12 @@ public record Demands<S, E>(
     properties = List.copyOf(properties);
   }
 
-  /// Groups steps into sources, each of which is weakly fair: a source that continuously has a fair
-  /// step enabled eventually takes a step.
+  /// Defines weak fairness by dividing steps into groups, called sources. If a source has a fair
+  /// step enabled continuously, one of its steps must eventually be taken.
   @FunctionalInterface
   public interface Fairness<E> {
-    /// Returns the source of a step, which is compared with `equals`, or null if the step need
-    /// never be taken.
+    /// Returns a key for the fairness group that a step belongs to, or null if the step need never
+    /// be taken. Keys are compared with `equals`.
     @Nullable Object source(E event);
   }
 }

@@ -2,12 +2,14 @@ package tern.checker.engine.liveness;
 
 import java.util.Optional;
 
-/// The result for one liveness property: whether all of its tasks eventually end.
+/// The result for one liveness property, which requires that every [Task] of a certain kind
+/// eventually ends.
 ///
 /// @param property the property's name
-/// @param failed the number of states with a fatal failure in which such a task is still in
+/// @param failed the number of states in which a node has failed fatally while such a task is in
 ///   progress
-/// @param lasso a counterexample without a failure, with a shortest stem, if there is one
+/// @param lasso a counterexample that involves no fatal failure, if there is one; its path to the
+///   cycle is as short as possible
 public record Ends<S, E>(String property, int failed, Optional<Lasso<S, E>> lasso) {
   public Answer answer() {
     return Answer.of(failed > 0, lasso.isPresent());

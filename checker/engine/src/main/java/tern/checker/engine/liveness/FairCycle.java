@@ -7,9 +7,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/// Builds a fair cycle through the first node of a fair component: each source takes a step on the
-/// cycle, or is disabled somewhere on it. It greedily visits the nearest edge that satisfies
-/// another source, then returns to the start.
+/// Builds a weakly fair cycle for a liveness counterexample. The cycle starts at the first node of
+/// a strongly connected component. It must satisfy every fairness condition (source), either by
+/// taking one of the source's steps or by passing a state in which the source is disabled.
+///
+/// The construction is greedy: it goes to the nearest edge that satisfies one more source, and
+/// returns to the start once all are satisfied.
 final class FairCycle {
   private static final int NONE = -1;
 
@@ -18,7 +21,8 @@ final class FairCycle {
   private final List<Integer> edges = new ArrayList<>();
   private int at;
 
-  /// The bit set of the sources that have neither taken a step nor been disabled yet.
+  /// A bit set of the fairness conditions that the cycle does not satisfy yet. Each has been
+  /// enabled in every state so far, and none of its steps has been taken.
   private long waiting;
 
   private FairCycle(Subgraph subgraph, Subgraph.Part part) {
@@ -28,7 +32,8 @@ final class FairCycle {
     this.waiting = subgraph.offered(at);
   }
 
-  /// Returns the cycle's edges. The list is empty if no source is enabled at the first node.
+  /// Returns the edges of a weakly fair cycle within `part`. The list is empty if no fair step is
+  /// enabled at the part's first node.
   static List<Integer> of(Subgraph subgraph, Subgraph.Part part) {
     var cycle = new FairCycle(subgraph, part);
     while (cycle.waiting != 0) {
@@ -44,13 +49,14 @@ final class FairCycle {
     return (after(edge) & waiting) != waiting;
   }
 
-  /// Returns the sources that an edge leaves unsatisfied: those that are enabled at its target and
-  /// did not take it.
+  /// Returns a bit set of the fairness conditions that an edge does not satisfy. These are the
+  /// conditions enabled at the edge's target, apart from the condition that the edge itself belongs
+  /// to.
   private long after(int edge) {
     return subgraph.offered(subgraph.target(edge)) & ~subgraph.source(edge);
   }
 
-  /// Extends the cycle by a shortest path that ends with an edge that satisfies `last`.
+  /// Extends the cycle by a shortest path whose final edge satisfies the predicate `last`.
   private void walk(IntPredicate last) {
     var by = new int[subgraph.size()];
     var from = new int[subgraph.size()];

@@ -16,12 +16,15 @@ final class FairSources {
   private final Map<Object, Long> bits = new HashMap<>();
   private long[] known = new long[0];
 
-  /// @param source returns the source of the event with a given number, or null if it is not fair
+  /// Creates an empty mapping from fairness groups to bits.
+  ///
+  /// @param source maps an event's number to its fairness group, or to null if the event is not
+  ///   fair
   FairSources(IntFunction<@Nullable Object> source) {
     this.source = source;
   }
 
-  /// Returns the bit of an event's source, or 0 if the event has none.
+  /// Returns the bit of the fairness group that an event belongs to, or 0 if the event is not fair.
   long bit(int event) {
     if (event >= known.length) {
       int before = known.length;

@@ -11,11 +11,13 @@ import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 
-/// Finds weakly fair behaviours in which a task never ends. Such a behaviour either stops in a
-/// state in which no source is enabled, or stays in a strongly connected component of the states in
-/// which the task is in progress. The component is fair if each source is disabled in one of its
-/// states or takes a step within it. Under weak fairness an unfair component has no fair subset, so
-/// subsets are not searched.
+/// Finds liveness counterexamples: weakly fair behaviours in which a [Task] never ends. Such a
+/// behaviour either stops in a state in which no fair step is enabled, or cycles forever.
+///
+/// To find cycles, this class takes the states in which the task is in progress, and examines their
+/// strongly connected components. A component is fair if every fairness condition is either
+/// disabled in one of its states, or has a step within it. Under weak fairness an unfair component
+/// has no fair subset, so subsets are not searched.
 final class LassoFinder<S, E> {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
@@ -24,9 +26,10 @@ final class LassoFinder<S, E> {
   private final Map<String, Trap<S, E>> lowest = new HashMap<>();
   private final Map<String, Integer> failed = new HashMap<>();
 
-  /// A state or fair component in which a task can stay in progress forever.
+  /// A single state, or a fair strongly connected component, in which a task can stay in progress
+  /// forever.
   ///
-  /// @param state the state in it that is nearest to the initial state
+  /// @param state the single state, or the component's state that is nearest to the initial state
   /// @param cycle computes the steps from that state back to itself
   private record Trap<S, E>(Task task, int state, Supplier<List<Step<S, E>>> cycle) {}
 
@@ -41,7 +44,8 @@ final class LassoFinder<S, E> {
     this.tasks = tasks;
   }
 
-  /// Records the tasks in progress in the cursor's state, in which no fair source is enabled.
+  /// Handles a state in which no fair step is enabled, so that a behaviour may stop there. Records
+  /// each task in progress as never ending. The cursor must be at that state.
   void stopsAtCursor(int state, boolean hasFailed) {
     var goingOn = tasks.apply(cursor.state());
     if (!hasFailed) {

@@ -35,7 +35,8 @@ public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends)
     return Optional.of(new Liveness<>(graph.size(), sweep.reach().rest(graph), ends));
   }
 
-  /// Returns all results: first that of [#rest], then one for each property.
+  /// Returns all results: first whether a quiescent state is always reachable ([#rest]), then the
+  /// result for each liveness property.
   public List<Answer> answers() {
     var answers = new ArrayList<Answer>();
     answers.add(rest.answer());

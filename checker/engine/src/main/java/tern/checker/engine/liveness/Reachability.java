@@ -4,18 +4,18 @@ import java.util.BitSet;
 import java.util.Optional;
 import tern.checker.engine.StateGraph;
 
-/// Computes which states can reach a state of [Rest], and which can reach a fatal failure. A
-/// state's result is final once its strongly connected component is complete.
+/// Computes which states can reach a quiescent state (see [Rest]), and which can reach a fatal
+/// failure. A state's result is final once its strongly connected component is complete.
 final class Reachability {
   private final BitSet rest = new BitSet();
   private final BitSet failure = new BitSet();
   private final BitSet failed = new BitSet();
   private int waiting;
 
-  /// Records whether a state is itself failed or at rest.
+  /// Records whether a state itself has a fatal failure or is quiescent.
   ///
   /// @param isSettled whether no fair step is enabled and the remaining work may wait forever, for
-  ///   example for a node that is permanently down; this also counts as rest
+  ///   example for a node that is permanently down; such a state is treated as quiescent
   void enter(int state, boolean hasFailed, boolean isQuiet, boolean isSettled) {
     if (hasFailed) {
       failed.set(state);
@@ -38,8 +38,8 @@ final class Reachability {
     }
   }
 
-  /// Propagates results within a strongly connected component: all members reach whatever one
-  /// reaches.
+  /// Propagates reachability within a strongly connected component. If one member can reach a
+  /// quiescent state or a failure, then so can all members.
   void component(int[] members) {
     spread(rest, members);
     spread(failure, members);

@@ -3,15 +3,16 @@ package tern.checker.engine.liveness;
 import java.util.Optional;
 import tern.checker.engine.Path;
 
-/// The result of checking that a state of rest is reachable from every state. A state is at rest if
-/// no node has work in progress and no message is in flight. It is also at rest if no fair step is
-/// enabled and all work waits for a node that is permanently down.
+/// The result of checking that the system can become quiescent from every state. A state is
+/// quiescent if no node has work in progress and no message is in flight. The check also accepts a
+/// waiting state: no fair step is enabled, and all work waits for a node that is permanently down.
 ///
-/// @param can the number of states from which rest is reachable
-/// @param waiting the number of states that are at rest only in the second sense
+/// @param can the number of states that can reach a quiescent or waiting state
+/// @param waiting the number of waiting states that are not quiescent
 /// @param failed the number of states with a fatal failure
-/// @param doomed the number of other states that can reach a failure, but not rest
-/// @param stuck the number of states that can reach neither
+/// @param doomed the number of other states that can reach a failure, but no quiescent or waiting
+///   state
+/// @param stuck the number of states that can reach none of these
 /// @param witness a shortest path to a stuck state
 public record Rest<S, E>(
     int can, int waiting, int failed, int doomed, int stuck, Optional<Path<S, E>> witness) {

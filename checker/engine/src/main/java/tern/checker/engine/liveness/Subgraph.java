@@ -80,8 +80,8 @@ final class Subgraph {
     return states[node];
   }
 
-  /// Returns the bit set of the fair sources that are enabled at a node, including by steps that
-  /// leave the subgraph.
+  /// Returns a bit set of the fairness conditions that have an enabled step at a node. Steps that
+  /// leave the subgraph count too.
   long offered(int node) {
     return offered[node];
   }
@@ -99,12 +99,14 @@ final class Subgraph {
     return events[edge];
   }
 
-  /// Returns the bit of the fair source that takes an edge, or 0 if the edge has none.
+  /// Returns the bit of the fairness condition that an edge belongs to, or 0 if the edge is not a
+  /// fair step.
   long source(int edge) {
     return sources.bit(events[edge]);
   }
 
-  /// Calls `visitor` with each strongly connected component of more than one node within `among`.
+  /// Finds the strongly connected components among the given nodes, and passes each to `visitor`.
+  /// Components of a single node are omitted.
   void partsOf(BitSet among, Consumer<Part> visitor) {
     Components.find(
         new Components.Graph() {
@@ -148,8 +150,9 @@ final class Subgraph {
       return nodes.get(node);
     }
 
-    /// Whether a weakly fair behaviour can stay in this set forever: each source is disabled at
-    /// some node, or takes an edge within the set.
+    /// Whether a weakly fair behaviour can stay in this set of nodes forever. This requires that
+    /// every fairness condition is either disabled at one of the nodes, or has an edge within the
+    /// set.
     boolean isFair() {
       long always = -1;
       long taken = 0;
