@@ -28,7 +28,8 @@ public enum Assertion {
   DisambiguateMyImportsOwner(
       "An import that another rank claims still has this rank as its authority.",
       "MDCache::disambiguate_my_imports"),
-  /// An assertion that [#RejoinSendRejoinsFirst] and [#RejoinSendRejoinsSecond] replace.
+  /// An obsolete assertion, which has been replaced by [#RejoinSendRejoinsFirst] and
+  /// [#RejoinSendRejoinsSecond].
   ///
   /// @deprecated no rank fails it.
   @Deprecated

@@ -16,7 +16,8 @@ public sealed interface Context {
   /// Continues the importer's look-up of the inode to import. Ceph: `C_MDS_ExportDiscover`.
   record ResumeExportDiscover(Rank from, Message.MExportDirDiscover message) implements Context {}
 
-  /// Continues an import once the subtree's bounds are in the cache. Ceph: `C_MDS_ExportPrep`.
+  /// Continues an import once the subtree's bounds (nested subtree roots) are in the cache. Ceph:
+  /// `C_MDS_ExportPrep`.
   record ResumeExportPrep(Rank from, Message.MExportDirPrep message) implements Context {}
 
   /// Retries a request for replicas. Ceph: `C_MDS_RetryMessage`.

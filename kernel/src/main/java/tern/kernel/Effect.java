@@ -19,7 +19,8 @@ public sealed interface Effect {
   record Say(Client to, Call call) implements Effect {}
 
   /// Discards everything in flight to a rank that has crashed: messages from ranks and clients, and
-  /// MDS maps. The caps that the rank had issued are lost too. TLA+: `LoseMail`, `LoseCalls`.
+  /// MDS maps. The client capabilities (caps) that the rank had issued are lost too. TLA+:
+  /// `LoseMail`, `LoseCalls`.
   ///
   /// @param issued the ids of the caps that the rank had issued, by client and dirfrag
   record LoseMail(TreeMap<Client, TreeMap<Dir, Integer>> issued) implements Effect {}

@@ -20,7 +20,7 @@ public sealed interface Event {
     Rank p();
   }
 
-  /// An event that runs the first [Context] in a rank's queue.
+  /// An event that runs the first continuation ([Context]) in a rank's queue.
   sealed interface RunsContext extends AtRank {}
 
   /// An event in which a rank's oldest pending journal entry becomes durable.
@@ -54,9 +54,9 @@ public sealed interface Event {
   /// An event that happens at the monitor.
   sealed interface AtMonitor extends Event {}
 
-  /// An event in the failure of a rank. A failure has two halves, in either order: the daemon
-  /// halts, and the monitor marks the rank as failed. The first half is optional; the second must
-  /// then follow eventually. TLA+: `Failing`.
+  /// An event that is part of the failure of a rank. A failure consists of two events, in either
+  /// order: the daemon halts, and the monitor marks the rank as failed. A failure need never begin,
+  /// but once one of the two has happened, the other must follow eventually. TLA+: `Failing`.
   sealed interface Failing extends Event {
     /// Returns the rank that fails.
     Rank r();
@@ -97,16 +97,17 @@ public sealed interface Event {
   /// `Migrator::export_frozen`.
   record ExportFrozen(Rank r) implements RunsContext {}
 
-  /// The exporter continues once all clients with caps in the subtree have acknowledged the flush.
-  /// Ceph: `Migrator::export_sessions_flushed`.
+  /// The exporter continues after a flush of client sessions: every client with caps in the subtree
+  /// has confirmed that it has received the exporter's earlier messages. Ceph:
+  /// `Migrator::export_sessions_flushed`.
   record ExportSessionsFlushed(Rank r, Dir d) implements AtRank {}
 
-  /// The importer receives replicas of the dirfrags between the subtree's root and its bounds.
-  /// Ceph: `Migrator::handle_export_prep`.
+  /// The importer receives replicas of the dirfrags between the subtree's root and its bounds
+  /// (nested subtree roots). Ceph: `Migrator::handle_export_prep`.
   record HandleExportPrep(Rank r, Rank p) implements Delivery {}
 
-  /// The importer continues once the bounds that it requested are in its cache. Ceph:
-  /// `Migrator::handle_export_prep`.
+  /// The importer continues once the bounds (nested subtree roots) that it requested are in its
+  /// cache. Ceph: `Migrator::handle_export_prep`.
   record ResumeExportPrep(Rank r) implements RunsContext {}
 
   /// The exporter learns that the importer is ready, or has given up. Ceph:
@@ -121,8 +122,8 @@ public sealed interface Event {
   /// `Migrator::handle_export_notify_ack`.
   record HandleExportNotifyAck(Rank r, Rank p) implements Delivery {}
 
-  /// The exporter sends the subtree, once all bystanders are warned and its journal is flushed.
-  /// Ceph: `Migrator::export_go_synced`.
+  /// The exporter sends the subtree, once its journal is flushed and it has warned all bystanders
+  /// (the other ranks that hold a replica). Ceph: `Migrator::export_go_synced`.
   record ExportGoSynced(Rank r) implements Completes {}
 
   /// The importer receives the subtree's data. Ceph: `Migrator::handle_export_dir`.
@@ -293,24 +294,24 @@ public sealed interface Event {
   /// `Server::_session_logged`.
   record SessionLogged(Rank r) implements Completes {}
 
-  /// A rank receives the authority's request to hand over the caps that it has issued on a replica.
-  /// Ceph: `Migrator::handle_gather_caps`.
+  /// A rank has issued caps to clients on its replica of a file. It receives a request to hand
+  /// these caps over to the file's authority. Ceph: `Migrator::handle_gather_caps`.
   record HandleGatherCaps(Rank r, Rank p) implements Delivery {}
 
   /// The authority receives the caps that another rank had issued on a replica. Ceph:
   /// `Migrator::handle_export_caps`.
   record HandleExportCaps(Rank r, Rank p) implements Delivery {}
 
-  /// The journal entry becomes durable that opens sessions for caps received from a replica. Ceph:
-  /// `Migrator::logged_import_caps`.
+  /// A journal entry becomes durable at a file's authority. The entry opens sessions for clients
+  /// whose caps were handed over by the holder of a replica. Ceph: `Migrator::logged_import_caps`.
   record LoggedImportCaps(Rank r) implements Completes {}
 
-  /// The journal entry becomes durable that opens sessions for caps received in rejoin messages.
-  /// Ceph: `MDCache::rejoin_open_sessions_finish`.
+  /// A journal entry becomes durable during a recovery. The entry opens sessions for clients whose
+  /// caps arrived in other ranks' rejoin messages. Ceph: `MDCache::rejoin_open_sessions_finish`.
   record RejoinOpenSessionsFinish(Rank r) implements Completes {}
 
-  /// A rank learns which clients the authority could not notify about the caps that it took over.
-  /// Ceph: `Migrator::handle_export_caps_ack`.
+  /// A rank that has handed caps over to a file's authority receives the reply. The reply lists the
+  /// clients that the authority could not notify. Ceph: `Migrator::handle_export_caps_ack`.
   record HandleExportCapsAck(Rank r, Rank p) implements Delivery {}
 
   /// A rank receives a client's release of a cap. Ceph: `Locker::_do_cap_release`.
@@ -433,12 +434,13 @@ public sealed interface Event {
   /// The oldest pending journal entry of a crashed rank turns out to be durable. Ceph: `MDLog`.
   record SurviveJournal(Rank r) implements AtRank, Failing {}
 
-  /// A rank that was laggy processes a message that it had put off. Ceph:
-  /// `MDSRank::_advance_queues`.
+  /// A rank processes a message that it had put off while it was laggy (out of touch with the
+  /// monitor). Ceph: `MDSRank::_advance_queues`.
   record AdvanceQueues(Rank r, Rank p) implements Delivery {}
 
-  /// The importer's look-up fails because the directory was renamed after the exporter cancelled,
-  /// and the cancel is still in flight. Ceph: `Migrator::handle_export_discover`.
+  /// The importer fails to look up the directory to import. The exporter has cancelled the export
+  /// and the directory has since been renamed, but the cancel message is still in flight. Ceph:
+  /// `Migrator::handle_export_discover`.
   record FailExportDiscover(Rank r, Rank p) implements Delivery {}
 
   /// The exporter receives an acknowledgement for a cancelled export whose dirfrag has since been

@@ -1,7 +1,7 @@
 package tern.kernel;
 
-/// A flush of the sessions of the clients with caps in a subtree, on which one export attempt
-/// waits.
+/// Identifies the flush of client sessions that one export attempt waits for. In a flush, each
+/// client with caps in the subtree confirms that it has received the exporter's earlier messages.
 ///
 /// TLA+: a member of `flushes`. Ceph: `Server::flush_client_sessions`.
 ///

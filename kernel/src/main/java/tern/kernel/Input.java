@@ -24,7 +24,8 @@ public sealed interface Input {
   /// `clients[c].gone`.
   record Lease(boolean over) implements Input {}
 
-  /// The fact that the event's client is blacklisted. TLA+: `IsBlacklisted(clients[c])`.
+  /// An input that reports that the event's client is blacklisted. TLA+:
+  /// `IsBlacklisted(clients[c])`.
   record Blacklisted() implements Input {}
 
   /// The rank's state in the monitor's current map. TLA+: `monitor.map.state[r]`.

@@ -175,8 +175,8 @@ public enum KillPoint {
     return TreeSet.of(values()).filter(point -> point.role == role);
   }
 
-  /// Returns a set with the role's kill point of this number, or the empty set for 0. TLA+:
-  /// `Armed`.
+  /// Returns a set that contains only the kill point with the given role and number. The set is
+  /// empty if `number` is 0. TLA+: `Armed`.
   public static TreeSet<KillPoint> at(Role role, int number) {
     var points = of(role);
     if (number < 0 || number > points.size()) {

@@ -33,8 +33,8 @@ import tern.kernel.session.SessionMap;
 /// @param exports the exports in progress, by subtree root
 /// @param exportQueue the queued exports, and the counters that throttle them
 /// @param imports the imports in progress, by subtree root
-/// @param ambiguousImports the imports whose outcome is unknown, with their bounds: the exporter
-///   failed before the end, or replay found no end
+/// @param ambiguousImports the imports whose outcome is unknown, with their bounds (nested subtree
+///   roots): the exporter failed before the end, or replay found no end
 /// @param recovery the progress of resolve and rejoin
 /// @param contexts the continuations that are ready to run
 /// @param draining whether `contexts` must run to the end before the rank does anything else
@@ -104,7 +104,8 @@ public record Mds(
     return empty.replaySegment(rules.tree(), entries);
   }
 
-  /// Implements [tern.kernel.journal.Segments#replay].
+  /// Returns this rank's state after replaying the entries of a journal segment. This is the
+  /// implementation of [tern.kernel.journal.Segments#replay].
   @Internal
   public Mds replaySegment(Tree tree, Vector<Entry> entries) {
     var start =
@@ -131,7 +132,8 @@ public record Mds(
     return cache.get(d).getOrElseThrow(() -> absent("dirfrag", d));
   }
 
-  /// Returns the migrator's pins on an inode, which must be in the cache. TLA+: `m.inodes[d]`.
+  /// Returns the reasons (pins) for which migrations keep the inode of `d` in the cache. The inode
+  /// must be cached. TLA+: `m.inodes[d]`.
   public TreeSet<Pin> pins(Dir d) {
     return inodes.get(d).getOrElseThrow(() -> absent("inode", d));
   }
@@ -192,7 +194,8 @@ public record Mds(
     return withInodes(inodes.put(d, pins(d).remove(pin)));
   }
 
-  /// Returns a copy with `durable`, `durableImports` and `durableError` taken from `next`.
+  /// Returns a copy with another result of journal replay: the components `durable`,
+  /// `durableImports` and `durableError` are taken from `next`.
   public Mds withDurably(Durable next) {
     return withDurable(next.standing())
         .withDurableImports(next.imports())

@@ -43,7 +43,8 @@ public record MdsMap(
     /// The rank is down, and no standby daemon has taken it over. Ceph: `MDSMap::is_failed`.
     FAILED;
 
-    /// Whether this is one of the states of recovery, from replay to rejoin. TLA+: `Recovering`.
+    /// Whether this is one of the states of recovery, from `REPLAY` to `REJOIN`. TLA+:
+    /// `Recovering`.
     public boolean isRecovering() {
       return switch (this) {
         case REPLAY, RESOLVE, RECONNECT, REJOIN -> true;
@@ -112,14 +113,14 @@ public record MdsMap(
     return state.exists(rank -> rank._2 == State.FAILED || rank._2.isRecovering());
   }
 
-  /// Whether resolve can proceed: some rank is in resolve, and none is failed or still in replay.
-  /// TLA+: `Resolving`. Ceph: `MDSMap::is_resolving`.
+  /// Whether the resolve phase of a recovery can proceed: some rank is in `RESOLVE`, and none is
+  /// failed or still in `REPLAY`. TLA+: `Resolving`. Ceph: `MDSMap::is_resolving`.
   public boolean isResolving() {
     return has(State.RESOLVE) && !has(State.FAILED) && !has(State.REPLAY);
   }
 
-  /// Whether rejoin can proceed: some rank is in rejoin, and none is failed or in an earlier state
-  /// of recovery. TLA+: `Rejoining`. Ceph: `MDSMap::is_rejoining`.
+  /// Whether the rejoin phase of a recovery can proceed: some rank is in `REJOIN`, and none is
+  /// failed or in an earlier state of recovery. TLA+: `Rejoining`. Ceph: `MDSMap::is_rejoining`.
   public boolean isRejoining() {
     return has(State.REJOIN)
         && !has(State.FAILED)
@@ -138,9 +139,10 @@ public record MdsMap(
     return stateOf(r) == State.ACTIVE || stateOf(r) == State.STOPPING;
   }
 
-  /// Whether a rank is sent the messages of a migration: it is active or stopping, or the cluster
-  /// is not degraded. A recovering rank learns the outcome during resolve instead. TLA+: `Serves`.
-  /// Ceph: `MDSRank::is_cluster_degraded`.
+  /// Whether the messages of a migration are sent to rank `r`. They are if `r` is active or
+  /// stopping, or if no rank has failed or is recovering. A recovering rank learns the outcome of
+  /// the migration in the resolve phase instead. TLA+: `Serves`. Ceph:
+  /// `MDSRank::is_cluster_degraded`.
   public boolean serves(Rank r) {
     return isActiveOrStopping(r) || !isDegraded();
   }

@@ -58,8 +58,9 @@ public sealed interface Message {
     }
   }
 
-  /// The exporter's request that the importer cache the subtree's bounds. `trace` holds the nonces
-  /// of the replicas that come with the message.
+  /// The exporter's request that the importer cache the subtree's bounds (nested subtree roots).
+  /// The message carries replicas of dirfrags, and `trace` holds the nonce (version number) of
+  /// each.
   record MExportDirPrep(
       int epoch,
       int sender,
@@ -236,7 +237,8 @@ public sealed interface Message {
     }
   }
 
-  /// The reply to [MDiscover]: replicas with their nonces, or a hint at which rank to ask.
+  /// The reply to [MDiscover]: replicas with their nonces (replica version numbers), or a hint at
+  /// which rank to ask.
   record MDiscoverReply(
       int epoch,
       int sender,
@@ -268,7 +270,8 @@ public sealed interface Message {
     }
   }
 
-  /// A notice to the authority that the sender has dropped its replica of `dir` with this nonce.
+  /// A notice to the authority that the sender has dropped its replica of `dir` with this nonce
+  /// (replica version number).
   record MCacheExpire(int epoch, int sender, int receiver, Dir container, Dir dir, int nonce)
       implements Message {
     /// Creates an unsent message, whose epoch and incarnations are still 0.
@@ -328,9 +331,9 @@ public sealed interface Message {
     }
   }
 
-  /// The reply to [MMDSExportAuthPin], with the inodes that the request has pinned at the sender.
-  /// The sender refuses if it would have to wait or is read-only. Ceph: `MMDSSlaveRequest` with
-  /// `OP_AUTHPINACK`.
+  /// The reply to [MMDSExportAuthPin]. It lists the inodes that the replying rank has auth-pinned
+  /// for the export. That rank refuses the pins if it would have to wait or is read-only. Ceph:
+  /// `MMDSSlaveRequest` with `OP_AUTHPINACK`.
   record MMDSExportAuthPinAck(
       int epoch,
       int sender,
@@ -354,8 +357,9 @@ public sealed interface Message {
     }
   }
 
-  /// An exporter's notice that its request has ended, to each rank that replied to
-  /// [MMDSExportAuthPin]. Ceph: `MMDSSlaveRequest` with `OP_FINISH`.
+  /// An exporter's notice that it has finished with the auth pins that it requested. The notice
+  /// goes to each rank that replied to [MMDSExportAuthPin]. Ceph: `MMDSSlaveRequest` with
+  /// `OP_FINISH`.
   record MMDSExportRequestFinish(int epoch, int sender, int receiver, Dir dir, int tid)
       implements Message {
     /// Creates an unsent message, whose epoch and incarnations are still 0.
@@ -410,8 +414,9 @@ public sealed interface Message {
     }
   }
 
-  /// The reply to [MExportCaps], which asks the holder of the replica to send these clients to the
-  /// authority. `capIds` are the ids that their caps had at the holder.
+  /// The authority's reply to [MExportCaps]. It lists the clients that the authority could not
+  /// notify, so that the holder of the replica can redirect them to the authority. `capIds` holds
+  /// the ids that their caps had at the holder.
   record MExportCapsAck(
       int epoch,
       int sender,
@@ -432,8 +437,9 @@ public sealed interface Message {
     }
   }
 
-  /// A resolve message, from or to a recovering rank. It lists the sender's subtrees and its
-  /// ambiguous imports, each with its bounds.
+  /// A message of the resolve phase, in which ranks agree on the authority of each subtree after a
+  /// failure. It lists the subtrees that the sender owns and the imports whose outcome the sender
+  /// does not know, each with its bounds (nested subtree roots).
   record MMDSResolve(
       int epoch,
       int sender,
@@ -453,8 +459,9 @@ public sealed interface Message {
     }
   }
 
-  /// A rejoin message, which lists the sender's replicas of the receiver's dirfrags. A `strong` one
-  /// comes from a surviving rank and includes the nonces.
+  /// A message of the rejoin phase of a recovery, which lists the sender's replicas of the
+  /// receiver's dirfrags. If `strong` is true, the sender did not fail, and includes the nonce
+  /// (version number) of each replica.
   record MMDSCacheRejoin(
       int epoch,
       int sender,
@@ -481,7 +488,8 @@ public sealed interface Message {
     }
   }
 
-  /// An authority's reply to [MMDSCacheRejoin], with the nonces of the receiver's replicas.
+  /// An authority's reply to [MMDSCacheRejoin], with the nonces (replica version numbers) of the
+  /// receiver's replicas.
   record MMDSCacheRejoinAck(
       int epoch,
       int sender,

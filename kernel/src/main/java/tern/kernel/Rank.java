@@ -6,8 +6,9 @@ package tern.kernel;
 ///
 /// @param number 0 or more for a real rank, negative for a placeholder
 public record Rank(int number) implements Comparable<Rank> {
-  /// A placeholder for no rank. In an export's `warningAckWaiting` it stands for the flush of
-  /// client sessions. TLA+: `NoRank`. Ceph: `MDS_RANK_NONE`.
+  /// A placeholder for no rank. An export also adds it to `warningAckWaiting`, the set of ranks
+  /// that it waits for, while a flush of client sessions is pending. TLA+: `NoRank`. Ceph:
+  /// `MDS_RANK_NONE`.
   public static final Rank NONE = new Rank(-1);
 
   /// A placeholder for an unknown rank, and for the unused second half of an authority pair. TLA+:

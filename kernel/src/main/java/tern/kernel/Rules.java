@@ -59,8 +59,9 @@ public record Rules(
     return settings.staleFreezes() || repairs(Repair.LimitFreezeTimeout);
   }
 
-  /// Whether a lock on the inode of `d` eventually gets back the caps that it revokes, if necessary
-  /// by evicting the client. TLA+: `RevocationEnds`.
+  /// Whether a request that locks the inode of `d` eventually gets the lock. To get it, the rank
+  /// must revoke the clients' caps on the inode, if necessary by evicting a client. TLA+:
+  /// `RevocationEnds`.
   public boolean revocationEnds(Dir d) {
     return !settings.unanswered().contains(d) || repairs(Repair.EvictUnresponsive);
   }

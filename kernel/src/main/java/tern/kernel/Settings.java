@@ -35,7 +35,7 @@ public record Settings(
   public static final Settings NONE =
       new Settings(TreeMap.empty(), false, true, false, false, false);
 
-  /// Creates settings in which clients answer every revocation.
+  /// Creates settings in which clients return every cap that is revoked.
   public Settings(
       TreeMap<Dir, Rank> exportPins,
       boolean thrashExports,
@@ -53,7 +53,8 @@ public record Settings(
         TreeSet.empty());
   }
 
-  /// Creates settings without renames and unanswered revocations.
+  /// Creates settings in which no directory is renamed, and clients return every cap that is
+  /// revoked.
   public Settings(
       TreeMap<Dir, Rank> exportPins,
       boolean thrashExports,
@@ -63,7 +64,8 @@ public record Settings(
     this(exportPins, thrashExports, staleFreezes, injectSessionRace, laggy, false);
   }
 
-  /// Creates settings without laggy ranks, renames and unanswered revocations.
+  /// Creates settings in which no rank is laggy, no directory is renamed, and clients return every
+  /// cap that is revoked.
   public Settings(
       TreeMap<Dir, Rank> exportPins,
       boolean thrashExports,

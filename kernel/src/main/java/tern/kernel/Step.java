@@ -17,8 +17,9 @@ import tern.kernel.journal.Entry;
 /// A step of one rank in progress: the state and effects so far. Each operation returns a new
 /// value.
 ///
-/// Once an assertion has failed, further operations do nothing and `mds` is meaningless. After an
-/// armed kill point they also do nothing, but earlier messages and journal writes stand.
+/// Once an assertion has failed, further operations do nothing and `mds` is meaningless. They also
+/// do nothing once the rank has crashed at a [KillPoint], but earlier messages and journal writes
+/// still take effect.
 ///
 /// TLA+: the `t` of every operator: `[mds, out, ask, died, killed, running]`.
 ///
@@ -51,7 +52,8 @@ public record Step(
     return died != null || killed;
   }
 
-  /// Whether the step has neither failed an assertion nor reached an armed kill point.
+  /// Whether the step can continue: it has neither failed an assertion nor crashed at a
+  /// [KillPoint].
   public boolean goesOn() {
     return !isOver();
   }
@@ -86,8 +88,8 @@ public record Step(
     return isOver() ? this : withDied(name);
   }
 
-  /// Crashes the rank if this kill point is armed. Only a rank's first incarnation is affected.
-  /// TLA+: `KillAt`.
+  /// Crashes the rank here if the model enables this kill point. Only a rank's first incarnation is
+  /// affected. TLA+: `KillAt`.
   public Step killAt(KillPoint point) {
     return rules.kills().contains(point) && !isOver() && mds.incarnation() == 1
         ? withKilled(true)
@@ -165,8 +167,9 @@ public record Step(
         });
   }
 
-  /// Makes the continuations that wait in `d` for a dentry or a single authority wait for `d` to
-  /// unfreeze instead. TLA+: `DeferToUnfreeze`. Ceph: `Migrator::decode_import_dir`.
+  /// Postpones some continuations until `d` unfreezes. This applies to the continuations that were
+  /// waiting for a dentry in `d`, or for `d` to have a single authority. TLA+: `DeferToUnfreeze`.
+  /// Ceph: `Migrator::decode_import_dir`.
   public Step deferToUnfreeze(Dir d) {
     return with(m -> m.withWaiting(m.waiting().map(w -> deferred(w, d))));
   }
@@ -193,8 +196,8 @@ public record Step(
     };
   }
 
-  /// Removes the dirfrags that `met` returns from each waiter, and queues the waiters that have
-  /// none left. TLA+: `Strike`.
+  /// Updates each [Waiter] after its condition has occurred at the dirfrags that `met` returns for
+  /// it. A waiter with no dirfrag left to wait for has its continuation queued. TLA+: `Strike`.
   private Step strike(Function<Waiter, TreeSet<Dir>> met) {
     if (mds.waiting().isEmpty()) {
       return this;
@@ -207,8 +210,9 @@ public record Step(
     });
   }
 
-  /// Returns the dirfrag in which a waiter is stored: the parent of `d` for a dentry, an inode or
-  /// its lock, and otherwise `d`. TLA+: `Site`.
+  /// Returns the dirfrag that stores a waiter for the condition `on` at `d`. This is the parent of
+  /// `d` if the condition concerns a dentry, an inode or an inode's lock, and otherwise `d` itself.
+  /// TLA+: `Site`.
   private Dir site(Waiter.On on, Dir d) {
     return switch (on) {
       case Dentry, Dir, Lock -> tree().parentOf(d);

@@ -25,8 +25,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
     Step handle(Step t, Rank from, M message);
   }
 
-  /// Returns a turn with no guards yet. The caller checks that no other rank has failed an
-  /// assertion, which the spec's `Alive` also requires.
+  /// Returns a [Turn] to which no guards have been added yet. The spec's guard `Alive` also
+  /// requires that no other rank has failed an assertion, which the caller must check.
   public static Turn of(Rules rules, Mds m) {
     return new Turn(rules, m, null);
   }
@@ -44,12 +44,14 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
         .when("State(mds[r]) # \"stopped\"", m -> m.state() != MdsMap.State.STOPPED);
   }
 
-  /// Adds the guards of [#runs], and that no queued continuation has to run first. TLA+: `Idle`.
+  /// Adds the guards of [#runs], and the guard that no queued continuation has to run first. TLA+:
+  /// `Idle`.
   public Turn idle() {
     return runs().when("~mds[r].draining", m -> !m.draining());
   }
 
-  /// Adds the guards of [#idle], and that the rank is active or stopping. TLA+: `ServesClients`.
+  /// Adds the guards of [#idle], and the guard that the rank is active or stopping. TLA+:
+  /// `ServesClients`.
   public Turn serving() {
     return idle().when("State(mds[r]) \\in Serving", m -> m.map().isActiveOrStopping(m.rank()));
   }
@@ -143,13 +145,14 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
             .with(m -> m.withDraining(!m.contexts().isEmpty())));
   }
 
-  /// Runs the completion of the oldest pending journal entry, if it has the given type. TLA+:
-  /// `Complete`.
+  /// Makes the oldest pending journal entry durable and runs `handler` as its callback, if the
+  /// entry has the given type. TLA+: `Complete`.
   public <E extends Entry> Transition complete(Class<E> kind, BiFunction<Step, E, Step> handler) {
     return complete(kind::isInstance, (t, entry) -> handler.apply(t, kind.cast(entry)));
   }
 
-  /// Runs the completion of the oldest pending journal entry, if it passes the test `kind`.
+  /// Makes the oldest pending journal entry durable and runs `handler` as its callback, if the
+  /// entry satisfies the predicate `kind`.
   public Transition complete(Predicate<Entry> kind, BiFunction<Step, Entry, Step> handler) {
     return when("mds[r].journal # <<>>", m -> !m.journal().isEmpty())
         .when("Head(mds[r].journal).kind \\in kinds", m -> kind.test(m.journal().head()))
@@ -167,9 +170,10 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
         .apply(t -> t);
   }
 
-  /// Whether a message is stale: it is addressed to an earlier incarnation, its sender is down or
-  /// replaced in this rank's MDS map, or this rank has stopped. A message to the next incarnation,
-  /// or from one that the map does not have yet, stays in the channel. TLA+: `Stale`.
+  /// Whether a message from rank `p` is stale. It is stale if it is addressed to an earlier
+  /// incarnation, if this rank's MDS map shows its sender as down or replaced, or if this rank has
+  /// stopped. A message that is too new stays in the channel instead: it is addressed to the next
+  /// incarnation, or comes from an incarnation that the map does not list yet. TLA+: `Stale`.
   private static boolean isStale(Mds m, Rank p, Message head) {
     if (m.halted() || head.receiver() > m.incarnation()) {
       return false;

@@ -9,8 +9,8 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Step;
 
-/// The bystander's side of a migration. Its record of the subtree's authority changes from the
-/// exporter, to both ranks, to the importer.
+/// The bystander's side of a migration. A bystander holds a replica of the migrating subtree, and
+/// records its authority: first the exporter, then both ranks, and finally the importer.
 public final class Believe {
   private Believe() {}
 
@@ -26,7 +26,8 @@ public final class Believe {
     return message.wantsAck() ? believed.send(from, ack) : believed;
   }
 
-  /// TLA+: `Believe`.
+  /// Records the message's `newAuth` as the subtree's authority. Does nothing unless the subtree's
+  /// root is cached and its recorded authority is `oldAuth`. TLA+: `Believe`.
   private static Step believe(Step t, Message.MExportDirNotify message) {
     var m = t.mds();
     var d = message.dir();

@@ -24,19 +24,21 @@ public final class Answering {
     /// The dirfrags and inodes to replicate, from the request's base towards its target.
     record Done(TreeSet<Dir> dirs, TreeSet<Dir> inodes) implements Answer {}
 
-    /// The request must wait because its base is frozen.
+    /// The request must wait, because the dirfrag at which the requested path starts is frozen.
     record Wait() implements Answer {}
 
-    /// This rank is not the authority of the request's base, and can only name another rank.
+    /// This rank does not own the dirfrag at which the requested path starts, and can only suggest
+    /// another rank to ask.
     record Hint() implements Answer {}
   }
 
   private Answering() {}
 
-  /// Replicates the part of the requested path that this rank owns and that is not frozen. If the
-  /// base is frozen, waits until it unfreezes; if the base is another rank's, replies with a hint.
-  /// A rank in rejoin waits until it is active, and one in an earlier state ignores the request.
-  /// TLA+: `HandleDiscover`. Ceph: `MDCache::handle_discover`.
+  /// Answers a request for replicas of a path, with the part of the path that this rank owns and
+  /// has not frozen. If the path's first dirfrag is frozen, the request waits until it unfreezes.
+  /// If another rank owns that dirfrag, the reply only suggests a rank to ask. A rank in `REJOIN`
+  /// puts the request off until it is active, and a rank in an earlier state ignores it. TLA+:
+  /// `HandleDiscover`. Ceph: `MDCache::handle_discover`.
   public static Step handleDiscover(Step t, Rank from, Message.MDiscover message) {
     return switch (t.mds().state()) {
       case STARTING, REPLAY, RESOLVE, RECONNECT -> t;
@@ -74,8 +76,8 @@ public final class Answering {
     return up ? handleDiscover(t, c.from(), c.message()) : t;
   }
 
-  /// Walks from the request's base towards its target, as long as each dirfrag is this rank's and
-  /// not frozen. TLA+: `Answer`.
+  /// Computes the answer to a request for replicas. Follows the requested path downwards for as
+  /// long as this rank owns each dirfrag and has not frozen it. TLA+: `Answer`.
   private static Answer answer(Step t, Message.MDiscover message) {
     var m = t.mds();
     TreeSet<Dir> dirs = TreeSet.empty();

@@ -41,8 +41,8 @@ public final class Authority {
     return d.equals(Dir.ROOT) ? DirAuth.sole(Rank.ROOT) : authorityOf(tree, m, tree.parentOf(d));
   }
 
-  /// Whether this rank has the auth bit of a dirfrag's inode, which is that of the parent dirfrag.
-  /// TLA+: `IsInodeAuth`.
+  /// Whether this rank holds the authoritative copy of the inode of `d`. An inode is stored in its
+  /// parent dirfrag, so this is the parent's auth bit. TLA+: `IsInodeAuth`.
   public static boolean isInodeAuth(Tree tree, Mds m, Dir d) {
     return d.equals(Dir.ROOT)
         ? m.rank().equals(Rank.ROOT)
@@ -66,8 +66,8 @@ public final class Authority {
     return Region.of(tree, m, d).entries();
   }
 
-  /// Applies one change to each of the given cache entries. Equal neighbours in the list share one
-  /// result.
+  /// Applies `change` to each of the given cache entries. Consecutive entries that are equal share
+  /// one result object.
   public static Mds changeAll(
       Mds m, List<Tuple2<Dir, Dirfrag>> dirfrags, UnaryOperator<Dirfrag> change) {
     return FastPaths.changeAll(m, new Region(dirfrags), change);
@@ -114,16 +114,18 @@ public final class Authority {
         : t;
   }
 
-  /// Tries to merge a subtree into its parent's, and then each of its former bounds. TLA+:
-  /// `TrySubtreeMerge`. Ceph: `MDCache::try_subtree_merge`.
+  /// Tries to merge the subtree `d` into the subtree above it. Then tries the same for each subtree
+  /// that was nested directly below `d`. TLA+: `TrySubtreeMerge`. Ceph:
+  /// `MDCache::try_subtree_merge`.
   public static Step trySubtreeMerge(Step t, Dir d) {
     return t.check(x -> x.mds().dirfrag(d).isSubtreeRoot(), Assertion.TrySubtreeMergeRoot)
         .then(x -> tryMergeAt(x, d).foldDown(bounds(x.tree(), x.mds(), d), Authority::tryMergeAt));
   }
 
-  /// Makes a dirfrag a subtree root with the given authority and exactly the given bounds. A bound
-  /// that was not a subtree root keeps its old authority. Any other subtree root in between is
-  /// merged, which requires an unambiguous authority. TLA+: `AdjustBoundedSubtreeAuth`. Ceph:
+  /// Makes `d` the root of a subtree with the given authority, whose nested subtree roots are
+  /// exactly `bounds`. A member of `bounds` that was not a subtree root becomes one, and keeps its
+  /// old authority. Any other subtree between `d` and `bounds` is merged into the subtree of `d`,
+  /// which requires an unambiguous authority. TLA+: `AdjustBoundedSubtreeAuth`. Ceph:
   /// `MDCache::adjust_bounded_subtree_auth`.
   public static Step adjustBoundedSubtreeAuth(Step t, Dir d, TreeSet<Dir> bounds, DirAuth auth) {
     return t.then(x -> adjustBounded(x, d, bounds, auth));
@@ -144,8 +146,8 @@ public final class Authority {
         .foldDown(extra, (x, y) -> setDirAuth(adjustSubtreeAuth(x, y, auth), y, DirAuth.INHERIT));
   }
 
-  /// Fails an assertion unless the subtree has exactly the given bounds. TLA+:
-  /// `VerifySubtreeBounds`. Ceph: `MDCache::verify_subtree_bounds`.
+  /// Fails an assertion unless the subtree has exactly the given bounds (nested subtree roots).
+  /// TLA+: `VerifySubtreeBounds`. Ceph: `MDCache::verify_subtree_bounds`.
   public static Step verifySubtreeBounds(Step t, Dir d, TreeSet<Dir> bounds) {
     return t.check(x -> bounds(x.tree(), x.mds(), d).equals(bounds), Assertion.VerifySubtreeBounds);
   }

@@ -13,7 +13,8 @@ final class CacheScan {
 
   private CacheScan() {}
 
-  /// Whether a scan works for this tree and is faster than look-ups below `d`.
+  /// Whether one scan of the whole cache is faster than looking up each dirfrag below `d`. False if
+  /// the tree's names are not paths, which the scan requires.
   static boolean isFaster(Tree tree, Mds m, Dir d) {
     int many = m.cache().size() / LOOK_UP;
     return many >= LOOK_UP && tree.paths() && count(tree, d, many) >= many;
@@ -28,9 +29,9 @@ final class CacheScan {
     return size;
   }
 
-  /// Returns the dirfrags that `walk` takes below `d`. Names must be paths, so that all descendants
-  /// of a dirfrag are adjacent in name order, somewhere after it. The stack `closed` holds the path
-  /// prefixes to skip, the next one on top.
+  /// Returns the dirfrags below `d` that `walk` selects, in one pass over the cache. Names must be
+  /// paths, so that the descendants of a dirfrag are adjacent in name order and come after it. The
+  /// local stack `closed` holds the path prefixes to skip, with the next prefix on top.
   static Region below(Walk walk, Mds m, Dir d) {
     var inside = d.equals(Dir.ROOT) ? "/" : d.path() + "/";
     List<Tuple2<Dir, Dirfrag>> all = List.empty();

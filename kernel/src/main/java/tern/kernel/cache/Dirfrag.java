@@ -30,15 +30,15 @@ public record Dirfrag(
     boolean frozen,
     @With(PRIVATE) TreeSet<Flag> state) {
 
-  /// A state bit of a dirfrag. Ceph: the `CDir::STATE_` of the same name; `EMPTY` has none.
+  /// A state flag of a dirfrag. Ceph: the `CDir::STATE_` of the same name; `EMPTY` has none.
   public enum Flag {
     /// The root of an export.
     EXPORTING,
-    /// A bound of an export.
+    /// A bound (nested subtree root) of an export.
     EXPORTBOUND,
     /// The root of an import.
     IMPORTING,
-    /// A bound of an import.
+    /// A bound (nested subtree root) of an import.
     IMPORTBOUND,
     /// The root of a subtree that must not merge into its parent's.
     AUXSUBTREE,
@@ -73,13 +73,13 @@ public record Dirfrag(
     return !freeze.equals(Dir.NONE);
   }
 
-  /// Returns a copy with another auth bit, replica map and nonce.
+  /// Returns a copy with another auth bit, replica map and nonce (replica version number).
   public Dirfrag withAuth(boolean next, TreeMap<Rank, Integer> nextReplicas, int nextNonce) {
     return new Dirfrag(dirAuth, next, nextReplicas, nextNonce, authPins, freeze, frozen, state);
   }
 
-  /// Returns this dirfrag as a replica, after it has passed to another rank. The replica map and
-  /// the `EMPTY` flag are dropped, since only the authority keeps them.
+  /// Returns a copy that is a replica, for a dirfrag whose authority has passed to another rank.
+  /// The replica map and the `EMPTY` flag are dropped, since only the authority keeps them.
   public Dirfrag handedOver(int nextNonce) {
     return withAuth(false, TreeMap.empty(), nextNonce).unflag(Flag.EMPTY);
   }
@@ -89,7 +89,8 @@ public record Dirfrag(
     return withAuthPins(authPins + more);
   }
 
-  /// Returns a copy that belongs to the freeze of `root`, or to no freeze for [Dir#NONE].
+  /// Returns a copy that is part of the freezing or frozen subtree at `root`. If `root` is
+  /// [Dir#NONE], the copy is neither freezing nor frozen.
   public Dirfrag withFreeze(Dir root, boolean complete) {
     return new Dirfrag(dirAuth, auth, replicas, nonce, authPins, root, complete, state);
   }

@@ -15,25 +15,25 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
-/// Fetches replicas of other ranks' inodes and dirfrags. A rank asks the authority, which records
-/// it in a replica map and replies. This class has the requesting side, and the cache updates of
-/// both sides.
+/// Fetches replicas of other ranks' inodes and dirfrags. A rank asks the authority, which adds that
+/// rank to its map of replica holders and replies. This class has the requesting side, and the
+/// cache updates of both sides.
 ///
 /// TLA+: module `Discovery`. Ceph: `MDCache`.
 public final class Discovery {
   private Discovery() {}
 
-  /// Records in a dirfrag's replica map that a rank gets a replica, with a new nonce. TLA+:
-  /// `ReplicateDir`. Ceph: `MDCache::encode_replica_dir`.
+  /// Records in a dirfrag's replica map that a rank gets a replica, with a new nonce (replica
+  /// version number). TLA+: `ReplicateDir`. Ceph: `MDCache::encode_replica_dir`.
   public static Step replicateDir(Step t, Dir d, Rank to) {
     return t.with(m ->
         m.withDirfrag(
             d, f -> f.withReplicas(f.replicas().put(to, f.replicas().getOrElse(to, 0) + 1))));
   }
 
-  /// Caches a replica of a dirfrag, or updates its nonce. A new replica becomes a subtree root
-  /// unless its sender is also the only authority of its inode. TLA+: `AddReplicaDir`. Ceph:
-  /// `MDCache::add_replica_dir`.
+  /// Caches a replica of a dirfrag, or updates its nonce (replica version number). A new replica
+  /// becomes a subtree root unless its sender is also the only authority of its inode. TLA+:
+  /// `AddReplicaDir`. Ceph: `MDCache::add_replica_dir`.
   public static Step addReplicaDir(Step t, Dir d, int nonce, Rank from) {
     return t.then(x -> x.mds().holds(d) ? renew(x, d, nonce) : add(x, d, nonce, from));
   }
@@ -126,8 +126,9 @@ public final class Discovery {
   }
 
   /// Caches the received replicas from the top down, and wakes the continuations that waited for
-  /// them. After a hint or an error it asks again: the hinted rank, or the authority in its own
-  /// subtree map. TLA+: `HandleDiscoverReply`. Ceph: `MDCache::handle_discover_reply`.
+  /// them. If the reply has only an error or a hint at another rank, the request is repeated. It
+  /// goes to the hinted rank, or else to the authority that this rank has on record. TLA+:
+  /// `HandleDiscoverReply`. Ceph: `MDCache::handle_discover_reply`.
   public static Step handleDiscoverReply(Step t, Rank from, Message.MDiscoverReply message) {
     var m = t.mds();
     var base = message.base();
@@ -167,7 +168,9 @@ public final class Discovery {
     return askForDir(t, helps ? hint : inodeAuthority(t.tree(), m, d).first(), d);
   }
 
-  /// TLA+: `AskForDentryAgain`.
+  /// Requests again the next inode on the path from `d` to `want`, if a continuation still waits
+  /// for it. If this rank owns `d` or has cached the inode meanwhile, wakes the continuation
+  /// instead. TLA+: `AskForDentryAgain`.
   private static Step askForDentryAgain(Step t, Dir d, Dir want) {
     var m = t.mds();
     var next = t.tree().toward(d, want);

@@ -47,9 +47,9 @@ public final class FastPaths {
     return putAll(m, region.entries(), (_, f) -> f, change);
   }
 
-  /// Turns an exported, frozen subtree into replicas. The caller must unfreeze the subtree in the
-  /// same step: if nothing waits for that, the dirfrags below `root` are unfrozen here already,
-  /// which saves a second pass.
+  /// Turns the dirfrags of an exported, frozen subtree into replicas. The caller must unfreeze the
+  /// subtree in the same step. If no continuation waits for the unfreeze, this method already
+  /// unfreezes the dirfrags below `root`, which saves a second pass.
   public static Mds handOver(Mds m, Region subtree, Dir root, int nonce) {
     boolean unfreezes = m.waiting().isEmpty() && subtree.forAll(f -> f.freeze().equals(root));
     return changeAll(
@@ -67,8 +67,8 @@ public final class FastPaths {
     return t.mds().waiting().isEmpty() ? t : dirs.keysIterator().foldLeft(t, Step::deferToUnfreeze);
   }
 
-  /// Caches the inodes directly in each key of `dirs`, unless the rank has all inodes. Ceph:
-  /// `Migrator::decode_import_inode`.
+  /// Caches the inodes of the children of each dirfrag in `dirs`. Does nothing if the rank already
+  /// caches every inode of the tree. Ceph: `Migrator::decode_import_inode`.
   public static Mds addInodesIn(Tree tree, Mds m, TreeMap<Dir, ?> dirs) {
     return m.inodes().size() == tree.parent().size()
         ? m

@@ -43,8 +43,8 @@ public final class Freezing {
     return m.dirfrag(d).auth() && !m.dirfrag(d).inFreeze();
   }
 
-  /// Returns the root of the freeze that contains `d`, where continuations wait for it to unfreeze.
-  /// TLA+: `FreezeRoot`.
+  /// Returns the root of the freezing or frozen subtree that contains `d`. Continuations that wait
+  /// for `d` to unfreeze wait at that root. TLA+: `FreezeRoot`.
   public static Dir freezeRoot(Mds m, Dir d) {
     return m.dirfrag(d).freeze();
   }
@@ -105,8 +105,9 @@ public final class Freezing {
         });
   }
 
-  /// Updates the root of a subtree that has just been unfrozen. An incomplete freeze drops its auth
-  /// pin; after a complete one, the owner becomes the single authority again.
+  /// Updates the root of a subtree that has just been unfrozen. If the subtree was still freezing,
+  /// drops the auth pin that the freeze held. If it was fully frozen, its owner becomes its single
+  /// authority again.
   private static Step settle(Step thawed, Dir d, Dirfrag before) {
     if (!before.frozen()) {
       return authUnpinOn(
@@ -144,9 +145,9 @@ public final class Freezing {
     return Walk.members(t.tree(), t.mds(), d).authPins();
   }
 
-  /// Marks a subtree as frozen. Nested dirfrags outside the freeze become subtrees of their own.
-  /// The root gets an authority pair that names this rank twice, so that nothing can merge with it.
-  /// TLA+: `FreezeNow`. Ceph: `CDir::_freeze_tree`.
+  /// Marks a subtree as frozen. Nested dirfrags that are not part of the freeze become subtrees of
+  /// their own. The root's authority is set to a pair that names this rank twice, so that no other
+  /// subtree can merge with it. TLA+: `FreezeNow`. Ceph: `CDir::_freeze_tree`.
   private static Step freezeNow(Step t, Dir d) {
     var m = t.mds();
     var auth = Authority.authorityOf(t.tree(), m, d);

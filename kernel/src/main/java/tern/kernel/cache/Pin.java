@@ -4,6 +4,7 @@ package tern.kernel.cache;
 public enum Pin {
   /// An import of the inode's dirfrag has begun. Ceph: `CInode::PIN_IMPORTING`.
   IMPORTING,
-  /// The inode's dirfrag is a bound of an import. Ceph: `CInode::PIN_STICKYDIRS`.
+  /// The inode's dirfrag is a bound (nested subtree root) of an import. Ceph:
+  /// `CInode::PIN_STICKYDIRS`.
   STICKY
 }

@@ -13,14 +13,15 @@ import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 
-/// Announcements of snapshots. They go to all ranks, whereas a migration warns only the holders of
-/// a replica. So a migration can overtake an announcement on its way to any other rank.
+/// Announcements of new snapshots, which go to all ranks. A migration waits only for the ranks that
+/// hold a replica of the subtree. So it can finish while an announcement is still in flight to a
+/// rank without a replica.
 ///
 /// TLA+: module `Snapshots`. Ceph: `MDCache`.
 public final class Snapshots {
   private Snapshots() {}
 
-  /// Announces a durable snapshot to every other rank that is in resolve or a later state. TLA+:
+  /// Announces a durable snapshot to every other rank that is in `RESOLVE` or a later state. TLA+:
   /// `SendSnapUpdate`. Ceph: `MDCache::send_snap_update`.
   public static Transition sendSnapUpdate(Turn turn, Dir d) {
     var tree = turn.rules().tree();
@@ -44,6 +45,7 @@ public final class Snapshots {
         Assertion.HandleSnapUpdateAuth);
   }
 
+  /// Whether this rank holds the authoritative copy of the inode of `d`. Always false for the root.
   /// TLA+: `HasInodeAuthBit`.
   private static boolean hasInodeAuthBit(Tree tree, Mds m, Dir d) {
     return !d.equals(Dir.ROOT) && m.inodes().containsKey(d) && m.dirfrag(tree.parentOf(d)).auth();

@@ -22,7 +22,8 @@ public record Tree(
     boolean paths) {
   private static final TreeSet<Dir> LEAF = TreeSet.empty();
 
-  /// Creates a tree, and derives `paths` from the names.
+  /// Creates a tree, and computes the flag `paths`: whether every name extends its parent's name by
+  /// one path component.
   public Tree(
       TreeMap<Dir, Dir> parent,
       TreeMap<Dir, TreeSet<Dir>> children,
@@ -34,7 +35,7 @@ public record Tree(
         parent.forAll(link -> link._1.equals(Dir.ROOT) || isIn(link._1.path(), link._2.path())));
   }
 
-  /// Creates a tree, and derives `index` and `paths`.
+  /// Creates a tree, and computes the components `index` and `paths` from the arguments.
   public Tree(TreeMap<Dir, Dir> parent, TreeMap<Dir, TreeSet<Dir>> children) {
     this(parent, children, HashMap.ofEntries(children));
   }

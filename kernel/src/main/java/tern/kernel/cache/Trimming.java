@@ -96,7 +96,8 @@ public final class Trimming {
         || m.journal().exists(entry -> isAwaited(entry, d));
   }
 
-  /// Whether a journal entry has a completion that keeps dirfrag `d` in the cache.
+  /// Whether a pending journal entry keeps dirfrag `d` in the cache, because the entry's callback
+  /// refers to `d`.
   public static boolean isAwaited(Entry entry, Dir d) {
     return switch (entry) {
       case Entry.ExportGo e -> e.dir().equals(d);
@@ -128,8 +129,9 @@ public final class Trimming {
         new Message.MCacheExpire(container, d, m.dirfrag(d).nonce()));
   }
 
-  /// Whether rank `q` needs a cache expire message. It does not if this rank has yet to send it a
-  /// rejoin message, which lists all replicas anyway. TLA+: `TakesExpires`.
+  /// Whether rank `q` must be notified when this rank drops a replica. That is unnecessary if this
+  /// rank has yet to send `q` a rejoin message, which lists all its replicas anyway. TLA+:
+  /// `TakesExpires`.
   private static boolean takesExpires(Mds m, Rank q) {
     return switch (m.map().stateOf(q)) {
       case REPLAY, RESOLVE, RECONNECT -> false;
@@ -174,8 +176,9 @@ public final class Trimming {
         && !isFrozenRoot(t.mds(), container);
   }
 
-  /// Whether a cache expire message must be put off: this rank is not the authority, or is
-  /// exporting the subtree and the sender knows of two authorities. TLA+: `Defers`.
+  /// Whether a cache expire message must be put off. It must if this rank is not the subtree's
+  /// authority. It also must if this rank is exporting the subtree, and the sender already knows
+  /// that the authority is changing. TLA+: `Defers`.
   private static boolean defers(Mds m, Dir container, Rank from) {
     return !m.dirfrag(container).auth() || m.exports().get(container).exists(e -> defers(e, from));
   }
@@ -194,7 +197,9 @@ public final class Trimming {
     return m.withDelayedExpires(m.delayedExpires().put(container, already.append(late)));
   }
 
-  /// TLA+: `Strike`.
+  /// Removes the sender of a cache expire message from the dirfrag's map of replica holders, if the
+  /// message's nonce (version number) is current. Asserts that this rank owns the dirfrag and, in
+  /// the unrepaired protocol, that the sender is in the map. TLA+: `Strike`.
   private static Step strike(Step t, Rank from, Message.MCacheExpire message) {
     var d = message.dir();
     if (!t.mds().holds(d) || !t.mds().dirfrag(d).auth()) {
@@ -228,9 +233,10 @@ public final class Trimming {
     return t.with(m -> m.withDelayedExpires(m.delayedExpires().remove(d)));
   }
 
-  /// Handles a cache expire message that a laggy rank had put off, and whose sender has gone down
-  /// since. To check the sender's incarnation, Ceph Nautilus looks up its address, which fails an
-  /// assertion. TLA+: `AdvanceQueues`. Ceph: `MDSRank::_advance_queues`.
+  /// Handles a cache expire message that this rank put off while it was out of touch with the
+  /// monitor (laggy). The sender has gone down since. To check the sender's incarnation, Ceph
+  /// Nautilus looks up the sender's address, which fails an assertion. TLA+: `AdvanceQueues`. Ceph:
+  /// `MDSRank::_advance_queues`.
   public static Transition advanceQueues(Turn turn, Rank p, Input input) {
     return turn.when("Tree.settings.laggy", _ -> turn.rules().settings().laggy())
         .when("Head(net[p][r]).type = \"MCacheExpire\"", _ -> expire(input).isDefined())

@@ -16,8 +16,8 @@ import tern.kernel.Mds;
 /// @param take whether to add a visited dirfrag to the result
 /// @param descend whether to continue below a visited dirfrag
 record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<Dirfrag> descend) {
-  /// Returns `d` and the dirfrags that inherit its authority through dirfrags that are all `free`.
-  /// `d` itself need not be `free`.
+  /// Returns `d` and the dirfrags below it that inherit its authority. The walk skips each dirfrag
+  /// that fails the predicate `free`, with all its descendants. `d` itself is not tested.
   static Region region(Tree tree, Mds m, Dir d, Predicate<Dirfrag> free) {
     return inheriting(tree, m, d, free).with(d, m.dirfrag(d));
   }
@@ -42,15 +42,15 @@ record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<
         .names();
   }
 
-  /// Returns the dirfrags that belong to the freeze whose root is `d`.
+  /// Returns the dirfrags that are freezing or frozen as part of the subtree at `d`.
   static Region members(Tree tree, Mds m, Dir d) {
     Predicate<Dirfrag> member = f -> f.freeze().equals(d);
     var below = new Walk((_, _) -> true, member, _ -> true).below(tree, m, d);
     return member.test(m.dirfrag(d)) ? below.with(d, m.dirfrag(d)) : below;
   }
 
-  /// Returns the nearest dirfrags that inherit the authority of `d` but do not belong to its
-  /// freeze.
+  /// Returns the topmost dirfrags below `d` that inherit its authority, but are not freezing or
+  /// frozen together with `d`.
   static TreeSet<Dir> outside(Tree tree, Mds m, Dir d) {
     Predicate<Dirfrag> shares = f -> f.freeze().equals(d);
     return new Walk((_, f) -> !f.isSubtreeRoot(), shares.negate(), shares)
@@ -58,7 +58,7 @@ record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<
         .names();
   }
 
-  /// Returns the dirfrags that this walk takes below `d`, in no particular order.
+  /// Returns the dirfrags below `d` that this walk selects, in no particular order.
   private Region below(Tree tree, Mds m, Dir d) {
     return CacheScan.isFaster(tree, m, d)
         ? CacheScan.below(this, m, d)

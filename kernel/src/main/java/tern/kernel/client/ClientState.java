@@ -59,8 +59,8 @@ public record ClientState(
     /// The client failed an assertion because it found no address for the rank when opening the
     /// session.
     NO_ADDRESS,
-    /// The client failed an assertion because a late import message named a different cap from the
-    /// one that it holds.
+    /// The client failed an assertion on a late message about an imported cap. The message's cap id
+    /// differed from the id of the cap that the client holds.
     OTHER_CAP;
 
     @Override
@@ -120,7 +120,8 @@ public record ClientState(
         .withUnmounting(true);
   }
 
-  /// Returns a copy that counts the cap messages from the given ranks. TLA+: `FirstClient`.
+  /// Returns a copy that keeps a count of the cap messages that it receives from each of the given
+  /// ranks. TLA+: `FirstClient`.
   public ClientState counting(TreeSet<Rank> ranks) {
     return withPushes(ranks.foldLeft(pushes, (all, r) -> all.put(r, 0)));
   }
@@ -165,7 +166,8 @@ public record ClientState(
     return caps.get(d).get().get(r).get();
   }
 
-  /// Whether the cap in `d` from rank `r` is the client's auth cap.
+  /// Whether the client's cap in `d` from rank `r` is its auth cap, the one that it treats as
+  /// authoritative.
   boolean counts(Dir d, Rank r) {
     return authCap.get(d).contains(r);
   }
@@ -183,12 +185,13 @@ public record ClientState(
     return counts(d, r) ? left.withAuthCap(authCap.remove(d)) : left;
   }
 
-  /// Returns a copy without a cap that has moved to an incarnation that no longer exists.
+  /// Returns a copy without the cap in `d` from rank `r`. The client gives this cap up because it
+  /// has migrated to an incarnation of a rank that has since been replaced.
   ClientState giveUp(Dir d, Rank r) {
     return remove(d, r).withUnheard(unheard.add(d));
   }
 
-  /// Returns a copy whose auth cap in `d` is the cap from rank `r`.
+  /// Returns a copy that treats the cap from rank `r` as its authoritative cap (auth cap) in `d`.
   public ClientState withAuthCap(Dir d, Rank r) {
     return withAuthCap(authCap.put(d, r));
   }
@@ -234,8 +237,8 @@ public record ClientState(
     return this;
   }
 
-  /// Whether a cap has moved to an incarnation that has not yet asked this client to reconnect.
-  /// TLA+: `Awaits`.
+  /// Whether `peer` names an incarnation of a rank that this client does not know yet. A client
+  /// learns of an incarnation when it is asked to reconnect. TLA+: `Awaits`.
   boolean isUnknownIncarnation(Cap.Peer peer) {
     return peer.instance() > instances.getOrElse(peer.rank(), 1);
   }

@@ -67,9 +67,10 @@ public final class Clients {
         : take(k, x -> !x.gone(), () -> handleCaps(rules, k, r, said, down));
   }
 
-  /// Whether the client must wait, under the repair `AwaitInstance`, because a cap has moved to an
-  /// incarnation that it does not know yet. In Ceph Nautilus it contacts the old incarnation
-  /// instead, and the new one then denies its reconnect. TLA+: `Awaits`.
+  /// Whether the client must delay a message because its cap has moved to an incarnation of a rank
+  /// that the client does not know yet. This happens only with the repair `AwaitInstance`. In Ceph
+  /// Nautilus the client contacts the old incarnation instead, and the new incarnation then denies
+  /// its reconnect. TLA+: `Awaits`.
   private static boolean awaits(Rules rules, ClientState k, Call.OfCap call) {
     return rules.repairs(Repair.AwaitInstance)
         && call instanceof Call.CapExport(_, _, _, var peer)
@@ -125,13 +126,14 @@ public final class Clients {
         : take(k, x -> !x.gone(), () -> takenOrGone(k.unmounted(), requests));
   }
 
-  /// TLA+: `RequestClose`.
+  /// Returns the client's request to close its session with rank `r`. The request carries the
+  /// number of cap messages received in the session. TLA+: `RequestClose`.
   private static Say requestClose(ClientState k, Rank r) {
     return new Say(r, new Call.RequestClose(k.pushesOf(r)));
   }
 
-  /// Returns the client's reaction, which is to disappear if it is unmounting and has no session
-  /// left.
+  /// Returns the outcome of a step that leaves the client in the state `next`. A client that is
+  /// unmounting and has no session left disappears.
   private static Reaction takenOrGone(ClientState next, Vector<Say> said) {
     return next.unmounting() && next.sessions().isEmpty()
         ? new Reaction.Gone(next.disappeared())
@@ -165,7 +167,8 @@ public final class Clients {
     Reaction handle();
   }
 
-  /// TLA+: `Takes`.
+  /// Runs `handler` if the client's state satisfies the guard `may`, and otherwise reports the
+  /// event as disabled. TLA+: `Takes`.
   private static Reaction take(ClientState k, Predicate<ClientState> may, Handler handler) {
     return may.test(k) ? handler.handle() : new Reaction.Disabled("clients[c].gone");
   }
@@ -227,8 +230,9 @@ public final class Clients {
         : again;
   }
 
-  /// Returns the release of the old cap, if an import message asks the client to give it back to
-  /// the holder of a replica. TLA+: `GivesBack`.
+  /// Returns the message that releases the client's old cap, if the import message asks for that,
+  /// and otherwise no message. The release goes to the replica holder that issued the old cap.
+  /// TLA+: `GivesBack`.
   private static Vector<Say> givenBack(Rules rules, ClientState k, Call.CapImport message) {
     var d = message.dir();
     var from = message.peer().rank();
@@ -302,9 +306,9 @@ public final class Clients {
     return k.counts(d, r) ? added.withAuthCap(d, to) : added;
   }
 
-  /// Whether the client's cap from the exporting rank was issued by a later incarnation than the
-  /// one that exported it. A cap that was only reconnected still counts as the old one. TLA+:
-  /// `OfAnother`.
+  /// Whether the exporting rank has restarted and issued the client a new cap since it exported the
+  /// cap in `message`. A cap that the client merely kept by reconnecting does not count as new.
+  /// Always false without the repair `MatchCapImport`. TLA+: `OfAnother`.
   private static boolean isOfAnother(Rules rules, ClientState k, Call.CapImport message) {
     var cap = k.cap(message.dir(), message.peer().rank());
     return rules.repairs(Repair.MatchCapImport)
@@ -321,12 +325,14 @@ public final class Clients {
         && !isOfAnother(rules, k, message);
   }
 
-  /// TLA+: `IsLate`.
+  /// Whether an import message is out of date: the client already holds a cap from rank `r` with
+  /// the same or a higher sequence number. TLA+: `IsLate`.
   private static boolean isLate(ClientState k, Rank r, Call.CapImport message) {
     return k.has(message.dir(), r) && message.seq() <= k.cap(message.dir(), r).seq();
   }
 
-  /// TLA+: `AboutOtherCap`. Ceph: `Client::add_update_cap`.
+  /// Whether an import message is out of date, and also has a different cap id from the client's
+  /// cap from rank `r`. TLA+: `AboutOtherCap`. Ceph: `Client::add_update_cap`.
   private static boolean isAboutOtherCap(ClientState k, Rank r, Call.CapImport message) {
     return isLate(k, r, message) && k.cap(message.dir(), r).capId() != message.capId();
   }

@@ -59,7 +59,7 @@ public record Budget(
     int blacklists,
     int snapshots) {
 
-  /// Creates a budget without unmounts, blacklisted clients and snapshots.
+  /// Creates a budget that allows no unmounts, no blacklisting of clients and no snapshots.
   public Budget(
       int exports,
       int pins,
@@ -90,53 +90,53 @@ public record Budget(
 
   /// The kinds of optional action, one for each component of [Budget].
   public enum Kind {
-    /// The budget [Budget#exports].
+    /// Exports that the balancer asks for; see [Budget#exports].
     EXPORTS,
-    /// The budget [Budget#pins].
+    /// Client requests that hold an auth pin for a while; see [Budget#pins].
     PINS,
-    /// The budget [Budget#locks].
+    /// Client requests that hold a lock that a migration needs; see [Budget#locks].
     LOCKS,
-    /// The budget [Budget#waiters].
+    /// Requests from other ranks that wait for a freezing subtree; see [Budget#waiters].
     WAITERS,
-    /// The budget [Budget#trims].
+    /// Replicas that are dropped from a cache; see [Budget#trims].
     TRIMS,
-    /// The budget [Budget#stops].
+    /// Ranks that the monitor tells to stop; see [Budget#stops].
     STOPS,
-    /// The budget [Budget#drains].
+    /// Passes in which a stopping rank exports its subtrees; see [Budget#drains].
     DRAINS,
-    /// The budget [Budget#epochs].
+    /// MDS maps in which only the epoch changes; see [Budget#epochs].
     EPOCHS,
-    /// The budget [Budget#failures].
+    /// Failures of a rank; see [Budget#failures].
     FAILURES,
-    /// The budget [Budget#standbys].
+    /// Takeovers of a failed rank by a standby daemon; see [Budget#standbys].
     STANDBYS,
-    /// The budget [Budget#restarts].
+    /// Restarts of a rank that has stopped; see [Budget#restarts].
     RESTARTS,
-    /// The budget [Budget#segments].
+    /// New journal segments; see [Budget#segments].
     SEGMENTS,
-    /// The budget [Budget#queued].
+    /// Exports that the balancer adds to an export queue; see [Budget#queued].
     QUEUED,
-    /// The budget [Budget#clears].
+    /// Times that an export queue is emptied; see [Budget#clears].
     CLEARS,
-    /// The budget [Budget#resizes].
+    /// Changes of the size limit of an export; see [Budget#resizes].
     RESIZES,
-    /// The budget [Budget#empties].
+    /// Directories from which clients remove all entries; see [Budget#empties].
     EMPTIES,
-    /// The budget [Budget#errors].
+    /// Failed writes, which make a rank read-only; see [Budget#errors].
     ERRORS,
-    /// The budget [Budget#requests].
+    /// Client requests that need a second auth pin; see [Budget#requests].
     REQUESTS,
-    /// The budget [Budget#gone].
+    /// Clients that disappear without closing their sessions; see [Budget#gone].
     GONE,
-    /// The budget [Budget#resets].
+    /// Resets of a client's connection; see [Budget#resets].
     RESETS,
-    /// The budget [Budget#gathers].
+    /// Requests by an authority for the caps issued on replicas; see [Budget#gathers].
     GATHERS,
-    /// The budget [Budget#unmounts].
+    /// Clients that unmount; see [Budget#unmounts].
     UNMOUNTS,
-    /// The budget [Budget#blacklists].
+    /// Clients that are blacklisted; see [Budget#blacklists].
     BLACKLISTS,
-    /// The budget [Budget#snapshots].
+    /// Snapshots that are announced to all ranks; see [Budget#snapshots].
     SNAPSHOTS
   }
 
@@ -227,7 +227,8 @@ public record Budget(
     return kind == null || left(kind) > 0;
   }
 
-  /// Returns the budget after one action of a kind that [#affords] allows. TLA+: `Spend`.
+  /// Returns the budget that is left after one action of the given kind. [#affords] must be true
+  /// for that kind. TLA+: `Spend`.
   public Budget after(@Nullable Kind kind) {
     return kind == null ? this : with(kind, left(kind) - 1);
   }

@@ -36,8 +36,9 @@ public final class Calls {
       return down.exists(Call.Reconnect.class::isInstance);
     }
 
-    /// Returns a copy with one more message from the rank. A request to reconnect discards the
-    /// client's messages to the previous incarnation.
+    /// Returns a copy with one more message from the rank to the client. If that message is a
+    /// request to reconnect, the client's messages in flight are discarded, since they were
+    /// addressed to the rank's previous incarnation.
     Line withRankMessage(Call call) {
       return new Line(call instanceof Call.Reconnect ? Vector.empty() : up, down.append(call));
     }

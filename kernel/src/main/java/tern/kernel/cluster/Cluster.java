@@ -133,8 +133,8 @@ public record Cluster(
     return event instanceof Event.Failing half && isFailing(half.r());
   }
 
-  /// Whether one half of a rank's failure has happened: it has crashed, or the monitor has marked
-  /// it as failed.
+  /// Whether a failure of rank `r` is half complete. A failure consists of two events: the rank
+  /// crashes, and the monitor marks it as failed.
   private boolean isFailing(Rank r) {
     return mds.get(r).get().halted() || monitor.map().stateOf(r) == MdsMap.State.FAILED;
   }
@@ -291,7 +291,8 @@ public record Cluster(
     };
   }
 
-  /// TLA+: `Publish`.
+  /// Returns each rank's pending MDS maps, with `map` appended for the ranks in `readers`. TLA+:
+  /// `Publish`.
   private TreeMap<Rank, Vector<MdsMap>> publish(MdsMap map, TreeSet<Rank> readers) {
     return maps.map((r, unseen) -> Tuple.of(r, readers.contains(r) ? unseen.append(map) : unseen));
   }

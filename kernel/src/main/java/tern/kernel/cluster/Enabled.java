@@ -264,7 +264,8 @@ public final class Enabled {
     return budget.resets() > 0 ? all.append(new Event.ResetSession(c, r)) : all;
   }
 
-  /// Returns one event for each of a rank's `unseen` pending MDS maps.
+  /// Returns the events in which a rank receives an MDS map, one for each pending map. `unseen` is
+  /// the number of pending maps.
   public static Vector<Event.Seeing> maps(Mds m, int unseen) {
     return Vector.rangeClosed(1, unseen).map(k -> map(m, k));
   }

@@ -57,8 +57,9 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     };
   }
 
-  /// Marks a rank as stopped, at its own request. A rank in rejoin can also ask, if its previous
-  /// incarnation had asked and so left it nothing. TLA+: `PublishStopped`.
+  /// Marks a rank as stopped, at its own request. The rank is normally in `STOPPING`. It can also
+  /// be in `REJOIN`, if its previous incarnation had given up everything and asked to stop before
+  /// it failed. TLA+: `PublishStopped`.
   private Publication publishStopped(Rank r) {
     var now = map.stateOf(r);
     boolean may =
@@ -66,9 +67,10 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return may ? publish(map.withState(r, State.STOPPED)) : new Publication.Disabled("MayStop(r)");
   }
 
-  /// Assigns a failed rank to a standby daemon, once the old daemon has halted. This loses no
-  /// behaviour: later steps of the old daemon would commute with all steps of the new one, since
-  /// only ranks without the new map still talk to the old daemon. TLA+: `PublishReplay`.
+  /// Assigns a failed rank to a standby daemon, once the old daemon has halted. Waiting for the
+  /// halt hides no behaviour from the model. Only ranks without the new map still exchange messages
+  /// with the old daemon, so its later steps would commute with all steps of the new daemon. TLA+:
+  /// `PublishReplay`.
   private Publication publishReplay(Rank r, Instance instance) {
     if (map.stateOf(r) != State.FAILED) {
       return new Publication.Disabled("monitor.map.state[r] = \"failed\"");
@@ -78,8 +80,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : new Publication.Disabled("mds[r].halted");
   }
 
-  /// Moves a rank to the next state of recovery or start-up, as its beacon has asked. A rank that
-  /// recovers alone skips resolve. TLA+: `PublishWanted`.
+  /// Moves a rank to the next state of recovery or start-up, as the rank has requested. A rank that
+  /// recovers alone skips `RESOLVE`. TLA+: `PublishWanted`.
   private Publication publishWanted(Rank r, boolean holdsStarting) {
     var wanted = asked.get(r).getOrElse(State.STOPPED);
     boolean held = holdsStarting && map.stateOf(r) == State.STARTING && map.isDegraded();
@@ -88,7 +90,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : new Publication.Disabled("MayGoOn(r)");
   }
 
-  /// TLA+: `MayGoOn`.
+  /// Whether a rank in the state `now` may move to the state `wanted` during its recovery or
+  /// start-up. TLA+: `MayGoOn`.
   private static boolean follows(State wanted, State now) {
     return switch (wanted) {
       case RESOLVE -> now == State.REPLAY;
@@ -99,9 +102,10 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     };
   }
 
-  /// Marks a rank as failed, as after missed beacons. A daemon that is still running is not sent
-  /// the map, since it would only exit on seeing it. A daemon that has not started cannot fail,
-  /// since that would be no different from a failure in replay. TLA+: `PublishFailed`.
+  /// Marks a rank as failed, as the monitor does when it misses the rank's heartbeats (beacons). If
+  /// the rank's daemon is still running, it is not sent the new map, since it would only exit on
+  /// seeing it. The model does not let a daemon fail before it has started, since that would be no
+  /// different from a failure in `REPLAY`. TLA+: `PublishFailed`.
   private Publication publishFailed(Rank r, Instance instance) {
     if (!map.isUp(r)) {
       return new Publication.Disabled("Member(r)");
@@ -166,14 +170,15 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return published(changed, map.up());
   }
 
-  /// Publishes a map with a new incarnation of `r`, to all ranks that are up in it.
+  /// Publishes a map that gives rank `r` a new incarnation. The map is sent to all ranks that it
+  /// lists as up.
   private Publication begin(Rank r, State state) {
     var changed = map.withInstance(r, state);
     return published(changed, changed.up());
   }
 
-  /// Publishes a map with the next epoch. Drops the request of each rank whose state has changed or
-  /// that has failed. TLA+: `PublishTo`.
+  /// Publishes a map with the next epoch. Forgets a rank's pending request for a new state if the
+  /// rank's state has changed or the rank has failed. TLA+: `PublishTo`.
   private Publication published(MdsMap changed, TreeSet<Rank> readers) {
     return new Publication.Published(
         new Monitor(

@@ -16,7 +16,8 @@ import tern.kernel.queue.Dentry;
 import tern.kernel.queue.DirfragSize;
 import tern.kernel.session.Client;
 
-/// The built-in shapes, to which models refer by name.
+/// The built-in shapes, to which models refer by name. A [Shape] is the layout of a model: its
+/// ranks, directory tree and clients.
 ///
 /// TLA+: module `Shapes`. A test in the checker compares the two.
 public final class Shapes {
@@ -122,8 +123,8 @@ public final class Shapes {
         plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0)).withHolds(replicas(3, 2)));
   }
 
-  /// Returns the shapes in which a subtree can reach its first intended importer by way of another
-  /// rank.
+  /// Returns the shapes in which a subtree can take a detour: it reaches the importer of an earlier
+  /// export attempt by way of a third rank.
   private static TreeMap<String, Shape> detours() {
     var away = owned("/a", 2);
     return TreeMap.of(
@@ -189,9 +190,9 @@ public final class Shapes {
             .withSettings(settings));
   }
 
-  /// Returns a shape in which a rank exports a subtree, imports the enclosing one and exports that
-  /// too, while a request in the inner subtree needs an auth pin in the enclosing one. TLA+:
-  /// `Around`.
+  /// Returns a shape with two nested subtrees. A rank exports the inner subtree, then imports the
+  /// outer subtree and exports that too. Meanwhile a request in the inner subtree needs an auth pin
+  /// in the outer subtree. TLA+: `Around`.
   private static Shape around() {
     return plain(2, CHAIN, owned("/a/b", 1), wish(1, "/a/b", 0), wish(0, "/a", 1), wish(1, "/a", 0))
         .withRequests(TreeSet.of(new Request(rank(1), dir("/a/b"), dir("/a"))));
@@ -294,7 +295,8 @@ public final class Shapes {
                     TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(2)))));
   }
 
-  /// Returns the holding of a client whose only cap is in `/a`, from the replica at the given rank.
+  /// Returns the initial caps of a client that has just one cap, in `/a`. The given rank issued
+  /// that cap on its replica.
   private static Holding elsewhere(int rank) {
     return new Holding(TreeSet.empty(), TreeSet.empty(), from(rank));
   }

@@ -97,7 +97,8 @@ record Start(
             TreeMap.empty(), (all, held) -> all.put(held._1, TreeSet.of(held._2), TreeSet::addAll));
   }
 
-  /// TLA+: `FirstDirfrag`.
+  /// Returns the initial cache entry of dirfrag `d` at rank `r`: a replica, or the authoritative
+  /// copy. TLA+: `FirstDirfrag`.
   private Dirfrag firstDirfrag(Rank r, Dir d) {
     var dirAuth = shape.owner().get(d).map(DirAuth::sole).getOrElse(DirAuth.INHERIT);
     var holders = replicas.getOrElse(d, TreeSet.empty());
@@ -106,7 +107,8 @@ record Start(
         : Dirfrag.auth(dirAuth, holders.foldLeft(TreeMap.empty(), (all, q) -> all.put(q, 1)));
   }
 
-  /// TLA+: `FirstMap`.
+  /// Returns the initial MDS map, in which every rank is active and in its first incarnation. TLA+:
+  /// `FirstMap`.
   static MdsMap firstMap(Shape shape) {
     var ranks = shape.allRanks();
     return new MdsMap(
@@ -122,7 +124,7 @@ record Start(
                         p -> !p.equals(r) && !shape.untargeted().contains(new Link(r, p))))));
   }
 
-  /// TLA+: `FirstMds`.
+  /// Returns the initial state of rank `r`. TLA+: `FirstMds`.
   private Mds firstMds(Rules rules, Rank r, SessionMap sessionMap) {
     TreeMap<Dir, Standing> durable =
         owned
@@ -178,8 +180,8 @@ record Start(
     return maps;
   }
 
-  /// Returns a client's initial state. A cap from a replica is never its auth cap. TLA+:
-  /// `FirstClient`.
+  /// Returns a client's initial state. A cap issued on a replica is never the client's
+  /// authoritative cap (auth cap). TLA+: `FirstClient`.
   private ClientState firstClient(
       ClientState blank, Client c, Shape.Holding has, TreeMap<Rank, SessionMap> maps) {
     var k = blank.withFirstSessions(has.ranks());

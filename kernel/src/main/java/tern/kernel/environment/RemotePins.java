@@ -49,8 +49,8 @@ public final class RemotePins {
         });
   }
 
-  /// Adds the guards that the model has a request in `d` that needs a pin in `x`, and that no
-  /// request is waiting in `d` already. TLA+: `MayWant`.
+  /// Adds two guards. The model must allow a client request in `d` that needs an auth pin in `x`,
+  /// and no request may already be waiting in `d`. TLA+: `MayWant`.
   static Turn wanting(Turn turn, Dir d, Dir x) {
     var requests = turn.rules().requests();
     return turn.serving()
@@ -73,13 +73,15 @@ public final class RemotePins {
         On.Unfreeze, TreeSet.of(root), new Context.RetrySlaveAuthPin(from, message));
   }
 
-  /// Ceph: `Migrator::export_freeze_inc_num_waiters`.
+  /// Records that the freezing subtree at `root` blocks another rank's request. Asserts that the
+  /// subtree is being exported. Ceph: `Migrator::export_freeze_inc_num_waiters`.
   private static Step exportFreezeIncNumWaiters(Step t, Dir root) {
     return t.check(t.mds().exports().containsKey(root), Assertion.ExportFreezeIncNumWaiters)
         .with(m -> withRemoteWaiter(m, root));
   }
 
-  /// Records in the export of `d` that its incomplete freeze blocks another rank's request.
+  /// Records in the export of `d` that the subtree, which is still freezing, blocks another rank's
+  /// request.
   static Mds withRemoteWaiter(Mds m, Dir d) {
     return m.exportOf(d) instanceof Export.Freezable e
         ? m.withExport(d, e.withRemoteWaiters(true))
@@ -94,8 +96,9 @@ public final class RemotePins {
     return up ? handleSlaveAuthPin(t, c.from(), c.message()) : t;
   }
 
-  /// Ends the client request that waited for this reply. It either has its pin, or starts again at
-  /// another rank. TLA+: `HandleSlaveAuthPinAck`. Ceph: `Server::handle_slave_auth_pin_ack`.
+  /// Ends the client request that waited for another rank's reply about an auth pin. The request
+  /// has either been granted the pin, or starts again at another rank. TLA+:
+  /// `HandleSlaveAuthPinAck`. Ceph: `Server::handle_slave_auth_pin_ack`.
   public static Step handleSlaveAuthPinAck(Step t, Rank from, Message.MMDSSlaveAuthPinAck message) {
     return t.mds().requests().get(message.dir()).contains(from) ? end(t, message.dir()) : t;
   }

@@ -23,9 +23,10 @@ import tern.kernel.importing.Import;
 public final class Renaming {
   private Renaming() {}
 
-  /// Fails the importer's look-up because the directory has been renamed while the cancel is in
-  /// flight. This cannot happen if the look-up would next ask the exporter, whose cancel would
-  /// arrive before its reply. TLA+: `FailExportDiscover`. Ceph: `Migrator::handle_export_discover`.
+  /// Makes the importer's look-up of a directory fail. The exporter has cancelled the export and
+  /// the directory has been renamed, but the cancel message is still in flight. This cannot happen
+  /// if the look-up would next ask the exporter, because the cancel message would arrive before the
+  /// exporter's reply. TLA+: `FailExportDiscover`. Ceph: `Migrator::handle_export_discover`.
   public static Transition failExportDiscover(Turn turn, Event.FailExportDiscover e, Input input) {
     return renames(turn)
         .when(
@@ -75,7 +76,9 @@ public final class Renaming {
             (t, _, _) -> t.check(t.rules().repairs(Repair.IgnoreAckForMissingDir), missing));
   }
 
-  /// TLA+: `MaySplit`. Ceph: `MDCache::can_fragment`.
+  /// Whether dirfrag `d` may be split or merged. It must be cached, and not be freezing, frozen or
+  /// being exported. The rank must not be read-only, and no rank may be failed or recovering. TLA+:
+  /// `MaySplit`. Ceph: `MDCache::can_fragment`.
   private static boolean maySplit(Mds m, Dir d) {
     return m.holds(d)
         && Freezing.canAuthPin(m, d)

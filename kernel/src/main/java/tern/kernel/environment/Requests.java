@@ -51,9 +51,9 @@ public final class Requests {
         .act(t -> t.with(m -> m.withDirfrag(d, f -> f.flag(Flag.EMPTY))));
   }
 
-  /// Starts a client request that locks an inode that a migration would need and does not hold. On
-  /// the inode's authority it also takes an auth pin. TLA+: `TakeLock`. Ceph:
-  /// `Locker::acquire_locks`.
+  /// Starts a client request that locks the inode of `d`, which can block a migration. No migration
+  /// may hold that lock already. If this rank is the inode's authority, the request also takes an
+  /// auth pin. TLA+: `TakeLock`. Ceph: `Locker::acquire_locks`.
   public static Transition takeLock(Turn turn, Dir d) {
     var tree = turn.rules().tree();
     return turn.serving()

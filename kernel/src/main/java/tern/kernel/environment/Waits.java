@@ -36,21 +36,24 @@ public final class Waits {
                 x));
   }
 
-  /// Retries a waiting client request. It waits again if the subtree is frozen again; otherwise it
-  /// ends, which stands for completing, being forwarded, or dropping its pin to wait. TLA+:
-  /// `RetryRequest`. Ceph: `C_MDS_RetryRequest`.
+  /// Retries a client request that waited for a subtree to unfreeze. If the subtree is frozen
+  /// again, the request waits again. Otherwise the model ends the request; in Ceph it would
+  /// complete, be forwarded, or drop its auth pin and wait. TLA+: `RetryRequest`. Ceph:
+  /// `C_MDS_RetryRequest`.
   public static Step retryRequest(Step t, Context.RetryRequest c) {
     return isKeptFrom(t.mds(), c.want())
         ? awaitThaw(t, c.dir(), c.want())
         : RemotePins.end(t, c.dir());
   }
 
+  /// Makes the client request that works in `d` wait until the subtree that contains `x` unfreezes.
   /// TLA+: `AwaitThaw`.
   private static Step awaitThaw(Step t, Dir d, Dir x) {
     return t.waitFor(
         On.Unfreeze, TreeSet.of(freezeRoot(t.mds(), x)), new Context.RetryRequest(d, x));
   }
 
+  /// Whether this rank owns dirfrag `x` and has frozen it, so that a request for `x` must wait.
   /// TLA+: `IsKeptFrom`.
   private static boolean isKeptFrom(Mds m, Dir x) {
     return m.holds(x) && m.dirfrag(x).auth() && isFrozen(m, x);

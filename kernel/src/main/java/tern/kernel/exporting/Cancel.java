@@ -20,8 +20,8 @@ import tern.kernel.Transition;
 import tern.kernel.Turn;
 import tern.kernel.cache.Dirfrag.Flag;
 
-/// The exporter's cancellation of an export, in any phase from LOCKING to EXPORTING. The export
-/// ends, or waits in CANCELLING for its bystanders.
+/// The exporter's cancellation of an export, in any phase from `LOCKING` to `EXPORTING`. The export
+/// ends, or waits in `CANCELLING` for its bystanders.
 public final class Cancel {
   private Cancel() {}
 
@@ -48,11 +48,11 @@ public final class Cancel {
     return m.exportOf(d) instanceof Export.Freezable e && e.remoteWaiters();
   }
 
-  /// Cancels an export, and notifies the importer if asked to and if it knows of the export.
-  /// Bystanders that were warned are notified too, and the export stays in CANCELLING until they
-  /// acknowledge. The next queued export may then start. From LOGGINGFINISH on, the export has
-  /// succeeded and this does nothing. TLA+: `ExportTryCancel`, `CancelExport`. Ceph:
-  /// `Migrator::export_try_cancel`.
+  /// Cancels an export. The importer is notified if `notifyPeer` is true and it knows of the
+  /// export. Bystanders that were warned of the migration are notified too, and the export stays in
+  /// `CANCELLING` until they acknowledge. The next queued export may then start. From
+  /// `LOGGINGFINISH` on, the export has succeeded and this method does nothing. TLA+:
+  /// `ExportTryCancel`, `CancelExport`. Ceph: `Migrator::export_try_cancel`.
   public static Step exportTryCancel(Step t, Dir d, boolean notifyPeer) {
     return switch (t.mds().exportOf(d)) {
       case Export.Locking e -> end(authUnpinOn(unlocked(t), d), d, e, false);
@@ -70,8 +70,8 @@ public final class Cancel {
     return t.with(m -> m.withExportQueue(m.exportQueue().countLocked()));
   }
 
-  /// Tries to merge `d` if it is a subtree root, which a subtree that was still freezing need not
-  /// be.
+  /// Tries to merge the subtree at `d` into the subtree above it, if `d` is a subtree root. It may
+  /// not be one if the export was cancelled while still freezing.
   private static Step mergeRoot(Step t, Dir d) {
     return t.then(x -> x.mds().dirfrag(d).isSubtreeRoot() ? trySubtreeMerge(x, d) : x);
   }
@@ -89,8 +89,8 @@ public final class Cancel {
     return unlock(ended, d, e);
   }
 
-  /// Kills the export's request or drops its auth pins, and then starts queued exports. TLA+:
-  /// `Unlock`.
+  /// Releases the auth pins of a cancelled export, by ending the internal request that holds them
+  /// or by dropping them directly. Then starts queued exports. TLA+: `Unlock`.
   private static Step unlock(Step t, Dir d, Export e) {
     var unlocked =
         e instanceof Export.Requested requested
@@ -124,8 +124,8 @@ public final class Cancel {
     return Queueing.countEnd(maybeSendPendingResolves(erased), d, false);
   }
 
-  /// Removes a cancelled export. Ceph's phase CANCELLED has no record, since it begins and ends
-  /// within one step.
+  /// Removes a cancelled export. The model has no record type for Ceph's phase `CANCELLED`, since
+  /// that phase begins and ends within one step.
   private static Step eraseExporting(Step t, Dir d) {
     return t.check(
             x -> x.mds().dirfrag(d).state().contains(Flag.EXPORTING),
@@ -138,7 +138,8 @@ public final class Cancel {
     return m.withExports(m.exports().remove(d)).withDirfrag(d, f -> f.unflag(Flag.EXPORTING));
   }
 
-  /// Clears the `EXPORTBOUND` flag of the subtree's bounds. TLA+: `UnpinBounds`.
+  /// Clears the `EXPORTBOUND` flag of the subtree's bounds (nested subtree roots). TLA+:
+  /// `UnpinBounds`.
   static Step unpinBounds(Step t, Dir d) {
     return t.then(x ->
         x.foldDown(

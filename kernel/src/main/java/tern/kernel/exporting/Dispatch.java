@@ -29,18 +29,18 @@ import tern.kernel.pinning.RemotePinning;
 import tern.kernel.queue.ExportQueue;
 import tern.kernel.queue.Split;
 
-/// The exporter's first steps: it acquires its locks (LOCKING) and contacts the importer
-/// (DISCOVERING).
+/// The exporter's first steps: it acquires its locks (`LOCKING`) and contacts the importer
+/// (`DISCOVERING`).
 public final class Dispatch {
-  /// The highest retry count at which an export still waits for its importer to become an export
-  /// target.
+  /// The limit on the retries of an export that waits for the MDS map to list its importer as an
+  /// export target. An export with a higher retry count is cancelled.
   private static final int LOOKS_FOR_TARGET = 3;
 
   private Dispatch() {}
 
-  /// Continues an export in LOCKING. With all its locks, it contacts the importer and starts to
-  /// freeze; otherwise it waits or is cancelled. TLA+: `DispatchExportDir`. Ceph:
-  /// `Migrator::dispatch_export_dir`.
+  /// Continues an export in `LOCKING`. If the export gets all its locks, it contacts the importer
+  /// and starts to freeze the subtree. Otherwise it waits or is cancelled. TLA+:
+  /// `DispatchExportDir`. Ceph: `Migrator::dispatch_export_dir`.
   public static Step dispatchExportDir(Step t, Context.DispatchExportDir c) {
     if (!Attempt.isCurrent(t.mds(), c.dir(), c.tid())) {
       return RemotePinning.killAborted(t, c.tid());
@@ -134,10 +134,11 @@ public final class Dispatch {
         .waitFor(on, TreeSet.of(where), context);
   }
 
-  /// Acquires an export's auth pins and then its locks. It cancels the export rather than wait for
-  /// a local pin, and waits for the first lock that is taken. If that lock is on a replica, it
-  /// first waits for the inode to have a single authority and asks that rank for a pin. TLA+:
-  /// `AcquireLocks`. Ceph: `Locker::acquire_locks`.
+  /// Acquires an export's auth pins and then its locks. If an auth pin at this rank is not
+  /// available, the export is cancelled. If a lock is held by someone else, the export waits for
+  /// the first such lock. If that lock is on a replica, the export first waits for the inode to
+  /// have a single authority, and asks that rank for an auth pin. TLA+: `AcquireLocks`. Ceph:
+  /// `Locker::acquire_locks`.
   private static Step acquireLocks(Step t, Dir d, Export.Locking e) {
     var missing = Locks.pinSet(t, d).diff(e.pins());
     if (missing.exists(p -> !canAuthPin(t.mds(), p))) {
@@ -234,9 +235,10 @@ public final class Dispatch {
         ExportQueue::countLocking);
   }
 
-  /// With `mds_thrash_exports`, makes `d` a subtree of its own if it has a nested dirfrag outside
-  /// any freeze. It stays one even if the export fails. Ceph's option is meant to do this to the
-  /// nested dirfrag instead. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
+  /// Models Ceph's debug option `mds_thrash_exports`. If the option is set, makes `d` a subtree of
+  /// its own, provided that `d` has a nested dirfrag that is neither freezing nor frozen. `d` stays
+  /// a subtree even if the export fails. Ceph's option is meant to do this to the nested dirfrag
+  /// instead. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
   private static Step thrash(Step t, Dir d) {
     var nested = new HeldTree(t.rules(), t.mds()).nested(d);
     return t.rules().settings().thrashExports()
@@ -248,7 +250,7 @@ public final class Dispatch {
         : t;
   }
 
-  /// Creates an export in LOCKING, pins the subtree's root, and makes the first attempt at its
+  /// Creates an export in `LOCKING`, pins the subtree's root, and makes the first attempt at its
   /// locks. TLA+: `EnterExport`.
   private static Step enterExport(Step t, Dir d, Rank dest, UnaryOperator<ExportQueue> counted) {
     int tid = t.mds().lastTid() + 1;

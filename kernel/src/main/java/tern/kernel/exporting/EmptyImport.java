@@ -54,7 +54,8 @@ public final class EmptyImport {
     return home.isSomebody() && Refusals.mayExport(rules, m, d, home);
   }
 
-  /// TLA+: `Home`.
+  /// Returns the authority of the inode of `d`, which is the rank that an empty subtree is exported
+  /// to. TLA+: `Home`.
   private static Rank home(Tree tree, Mds m, Dir d) {
     return Authority.inodeAuthority(tree, m, d).first();
   }

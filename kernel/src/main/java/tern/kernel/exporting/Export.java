@@ -21,7 +21,8 @@ public sealed interface Export {
   /// Returns the id of this export attempt.
   int tid();
 
-  /// Returns the dirfrags on which the export holds an auth pin for its request or its locks.
+  /// Returns the dirfrags on which the export holds an auth pin, for its locks or for the internal
+  /// request that acquires them.
   TreeSet<Dir> pins();
 
   /// A phase in which the subtree is freezing, and so can block other ranks' requests.
@@ -33,7 +34,7 @@ public sealed interface Export {
     Freezable withRemoteWaiters(boolean next);
   }
 
-  /// A phase from PREPPING on, which tracks the acknowledgements of bystanders.
+  /// A phase from `PREPPING` on, which tracks the acknowledgements of bystanders.
   sealed interface Notified extends Export {
     /// Returns the bystanders that have yet to acknowledge the outcome of the export.
     TreeSet<Rank> notifyAckWaiting();
@@ -42,7 +43,8 @@ public sealed interface Export {
     Notified withNotifyAckWaiting(TreeSet<Rank> next);
   }
 
-  /// A phase that tracks the acknowledgements of the warning to bystanders.
+  /// A phase that tracks which bystanders have acknowledged the warning that the subtree is about
+  /// to migrate.
   sealed interface Warned extends Notified {
     /// Returns the bystanders that have yet to acknowledge the warning, plus [Rank#NONE] while the
     /// flush of client sessions is pending.
@@ -58,7 +60,8 @@ public sealed interface Export {
     TreeMap<Dir, TreeMap<Client, Cap.Imported>> peerImported();
   }
 
-  /// A phase in which the export's request can hold auth pins at other ranks.
+  /// A phase in which the export can hold auth pins at other ranks, through the internal request
+  /// that acquires its locks.
   sealed interface Requested extends Export {
     /// Returns the request's auth pins at other ranks, both granted and pending.
     Remote remote();
@@ -91,7 +94,8 @@ public sealed interface Export {
   record Freezing(Rank peer, int tid, TreeSet<Dir> pins, @With boolean remoteWaiters)
       implements Freezable {}
 
-  /// The exporter waits for the importer to cache the subtree's bounds. Ceph: `EXPORT_PREPPING`.
+  /// The exporter waits for the importer to cache the subtree's bounds (nested subtree roots).
+  /// Ceph: `EXPORT_PREPPING`.
   record Prepping(
       Rank peer,
       int tid,

@@ -26,10 +26,10 @@ import tern.kernel.session.Cap;
 import tern.kernel.session.Caps;
 import tern.kernel.session.Client;
 
-/// The exporter's last steps: it commits the export (LOGGINGFINISH), notifies the bystanders
-/// (NOTIFYING) and cleans up.
+/// The exporter's last steps: it commits the export (`LOGGINGFINISH`), notifies the bystanders
+/// (`NOTIFYING`) and cleans up.
 public final class Finish {
-  /// The nonce of the replica that the exporter keeps, as the importer records it.
+  /// The nonce (version number) that the importer records for the replica that the exporter keeps.
   private static final int FIRST_NONCE = 1;
 
   private Finish() {}
@@ -74,9 +74,10 @@ public final class Finish {
         : t;
   }
 
-  /// Handles a bystander's acknowledgement of a warning, a commit or an abort. An abort may also
-  /// have come from an importer whose exporter is gone. The message's attempt id is not checked.
-  /// TLA+: `HandleExportNotifyAck`. Ceph: `Migrator::handle_export_notify_ack`.
+  /// Handles a bystander's acknowledgement of a notification that a migration is starting, has
+  /// committed or was aborted. This rank is normally the exporter, but can also be an importer that
+  /// aborted after losing its exporter. The message's attempt id is not checked. TLA+:
+  /// `HandleExportNotifyAck`. Ceph: `Migrator::handle_export_notify_ack`.
   public static Step handleExportNotifyAck(Step t, Rank from, Message.MExportDirNotifyAck message) {
     var d = message.dir();
     if (!t.mds().holds(d)) {
@@ -128,8 +129,9 @@ public final class Finish {
     return Queueing.maybeDoQueuedExport(Queueing.countEnd(unlocked, d, true));
   }
 
-  /// Turns the exported dirfrags into replicas, sends their clients to the importer, and wakes
-  /// their waiters. TLA+: `FinishExportDir`. Ceph: `Migrator::finish_export_dir`.
+  /// Turns the exported dirfrags into replicas, redirects the clients with caps in them to the
+  /// importer, and wakes the continuations that wait in them. TLA+: `FinishExportDir`. Ceph:
+  /// `Migrator::finish_export_dir`.
   private static Step finishExportDir(Step t, Dir d, Export e) {
     var region = Region.of(t.tree(), t.mds(), d);
     return region

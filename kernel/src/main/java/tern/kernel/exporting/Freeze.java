@@ -12,7 +12,7 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 
-/// The exporter's step from DISCOVERING to FREEZING.
+/// The exporter's step from `DISCOVERING` to `FREEZING`.
 public final class Freeze {
   private Freeze() {}
 
@@ -37,8 +37,9 @@ public final class Freeze {
     };
   }
 
-  /// Moves an export to FREEZING. The request's auth pins are dropped before the export's own, so
-  /// an enclosing subtree may freeze first. TLA+: `DiscoverAcked`.
+  /// Moves an export to `FREEZING`. The auth pins that were taken for its locks are dropped before
+  /// its auth pin on the subtree's root, so an enclosing subtree may freeze first. TLA+:
+  /// `DiscoverAcked`.
   private static Step discoverAcked(Step t, Dir d, Export.Discovering e) {
     var freezing = new Export.Freezing(e.peer(), e.tid(), TreeSet.empty(), e.remoteWaiters());
     return authUnpinOn(

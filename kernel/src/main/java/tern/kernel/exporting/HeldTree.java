@@ -7,7 +7,8 @@ import tern.kernel.Rules;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.queue.Nesting;
 
-/// A rank's cache, seen as the tree that [tern.kernel.queue.Split] searches.
+/// An adapter that presents a rank's cache as a directory tree, which [tern.kernel.queue.Split]
+/// searches to divide a large export into parts.
 record HeldTree(Rules rules, Mds mds) implements Nesting {
   @Override
   public TreeSet<Dir> nested(Dir d) {

@@ -13,22 +13,24 @@ import tern.kernel.pinning.Remote;
 final class Locks {
   private Locks() {}
 
-  /// Returns the dirfrags whose inodes an export of `d` locks: the path to `d`, and its bounds.
-  /// TLA+: `LockSet`. Ceph: `Migrator::get_export_lock_set`.
+  /// Returns the dirfrags whose inodes an export of `d` locks: the path to `d`, and its bounds
+  /// (nested subtree roots). TLA+: `LockSet`. Ceph: `Migrator::get_export_lock_set`.
   private static TreeSet<Dir> lockSet(Step t, Dir d) {
     return bounds(t.tree(), t.mds(), d).addAll(t.tree().path(d).tail());
   }
 
-  /// Returns the locks of an export of `d` that a client request holds. Skips the search for bounds
-  /// if nothing is locked. TLA+: `Blocked`.
+  /// Returns the locks that an export of `d` needs but that client requests currently hold. If
+  /// nothing is locked, it returns early without computing the locks that the export needs. TLA+:
+  /// `Blocked`.
   static TreeSet<Dir> blocked(Step t, Dir d) {
     return t.mds().locked().isEmpty()
         ? TreeSet.empty()
         : lockSet(t, d).filter(x -> t.mds().locked().containsKey(x));
   }
 
-  /// Returns the blocked locks on replicas for which the export still needs an auth pin at the
-  /// inode's authority. TLA+: `AcquireLocks`.
+  /// Returns the inodes for which an export of `d` must still request an auth pin from another
+  /// rank. These are the replicas whose lock the export needs and a client request holds. TLA+:
+  /// `AcquireLocks`.
   static TreeSet<Dir> wanted(Step t, Dir d, Remote remote) {
     return blocked(t, d).filter(x -> !isInodeAuth(t.tree(), t.mds(), x) && !remote.hasPinned(x));
   }
@@ -38,8 +40,9 @@ final class Locks {
     return inodeAuthority(t.tree(), t.mds(), x).isAmbiguous();
   }
 
-  /// Returns the dirfrags that the export's request must pin: the parents of its locks that this
-  /// rank owns. TLA+: `PinSet`. Ceph: `Locker::acquire_locks`.
+  /// Returns the dirfrags that an export of `d` must auth-pin at this rank: the parent of each
+  /// inode that it locks, if this rank owns that parent. TLA+: `PinSet`. Ceph:
+  /// `Locker::acquire_locks`.
   static TreeSet<Dir> pinSet(Step t, Dir d) {
     return lockSet(t, d).map(x -> t.tree().parentOf(x)).filter(p -> t.mds().dirfrag(p).auth());
   }

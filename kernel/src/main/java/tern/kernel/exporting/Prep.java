@@ -27,13 +27,14 @@ import tern.kernel.cache.FastPaths;
 import tern.kernel.cache.Tree;
 import tern.kernel.session.Flushing;
 
-/// The exporter's step from FREEZING to PREPPING.
+/// The exporter's step from `FREEZING` to `PREPPING`.
 public final class Prep {
   private Prep() {}
 
-  /// Continues an export whose subtree has frozen. It takes its locks again, and is cancelled if it
-  /// would have to wait. It then sends the importer replicas down to the bounds, and asks clients
-  /// to flush. TLA+: `ExportFrozen`. Ceph: `Migrator::export_frozen`.
+  /// Continues an export whose subtree has frozen. The export takes its locks again, and is
+  /// cancelled if it would have to wait for one. It then sends the importer replicas of the paths
+  /// down to the nested subtree roots, and starts to flush the client sessions. TLA+:
+  /// `ExportFrozen`. Ceph: `Migrator::export_frozen`.
   public static Step exportFrozen(Step t, Context.ExportFrozen c) {
     if (!Attempt.isCurrent(t.mds(), c.dir(), c.tid())) {
       return t;
@@ -56,7 +57,8 @@ public final class Prep {
         : prep(t, d, e);
   }
 
-  /// TLA+: `Prep`.
+  /// Moves a frozen export to `PREPPING`. Sends the importer the prep message, with replicas of the
+  /// paths down to the nested subtree roots, and starts to flush the client sessions. TLA+: `Prep`.
   private static Step prep(Step t, Dir d, Export.Freezing e) {
     var m = t.mds();
     var bounds = bounds(t.tree(), m, d);
@@ -76,7 +78,8 @@ public final class Prep {
         .then(x -> flushClientSessions(x, d, prepping));
   }
 
-  /// Returns the dirfrags strictly between the subtree root `d` and its bounds. TLA+: `Between`.
+  /// Returns the dirfrags strictly between the subtree root `d` and its bounds (nested subtree
+  /// roots). TLA+: `Between`.
   private static TreeSet<Dir> between(Tree tree, Dir d, TreeSet<Dir> bounds) {
     return bounds.foldLeft(TreeSet.empty(), (all, b) -> all.addAll(tree.way(d, b).init()));
   }
@@ -99,9 +102,10 @@ public final class Prep {
     return m.dirfrag(d).replicas().get(holder).get();
   }
 
-  /// Asks the clients with caps in the subtree to flush. [Rank#NONE] stands for them in
-  /// `warningAckWaiting` until the flush ends. For anonymous clients the flush is only a delay.
-  /// TLA+: `FlushClientSessions`. Ceph: `Server::flush_client_sessions`,
+  /// Asks each client with caps in the subtree to confirm that it has received all earlier messages
+  /// (a flush). Until the flush ends, the export's `warningAckWaiting` contains the placeholder
+  /// [Rank#NONE]. For clients that the model does not name, the flush is only a delay. TLA+:
+  /// `FlushClientSessions`. Ceph: `Server::flush_client_sessions`,
   /// `Migrator::get_export_client_set`.
   private static Step flushClientSessions(Step t, Dir d, Export.Prepping e) {
     Predicate<Dir> inTree = x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x);
@@ -117,19 +121,21 @@ public final class Prep {
     return asked.foldLeft(taking, (x, c) -> Flushing.flushSession(x, c, d, e.tid()));
   }
 
-  /// Ends the oldest flush of `d`, which all clients with caps in the subtree have acknowledged.
-  /// TLA+: `ExportSessionsFlushed`. Ceph: `Migrator::export_sessions_flushed`.
+  /// Ends the oldest flush of client sessions for the export of `d`, once all clients with caps in
+  /// the subtree have acknowledged it. TLA+: `ExportSessionsFlushed`. Ceph:
+  /// `Migrator::export_sessions_flushed`.
   public static Transition exportSessionsFlushed(Turn turn, Dir d) {
     return turn.when("flushes # {}", m -> m.flushes().exists(f -> f.dir().equals(d)))
         .act(t -> {
-          // Flushes of one dirfrag sort by attempt, so this finds the oldest.
+          // The flushes of one dirfrag are sorted by export attempt id, so this finds the oldest.
           var flush = t.mds().flushes().find(f -> f.dir().equals(d)).get();
           return sessionsFlushed(
               t.with(m -> m.withFlushes(m.flushes().remove(flush))), d, flush.tid());
         });
   }
 
-  /// TLA+: `SessionsFlushed`.
+  /// Continues attempt `tid` to export `d` after its client sessions have been flushed. Does
+  /// nothing if that attempt has ended or is being cancelled. TLA+: `SessionsFlushed`.
   private static Step sessionsFlushed(Step t, Dir d, int tid) {
     if (!Attempt.isCurrent(t.mds(), d, tid)) {
       return t;

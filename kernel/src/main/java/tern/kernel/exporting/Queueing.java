@@ -23,7 +23,8 @@ public final class Queueing {
     return t.running() ? t : t.then(x -> doQueuedExports(x.withRunning(true)).withRunning(false));
   }
 
-  /// TLA+: `DoQueuedExports`.
+  /// Starts exports from the front of the queue until it is empty or the throttle allows no further
+  /// export. TLA+: `DoQueuedExports`.
   private static Step doQueuedExports(Step t) {
     var step = t;
     while (hasRoom(step)) {

@@ -11,8 +11,8 @@ import tern.kernel.cache.Dirfrag.Flag;
 public final class Refusals {
   private Refusals() {}
 
-  /// Whether an export of `d` to `dest` may start. The conditions are not checked again later. The
-  /// last one scans all ranks, which is why it comes last. TLA+: `MayExport`. Ceph:
+  /// Whether an export of `d` to `dest` may start. The conditions are not checked again later. One
+  /// condition scans all ranks, so it is evaluated last. TLA+: `MayExport`. Ceph:
   /// `Migrator::export_dir`.
   public static boolean mayExport(Rules rules, Mds m, Dir d, Rank dest) {
     return !pinnedElsewhere(rules, m, d, dest)
@@ -32,27 +32,30 @@ public final class Refusals {
     return m.state() != State.STOPPING && !pin.equals(Rank.NONE) && !pin.equals(dest);
   }
 
-  /// TLA+: `ServesNobody`.
+  /// Whether this rank is neither active nor stopping, and so cannot export. TLA+: `ServesNobody`.
   private static boolean servesNobody(Mds m) {
     return !m.map().isActiveOrStopping(m.rank());
   }
 
-  /// TLA+: `TakesNothing`. Ceph: `MDSMap::is_active`.
+  /// Whether rank `dest` is not active, and so cannot import. TLA+: `TakesNothing`. Ceph:
+  /// `MDSMap::is_active`.
   private static boolean takesNothing(Mds m, Rank dest) {
     return m.map().stateOf(dest) != State.ACTIVE;
   }
 
+  /// Whether `d` is a system directory, which is never exported. In the model only the root is one.
   /// TLA+: `IsSystem`. Ceph: `CInode::is_system`.
   private static boolean isSystem(Dir d) {
     return d.equals(Dir.ROOT);
   }
 
-  /// TLA+: `IsInFreeze`. Ceph: `CDir::is_frozen`, `is_freezing`.
+  /// Whether dirfrag `d` is freezing or frozen. TLA+: `IsInFreeze`. Ceph: `CDir::is_frozen`,
+  /// `is_freezing`.
   private static boolean isInFreeze(Mds m, Dir d) {
     return m.dirfrag(d).inFreeze();
   }
 
-  /// TLA+: `IsExporting`.
+  /// Whether dirfrag `d` is already the root of an export. TLA+: `IsExporting`.
   private static boolean isExporting(Mds m, Dir d) {
     return m.dirfrag(d).state().contains(Flag.EXPORTING);
   }

@@ -14,12 +14,12 @@ import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Trimming;
 
-/// Reverses an export in WARNING or EXPORTING, when bystanders have been warned of two authorities.
-/// The export moves to CANCELLING.
+/// Reverses an export in `WARNING` or `EXPORTING`. By then the bystanders have been warned that the
+/// authority is changing, so they must be notified again. The export moves to `CANCELLING`.
 final class Reverse {
   private Reverse() {}
 
-  /// Reverses an export whose data has not been sent. TLA+: `ExportReverse`, from WARNING. Ceph:
+  /// Reverses an export whose data has not been sent. TLA+: `ExportReverse`, from `WARNING`. Ceph:
   /// `Migrator::export_try_cancel`.
   static Step warningReverse(Step t, Dir d, Export.Warning e) {
     return thaw(cancel(t, d, e, e.warningAckWaiting()), d);

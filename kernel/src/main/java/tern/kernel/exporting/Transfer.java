@@ -17,8 +17,8 @@ import tern.kernel.cache.Region;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 
-/// The exporter's steps from WARNING through EXPORTING to LOGGINGFINISH, in which it sends the
-/// subtree's data.
+/// The exporter's steps from `WARNING` through `EXPORTING` to `LOGGINGFINISH`, in which it sends
+/// the subtree's data.
 public final class Transfer {
   private Transfer() {}
 

@@ -13,7 +13,7 @@ import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
-/// The exporter's step from PREPPING to WARNING.
+/// The exporter's step from `PREPPING` to `WARNING`.
 public final class Warn {
   private Warn() {}
 
@@ -44,7 +44,8 @@ public final class Warn {
     };
   }
 
-  /// TLA+: `Warn`.
+  /// Moves an export to `WARNING`, and warns the bystanders (the other holders of a replica) that
+  /// the subtree's authority is about to change. TLA+: `Warn`.
   private static Step warn(Step t, Dir d, Export.Prepping e) {
     var m = t.mds();
     boolean skipsDown = t.rules().repairs(Repair.SkipDownBystander);
@@ -72,7 +73,8 @@ public final class Warn {
         d);
   }
 
-  /// TLA+: `GoWhenWarned`.
+  /// Continues an export in `WARNING`, if every bystander has acknowledged the warning and the
+  /// client sessions are flushed. TLA+: `GoWhenWarned`.
   static Step goWhenWarned(Step t, Dir d) {
     return t.then(x ->
         x.mds().exportOf(d) instanceof Export.Warning e && e.warningAckWaiting().isEmpty()

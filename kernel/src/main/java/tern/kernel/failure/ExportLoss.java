@@ -14,9 +14,10 @@ import tern.kernel.exporting.Export;
 final class ExportLoss {
   private ExportLoss() {}
 
-  /// Cancels an export, if it still can be, after the loss of its importer. An export up to
-  /// PREPPING is cancelled whichever rank was lost, since its progress may depend on that rank.
-  /// TLA+: `ExportWithout`.
+  /// Updates the export of `d` after rank `who` has failed or stopped. If `who` was the importer,
+  /// the export is cancelled, unless it is too late for that. An export in `PREPPING` or an earlier
+  /// phase is cancelled whichever rank was lost, since its progress may depend on that rank. TLA+:
+  /// `ExportWithout`.
   static Step exportWithout(Step t, Dir d, Rank who) {
     var e = t.mds().exports().get(d).getOrNull();
     return switch (e) {
@@ -27,8 +28,8 @@ final class ExportLoss {
     };
   }
 
-  /// Stops waiting for a lost bystander's acknowledgements, and continues the export if they were
-  /// the last. TLA+: `ForgetBystander`.
+  /// Stops waiting for acknowledgements from a bystander that has failed or stopped. Continues the
+  /// export if no other acknowledgement is outstanding. TLA+: `ForgetBystander`.
   private static Step forgetBystander(Step t, Dir d, Export.Notified e, Rank who) {
     return switch (e) {
       case Export.Warning w when w.warningAckWaiting().contains(who) -> unwarned(t, d, w, who);

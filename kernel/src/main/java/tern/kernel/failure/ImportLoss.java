@@ -19,9 +19,10 @@ import tern.kernel.importing.Import;
 final class ImportLoss {
   private ImportLoss() {}
 
-  /// Updates the import of `d` after the loss of rank `who`. An import that waited for the
-  /// exporter's finish message then waits for its resolve message, which a stopped rank never
-  /// sends. TLA+: `ImportWithout`.
+  /// Updates the import of `d` after rank `who` has failed or stopped. If the import was waiting
+  /// for the lost exporter to commit, it now waits to learn the outcome from the exporter's resolve
+  /// message during recovery. A rank that has stopped never sends that message. TLA+:
+  /// `ImportWithout`.
   static Step importWithout(Step t, Dir d, Rank who) {
     var e = t.mds().importOf(d);
     return e.peer().equals(who) ? withoutExporter(t, d, e) : withoutBystander(t, d, e, who);

@@ -19,9 +19,9 @@ import tern.kernel.recovery.Recovery;
 public final class Loss {
   private Loss() {}
 
-  /// Handles the failure of rank `who`. Resolve and rejoin messages must be exchanged with it
-  /// again. Its requests here end, and this rank's requests stop waiting for it. TLA+:
-  /// `HandleMdsFailure`. Ceph: `MDCache::handle_mds_failure`.
+  /// Handles the failure of rank `who`. The recovery messages (resolve and rejoin) must be
+  /// exchanged with that rank again. Its requests at this rank end, and this rank's requests stop
+  /// waiting for it. TLA+: `HandleMdsFailure`. Ceph: `MDCache::handle_mds_failure`.
   public static Step handleMdsFailure(Step t, Rank who) {
     boolean forgets = t.rules().repairs(Repair.ForgetRejoinedCaps);
     return t.with(m -> m.withRecovery(without(m.recovery(), who)))
@@ -42,8 +42,8 @@ public final class Loss {
   }
 
   /// Updates all exports and imports after rank `who` has failed or stopped, then ends the requests
-  /// that wait for it. Each export in FREEZING holds an extra auth pin meanwhile, so that no freeze
-  /// completes between two cancellations. TLA+: `HandleMdsFailureOrStop`. Ceph:
+  /// that wait for it. Each export in `FREEZING` holds an extra auth pin meanwhile, so that no
+  /// freeze completes between two cancellations. TLA+: `HandleMdsFailureOrStop`. Ceph:
   /// `Migrator::handle_mds_failure_or_stop`.
   public static Step handleMdsFailureOrStop(Step t, Rank who) {
     var exports = t.mds().exports();

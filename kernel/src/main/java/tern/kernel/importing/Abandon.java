@@ -18,7 +18,7 @@ import tern.kernel.cache.Pin;
 import tern.kernel.session.Client;
 import tern.kernel.session.Sessions;
 
-/// Ends an import that has not reached LOGGINGSTART.
+/// Ends an import that has not reached `LOGGINGSTART`.
 public final class Abandon {
   private Abandon() {}
 
@@ -53,21 +53,23 @@ public final class Abandon {
     };
   }
 
-  /// TLA+: `CancelPrepped`.
+  /// Cancels an import in `PREPPED`: clears its flags and pins, records the exporter as the only
+  /// authority again, and unfreezes the subtree. TLA+: `CancelPrepped`.
   private static Step cancelPrepped(Step t, Dir d, Import.Prepped e) {
     var unpinned = importRemovePins(t, d, e, bounds(t.tree(), t.mds(), d));
     return Abort.importReverseUnfreeze(adjustSubtreeAuth(unpinned, d, DirAuth.sole(e.peer())), d);
   }
 
-  /// Removes one import's mark from the sessions of the subtree's clients. TLA+: `Unmark`. Ceph:
-  /// `Session::dec_importing`.
+  /// Decrements the import count of each given client's session. An import increments this count to
+  /// keep the session from being closed. TLA+: `Unmark`. Ceph: `Session::dec_importing`.
   static Step unmark(Step t, TreeMap<Client, Integer> sessions) {
     return Sessions.release(
         t.with(m -> m.withImporting(m.importing() - 1)), TreeSet.ofAll(sessions.keySet()));
   }
 
-  /// Removes a reversed import's mark from the sessions, and closes unused ones under the repair
-  /// `CloseForcedSessions`. TLA+: `UnmarkReversed`.
+  /// Decrements the import count of each given client's session after an import has been reversed.
+  /// With the repair `CloseForcedSessions`, also closes the sessions that are unused. TLA+:
+  /// `UnmarkReversed`.
   static Step unmarkReversed(Step t, TreeMap<Client, Integer> sessions) {
     return Sessions.closeForced(unmark(t, sessions), TreeSet.ofAll(sessions.keySet()));
   }
@@ -95,16 +97,16 @@ public final class Abandon {
     return maybeSendPendingResolves(erase(t, d));
   }
 
-  /// Reverses an import that is still fetching its bounds. TLA+: `ImportReversePrepping`. Ceph:
-  /// `Migrator::import_reverse_prepping`.
+  /// Reverses an import that is still fetching its bounds (nested subtree roots). TLA+:
+  /// `ImportReversePrepping`. Ceph: `Migrator::import_reverse_prepping`.
   public static Step importReversePrepping(Step t, Dir d, Import.Prepping e) {
     return importReverseFinal(
         importRemovePins(t, d, e, e.bounds().filter(b -> t.mds().holds(b))), d);
   }
 
-  /// Clears an import's flags and pins on the root, the bounds and their inodes. After PREPPING,
-  /// every bound must have its flag. TLA+: `ImportRemovePins`. Ceph:
-  /// `Migrator::import_remove_pins`.
+  /// Clears the flags and pins that an import has set on the subtree's root, on its bounds (nested
+  /// subtree roots) and on their inodes. If the import is past `PREPPING`, every bound must have
+  /// been flagged. TLA+: `ImportRemovePins`. Ceph: `Migrator::import_remove_pins`.
   static Step importRemovePins(Step t, Dir d, Import.Named e, TreeSet<Dir> bounds) {
     boolean strict = !(e instanceof Import.Prepping);
     return t.with(m -> m.withDirfrag(d, f -> f.unflag(Flag.IMPORTING)))

@@ -19,10 +19,10 @@ import tern.kernel.cache.Trimming;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 
-/// Aborts an import in PREPPED, LOGGINGSTART or ACKING after the loss of its exporter, which keeps
-/// the subtree. The import waits in ABORTING for its bystanders.
+/// Aborts an import in `PREPPED`, `LOGGINGSTART` or `ACKING` after the loss of its exporter, which
+/// keeps the subtree. The import waits in `ABORTING` for its bystanders.
 public final class Abort {
-  /// The nonce of a dirfrag that becomes a replica again.
+  /// The nonce (replica version number) of a dirfrag that becomes a replica again.
   private static final int EXPORT_NONCE = 1;
 
   private Abort() {}
@@ -36,10 +36,11 @@ public final class Abort {
     return importNotifyAbort(theirs, d, aborting(e), bounds).killAt(KillPoint.ImportAborting);
   }
 
-  /// Aborts an import whose data has arrived, and journals that. Either the exporter was never sent
-  /// an acknowledgement, or it has recovered and claims the subtree. Ceph Nautilus never releases
-  /// the sessions of an acknowledged import here, because it tests the phase after setting it to
-  /// ABORTING. TLA+: `ImportReverse`. Ceph: `Migrator::import_reverse`.
+  /// Aborts an import whose data has arrived, and journals the abort. This happens if the exporter
+  /// was lost before the data was acknowledged, or has recovered and claims the subtree. For an
+  /// acknowledged import, the client sessions should be released here. Ceph Nautilus never does
+  /// that, because it tests the phase after setting it to `ABORTING`. TLA+: `ImportReverse`. Ceph:
+  /// `Migrator::import_reverse`.
   public static Step importReverse(Step t, Dir d, Import.Taken e) {
     var bounds = bounds(t.tree(), t.mds(), d);
     var aborting = t.with(m -> m.withImport(d, aborting(e)));
@@ -53,9 +54,10 @@ public final class Abort {
     return importNotifyAbort(reversed, d, aborting(e), bounds);
   }
 
-  /// Does the clean-up that Ceph Nautilus intends: unpins the files and, for an acknowledged
-  /// import, removes its caps and session marks. Before the acknowledgement, the completion of the
-  /// journal entry removes the marks.
+  /// Cleans up an aborted import as Ceph Nautilus intends to, by unpinning the files whose caps
+  /// were being imported. If the import was acknowledged, also removes its caps and decrements the
+  /// import count of its sessions. Otherwise the callback of the import's journal entry decrements
+  /// the counts.
   private static Step release(Step t, Import.Taken e) {
     var unpinned = Caps.unpin(t, e.peerExports());
     return e instanceof Import.Acking acking

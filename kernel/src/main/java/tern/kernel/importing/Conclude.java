@@ -20,13 +20,13 @@ import tern.kernel.exporting.EmptyImport;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 
-/// The importer's last steps, from ACKING through FINISHING to the end of the import.
+/// The importer's last steps, from `ACKING` through `FINISHING` to the end of the import.
 public final class Conclude {
   private Conclude() {}
 
-  /// Handles the exporter's finish message. The first, sent while bystanders are still being
-  /// notified, lets this rank serve clients; the last ends the import. TLA+: `HandleExportFinish`.
-  /// Ceph: `Migrator::handle_export_finish`.
+  /// Handles a finish message from the exporter, which may send two. The first is sent while
+  /// bystanders are still being notified, and lets this rank serve clients. The last ends the
+  /// import. TLA+: `HandleExportFinish`. Ceph: `Migrator::handle_export_finish`.
   public static Step handleExportFinish(Step t, Rank from, Message.MExportDirFinish message) {
     var m = t.mds();
     var d = message.dir();
@@ -69,8 +69,8 @@ public final class Conclude {
         e.peerExports().mapValues(_ -> TreeMap.empty()));
   }
 
-  /// Removes the exporter from the authority pair, activates the imported caps, and unmarks their
-  /// sessions.
+  /// Makes this rank the subtree's only authority, activates the imported caps, and decrements the
+  /// import count of their clients' sessions.
   private static Step takeOver(Step t, Dir d, Import.Acking e) {
     var itself = new DirAuth(t.mds().rank(), t.mds().rank());
     var mine =
@@ -110,13 +110,13 @@ public final class Conclude {
     return t.mds().dirfrag(d).isEmpty() && !Authority.isInodeAuth(t.tree(), t.mds(), d);
   }
 
-  /// Records that an entry without a completion is durable: the end of an import, or a subtree map.
-  /// TLA+: `JournalSafe`. Ceph: `MDLog::submit_entry`.
+  /// Records that a journal entry without a callback has become durable. Such an entry is the end
+  /// of an import, or a subtree map. TLA+: `JournalSafe`. Ceph: `MDLog::submit_entry`.
   public static Step journalSafe(Step t, Entry entry) {
     return t.replay(entry);
   }
 
-  /// Whether a journal entry has no completion to run when it becomes durable.
+  /// Whether a journal entry has no callback to run when it becomes durable.
   public static boolean isAwaitedByNobody(Entry entry) {
     return switch (entry) {
       case Entry.EImportFinish _, Entry.ESubtreeMap _ -> true;

@@ -11,8 +11,8 @@ import tern.kernel.Step;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cache.Pin;
 
-/// The importer's first steps: it looks up the subtree's inode (DISCOVERING) and pins it
-/// (DISCOVERED).
+/// The importer's first steps: it looks up the subtree's inode (`DISCOVERING`) and pins it
+/// (`DISCOVERED`).
 public final class Discover {
   private Discover() {}
 
@@ -66,7 +66,8 @@ public final class Discover {
     };
   }
 
-  /// TLA+: `Decline`.
+  /// Replies to the exporter that this rank declines the import. With the repair
+  /// `EraseDeclinedImport`, also removes the import if it has already begun. TLA+: `Decline`.
   private static Step decline(Step t, Rank from, Message.MExportDirDiscover message) {
     boolean erases =
         t.rules().repairs(Repair.EraseDeclinedImport)

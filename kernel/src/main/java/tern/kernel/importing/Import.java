@@ -20,9 +20,10 @@ public sealed interface Import {
   /// Returns the id of the exporter's attempt.
   int tid();
 
-  /// A phase from PREPPING on, in which the exporter has named the bounds and the bystanders.
+  /// A phase from `PREPPING` on, in which the exporter has named the bounds (nested subtree roots)
+  /// and the bystanders.
   sealed interface Named extends Import {
-    /// Returns the bounds of the subtree.
+    /// Returns the bounds (nested subtree roots) of the subtree.
     TreeSet<Dir> bounds();
 
     /// Returns the other ranks that hold a replica of the subtree's root.
@@ -45,12 +46,13 @@ public sealed interface Import {
   /// `IMPORT_DISCOVERED`.
   record Discovered(Rank peer, int tid) implements Import {}
 
-  /// The importer is fetching replicas of the subtree's bounds. Ceph: `IMPORT_PREPPING`.
+  /// The importer is fetching replicas of the subtree's bounds (nested subtree roots). Ceph:
+  /// `IMPORT_PREPPING`.
   record Prepping(Rank peer, int tid, TreeSet<Dir> bounds, @With TreeSet<Rank> bystanders)
       implements Named {}
 
-  /// The importer has the bounds and has frozen the subtree, and waits for its data. Ceph:
-  /// `IMPORT_PREPPED`.
+  /// The importer has the bounds (nested subtree roots) and has frozen the subtree, and waits for
+  /// its data. Ceph: `IMPORT_PREPPED`.
   record Prepped(Rank peer, int tid, TreeSet<Dir> bounds, @With TreeSet<Rank> bystanders)
       implements Named {}
 
@@ -75,7 +77,8 @@ public sealed interface Import {
   /// `IMPORT_ACKING`.
   ///
   /// @param peerExports the caps as the exporter sent them
-  /// @param sessions the clients whose sessions the import has marked, as in its journal entry
+  /// @param sessions the clients whose sessions the import keeps from being closed, as listed in
+  ///   its journal entry
   record Acking(
       Rank peer,
       int tid,
@@ -90,8 +93,8 @@ public sealed interface Import {
     }
   }
 
-  /// The exporter has committed, and the importer waits until it has notified the bystanders. Ceph:
-  /// `IMPORT_FINISHING`.
+  /// The exporter has committed. The importer waits for the exporter to finish notifying the
+  /// bystanders. Ceph: `IMPORT_FINISHING`.
   ///
   /// @param peerExports the dirfrags whose caps were imported; the inner maps are empty
   record Finishing(
@@ -107,8 +110,9 @@ public sealed interface Import {
     }
   }
 
-  /// The exporter is gone and keeps the subtree. The importer waits for bystanders to acknowledge
-  /// that. Ceph: `IMPORT_ABORTING`.
+  /// The exporter has failed or stopped, and remains the subtree's authority. The importer has
+  /// notified the bystanders of this, and waits for their acknowledgements. Ceph:
+  /// `IMPORT_ABORTING`.
   record Aborting(Rank peer, int tid, TreeSet<Dir> bounds, @With TreeSet<Rank> bystanders)
       implements Named {}
 }

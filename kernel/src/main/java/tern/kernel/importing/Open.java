@@ -19,14 +19,15 @@ import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cache.Pin;
 
-/// The importer's steps from DISCOVERED through PREPPING to PREPPED, in which it fetches the
-/// subtree's bounds.
+/// The importer's steps from `DISCOVERED` through `PREPPING` to `PREPPED`, in which it fetches the
+/// subtree's bounds (nested subtree roots).
 public final class Open {
   private Open() {}
 
-  /// Caches the replicas of the subtree's root and of the paths to its bounds, and requests the
-  /// missing bounds. If none is missing, the import moves straight to PREPPED. The message's
-  /// attempt id is not checked. TLA+: `HandleExportPrep`. Ceph: `Migrator::handle_export_prep`.
+  /// Caches the replicas of the subtree's root and of the paths to its bounds (nested subtree
+  /// roots), and requests the missing bounds. If none is missing, the import moves straight to
+  /// `PREPPED`. The message's attempt id is not checked. TLA+: `HandleExportPrep`. Ceph:
+  /// `Migrator::handle_export_prep`.
   public static Step handleExportPrep(Step t, Rank from, Message.MExportDirPrep message) {
     var d = message.dir();
     if (!t.mds().imports().containsKey(d)) {
@@ -65,8 +66,8 @@ public final class Open {
     return assimilate(moved, from, message).then(x -> openBounds(x, prepping, from, message));
   }
 
-  /// Caches the replicas on the paths from the subtree's root to its bounds, and pins the bounds'
-  /// inodes. TLA+: `Assimilate`.
+  /// Caches the replicas on the paths from the subtree's root to its bounds (nested subtree roots),
+  /// and pins the bounds' inodes. TLA+: `Assimilate`.
   private static Step assimilate(Step t, Rank from, Message.MExportDirPrep message) {
     var d = message.dir();
     var inner =
@@ -83,8 +84,8 @@ public final class Open {
         .fold(() -> inode, nonce -> Discovery.addReplicaDir(inode, d, nonce, from));
   }
 
-  /// Continues an import once the bounds that it requested are cached. TLA+: `ResumeExportPrep`.
-  /// Ceph: `Migrator::handle_export_prep`.
+  /// Continues an import once the bounds (nested subtree roots) that it requested are cached. TLA+:
+  /// `ResumeExportPrep`. Ceph: `Migrator::handle_export_prep`.
   public static Step resumeExportPrep(Step t, Context.ResumeExportPrep c) {
     var d = c.message().dir();
     boolean replaced = c.message().sender() != t.mds().map().incarnationOf(c.from());
@@ -114,8 +115,8 @@ public final class Open {
         .then(x -> openBounds(x, e, c.from(), c.message()));
   }
 
-  /// Flags the cached bounds and requests the others. Once all are cached, it replies to the
-  /// exporter. TLA+: `OpenBounds`.
+  /// Flags the cached bounds (nested subtree roots) and requests the others. Once all are cached,
+  /// it replies to the exporter. TLA+: `OpenBounds`.
   private static Step openBounds(
       Step t, Import.Prepping e, Rank from, Message.MExportDirPrep message) {
     var m = t.mds();
@@ -136,6 +137,7 @@ public final class Open {
         : prepped(pinned, e, from, message);
   }
 
+  /// Reverses an import in `PREPPING`, and replies to the exporter's prep message with a failure.
   /// TLA+: `PrepFail`.
   private static Step prepFail(
       Step t, Import.Prepping e, Rank from, Message.MExportDirPrep message) {
@@ -154,6 +156,7 @@ public final class Open {
     return answer(frozen.with(m -> m.withImport(d, prepped)), from, message, true);
   }
 
+  /// Replies to the exporter's prep message, reporting whether this rank is ready for the subtree.
   /// TLA+: `AnswerPrep`.
   private static Step answer(Step t, Rank from, Message.MExportDirPrep message, boolean success) {
     var ack = new Message.MExportDirPrepAck(message.dir(), message.tid(), success);

@@ -23,10 +23,10 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
 import tern.kernel.session.Sessions;
 
-/// The importer's steps from PREPPED through LOGGINGSTART to ACKING, in which it receives and
+/// The importer's steps from `PREPPED` through `LOGGINGSTART` to `ACKING`, in which it receives and
 /// journals the subtree's data.
 public final class Take {
-  /// The nonce of the replica that the exporter keeps.
+  /// The nonce (version number) of the replica that the exporter keeps.
   private static final int FIRST_NONCE = 1;
 
   private Take() {}
@@ -41,8 +41,9 @@ public final class Take {
         : handleDir(t, from, message);
   }
 
-  /// Retries the subtree's data after a client has connected, unless the exporter is down or has
-  /// restarted. TLA+: `RetryExportDir`. Ceph: `C_MDS_RetryMessage`.
+  /// Handles the message with the subtree's data again, after it had to wait for a client to
+  /// connect. Does nothing if the exporter is down or has restarted. TLA+: `RetryExportDir`. Ceph:
+  /// `C_MDS_RetryMessage`.
   public static Step retryExportDir(Step t, Context.RetryExportDir c) {
     var map = t.mds().map();
     boolean up = map.isUp(c.from()) && map.incarnationOf(c.from()) == c.message().sender();
@@ -136,7 +137,7 @@ public final class Take {
 
   /// Acknowledges an import to the exporter once its journal entry is durable. Ceph Nautilus does
   /// not check which attempt the entry belongs to. If the import has been aborted meanwhile, this
-  /// only removes its mark from the sessions. TLA+: `ImportLoggedStart`. Ceph:
+  /// only stops it from keeping its clients' sessions open. TLA+: `ImportLoggedStart`. Ceph:
   /// `Migrator::import_logged_start`.
   public static Step importLoggedStart(Step t, Entry.EImportStart entry) {
     var d = entry.dir();
@@ -182,15 +183,16 @@ public final class Take {
         .killAt(KillPoint.ImportAckSent);
   }
 
-  /// Completes the journal entry of an aborted import: the sessions still open, and lose their
-  /// mark.
+  /// Handles the durable journal entry of an import that has been aborted meanwhile. The client
+  /// sessions in the entry are opened anyway, and their import count is decremented.
   private static Step aborted(Step t, Entry.EImportStart start) {
     return Sessions.finishForceOpenSessions(t, start.sessions())
         .then(x -> Abandon.unmarkReversed(x, start.sessions()));
   }
 
-  /// Whether the journal has a pending entry for a later import of `d`. To know this, Ceph would
-  /// have to store the position of each import's entry. TLA+: `IsOfEarlier`.
+  /// Whether the journal entry that has just become durable belongs to an earlier import of `d`, as
+  /// shown by a pending entry for a later import. To know this, Ceph would have to store the
+  /// journal position of each import's entry. TLA+: `IsOfEarlier`.
   private static boolean isOfEarlier(Step t, Dir d) {
     return t.mds()
         .journal()

@@ -10,7 +10,7 @@ import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cluster.Model;
 
-/// A serving rank's view of who owns each dirfrag in its cache.
+/// One active or stopping rank's record of who owns each dirfrag in its cache.
 ///
 /// @param authorities the authority pair of each cached dirfrag
 /// @param auth the dirfrags whose auth bit the rank has

@@ -10,7 +10,7 @@ import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// The view of a rank that `CapsInv` needs.
+/// The part of a rank's state that the invariant `CapsInv` reads.
 ///
 /// @param up whether the rank is active or stopping
 /// @param active whether the rank is active

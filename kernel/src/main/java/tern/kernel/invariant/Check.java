@@ -53,19 +53,19 @@ public sealed interface Check {
     }
   }
 
-  /// A predicate on a view of each rank and the state of each client.
+  /// A predicate on a projection (view) of each rank's state, and on the state of each client.
   @FunctionalInterface
   interface ClientTest<V> {
     /// Whether the property holds for these ranks and clients.
     boolean test(Model model, TreeMap<Rank, V> ranks, TreeMap<Client, ClientState> clients);
   }
 
-  /// A test of the whole state, which requires the state to be quiescent if no fair action is
-  /// enabled.
+  /// A test that the protocol is not stuck. It reads the whole state, and requires that nothing is
+  /// left in progress if no weakly fair action is enabled.
   record AtRest(BiPredicate<Model, Cluster> test) implements Check {}
 
-  /// A test of one rank at a time that applies only in quiescent states in which no fair action is
-  /// enabled.
+  /// A test of one rank at a time that applies only when the system has settled: the state is
+  /// quiescent, and no weakly fair action is enabled.
   record OfRankAtRest(BiPredicate<Model, Mds> test) implements Check {
     boolean holds(Model model, Cluster cluster) {
       return cluster.mds().valuesIterator().forAll(m -> test.test(model, m))
@@ -75,8 +75,8 @@ public sealed interface Check {
     }
   }
 
-  /// A test of the initial state and of each transition, which reads only a view of each rank. A
-  /// transition that changes no view is always allowed. TLA+: `[Next]_view`.
+  /// A test of the initial state and of each transition, which reads only a projection (view) of
+  /// each rank's state. A transition that changes no view is always allowed. TLA+: `[Next]_view`.
   record OfSteps<V>(
       BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> start, StepTest<V> step)
       implements Check {
@@ -91,7 +91,7 @@ public sealed interface Check {
     }
   }
 
-  /// A predicate on the views of the ranks before and after a transition.
+  /// A predicate on projections (views) of the ranks' states before and after a transition.
   @FunctionalInterface
   interface StepTest<V> {
     /// Whether the transition is allowed.

@@ -12,8 +12,8 @@ import tern.kernel.cache.Authority;
 import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
 
-/// The view of a rank that `FrozenUntouchedInv` needs: the subtrees that the rank has frozen for
-/// export, and the dirfrags that requests have auth-pinned there.
+/// The part of a rank's state that the invariant `FrozenUntouchedInv` reads: the subtrees that the
+/// rank has frozen for export, and the dirfrags that requests have auth-pinned at the rank.
 ///
 /// @param rootsFrozen whether the root of each such export is cached, and is the root of a
 ///   completed freeze
@@ -53,8 +53,9 @@ record FreezeView(
             TreeSet.empty(), (all, d) -> all.addAll(Authority.region(model.rules().tree(), m, d)));
   }
 
-  /// Whether no request at this rank works in a subtree that the exporter `r` has frozen. If `r` is
-  /// failed in this rank's map, its durable exports are exempt: it can only finish them or halt.
+  /// Whether no request at this rank works in a subtree that the exporter `r` has frozen. If this
+  /// rank's MDS map shows `r` as failed, exports that `r` has durably committed are exempt, since
+  /// `r` can only finish them or halt.
   boolean runsNoRequestIn(FreezeView exporter, Rank r) {
     var frozen =
         failed.contains(r) ? exporter.region().diff(exporter.handedOver()) : exporter.region();

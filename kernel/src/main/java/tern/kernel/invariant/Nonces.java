@@ -7,7 +7,8 @@ import tern.kernel.Rank;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cluster.Model;
 
-/// The view of a rank that `NoncesInv` needs. It is empty for a rank that is not serving.
+/// The part of a rank's state that the invariant `NoncesInv` reads: the nonces (version numbers) of
+/// replicas. It is empty for a rank that is not active or stopping.
 ///
 /// @param own the nonce of each cached dirfrag
 /// @param recorded the replica map of each cached dirfrag
@@ -17,8 +18,8 @@ record Nonces(TreeMap<Dir, Integer> own, TreeMap<Dir, TreeMap<Rank, Integer>> re
     return new Nonces(cache.mapValues(Dirfrag::nonce), cache.mapValues(Dirfrag::replicas));
   }
 
-  /// Whether each nonce that this rank has recorded for rank `q` equals the nonce of the replica at
-  /// `q`, if `q` holds that replica.
+  /// Whether each nonce (replica version number) that this rank has recorded for rank `q` equals
+  /// the nonce of the replica at `q`, if `q` holds that replica.
   boolean agreesWith(Rank q, Nonces theirs) {
     return recorded.forAll(
         map -> map._2.get(q).forAll(nonce -> theirs.own.get(map._1).forAll(nonce::equals)));

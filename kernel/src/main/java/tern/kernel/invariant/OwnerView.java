@@ -5,7 +5,8 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Model;
 
-/// The view of a rank that `QuietOwnerInv` needs. It is empty for a rank that is not serving.
+/// The part of a rank's state that the invariant `QuietOwnerInv` reads. It is empty for a rank that
+/// is not active or stopping.
 ///
 /// @param owned the dirfrags of which the rank considers itself the sole authority
 /// @param freezes whether any of its dirfrags is frozen or freezing

@@ -38,7 +38,8 @@ public final class Ownership {
         .getOrElse(Rank.NONE);
   }
 
-  /// Returns the lowest rank whose durable journal gives the dirfrag this standing.
+  /// Returns the lowest rank whose durable journal records dirfrag `d` with the given status (owned
+  /// or ambiguous), if any.
   private static Option<Rank> claimant(
       TreeMap<Rank, TreeMap<Dir, Standing>> durable, Dir d, Standing standing) {
     return durable.find(own -> own._2.get(d).contains(standing)).map(own -> own._1);

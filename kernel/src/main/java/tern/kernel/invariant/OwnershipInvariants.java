@@ -37,7 +37,8 @@ final class OwnershipInvariants {
     return claimed(m, d -> owns(model.rules().tree(), m, d));
   }
 
-  /// Returns the unfrozen dirfrags whose auth bit a serving rank has.
+  /// Returns the dirfrags that an active or stopping rank may change: it holds their authoritative
+  /// copy and has not frozen them.
   static TreeSet<Dir> writable(Model model, Mds m) {
     return claimed(m, d -> m.dirfrag(d).auth() && !isFrozen(m, d));
   }

@@ -49,15 +49,15 @@ final class PhaseInvariants {
         && m.imports().forAll(entry -> isGivenBack(tree, m, entry._1, entry._2));
   }
 
-  /// Whether this rank is the sole authority of `d` again, if the export is CANCELLING. `d` may
-  /// have merged into an enclosing subtree.
+  /// Checks that an export in `CANCELLING` has left this rank as the sole authority of `d`, which
+  /// may have merged into an enclosing subtree. True for any other phase.
   private static boolean isBack(Tree tree, Mds m, Dir d, Export export) {
     return !(export instanceof Export.Cancelling)
         || (m.holds(d) && authorityOf(tree, m, d).equals(DirAuth.sole(m.rank())));
   }
 
-  /// Whether the exporter is the sole authority of `d` again, if the import is ABORTING. `d` may
-  /// have merged into an enclosing subtree.
+  /// Checks that an import in `ABORTING` has left the exporter as the sole authority of `d`, which
+  /// may have merged into an enclosing subtree. True for any other phase.
   private static boolean isGivenBack(Tree tree, Mds m, Dir d, Import entry) {
     return !(entry instanceof Import.Aborting)
         || (m.holds(d) && authorityOf(tree, m, d).equals(DirAuth.sole(entry.peer())));

@@ -20,8 +20,8 @@ final class Phases {
     };
   }
 
-  /// Whether the importer has flagged the subtree's root and bounds: the import is past DISCOVERED,
-  /// and not ABORTING. TLA+: `prepared`.
+  /// Whether the importer has flagged the subtree's root and bounds (nested subtree roots): the
+  /// import is past `DISCOVERED`, and not `ABORTING`. TLA+: `prepared`.
   static boolean isPrepared(Import entry) {
     return switch (entry) {
       case Import.Discovering _, Import.Discovered _, Import.Aborting _ -> false;

@@ -17,8 +17,8 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 
-/// The invariants that a migration leaks no auth pin, flag or session mark, and that its locks are
-/// exclusive.
+/// The invariants that a migration leaks no auth pin, flag or reference to a session, and that its
+/// locks are exclusive.
 final class PinInvariants {
   private static final TreeSet<Dir> NONE = TreeSet.empty();
 
@@ -146,7 +146,8 @@ final class PinInvariants {
             .forAll(session -> session._2.importing() == marks(m, session._1));
   }
 
-  /// Returns the number of imports and pending journal entries that mark a client's session.
+  /// Returns the number of imports and pending journal entries that keep a client's session from
+  /// being closed.
   private static int marks(Mds m, Client c) {
     return m.journal().count(e -> opens(e, c))
         + m.imports()
@@ -174,7 +175,7 @@ final class PinInvariants {
         .foldLeft(TreeSet.empty(), (dirs, entry) -> dirs.add(entry._1));
   }
 
-  /// Returns the bounds of the subtrees that are frozen for export.
+  /// Returns the bounds (nested subtree roots) of the subtrees that are frozen for export.
   private static TreeSet<Dir> outer(Tree tree, Mds m) {
     return m.exports()
         .filterValues(Phases::isLate)
@@ -182,7 +183,7 @@ final class PinInvariants {
         .foldLeft(TreeSet.empty(), (all, d) -> all.addAll(bounds(tree, m, d)));
   }
 
-  /// Returns the bounds of the subtrees that are being imported.
+  /// Returns the bounds (nested subtree roots) of the subtrees that are being imported.
   private static TreeSet<Dir> inner(TreeMap<Dir, Import> prepared) {
     return prepared
         .valuesIterator()

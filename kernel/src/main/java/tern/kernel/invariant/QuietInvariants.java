@@ -21,9 +21,9 @@ import tern.kernel.session.Rejoin;
 public final class QuietInvariants {
   private QuietInvariants() {}
 
-  /// Whether the state is quiescent: no migration or request of an export is in progress, no
-  /// message is in flight, and no rank is failed or recovering. A failed rank is excluded because
-  /// messages to it never arrive. TLA+: `Quiet`.
+  /// Whether the state is quiescent: no migration is in progress, no export has left a request
+  /// behind, no message is in flight, and no rank is failed or recovering. States with a failed
+  /// rank do not count, because messages to that rank never arrive. TLA+: `Quiet`.
   public static boolean isQuiet(Cluster cluster) {
     return cluster.isWhole()
         && cluster.mds().valuesIterator().forAll(QuietInvariants::isQuiet)
@@ -45,8 +45,9 @@ public final class QuietInvariants {
     return line.down().isEmpty() && (line.up().isEmpty() || stopped);
   }
 
-  /// Whether one rank is quiescent: it has no migration, queued context or remote request. A rank
-  /// that is not serving is quiescent unless it has failed an assertion.
+  /// Whether one rank is quiescent: it has no migration, no queued continuation and no request that
+  /// involves another rank. A rank that is not active or stopping is quiescent unless it has failed
+  /// an assertion.
   public static boolean isQuiet(Mds m) {
     return !Up.isUp(m)
         ? m.assertion() == null

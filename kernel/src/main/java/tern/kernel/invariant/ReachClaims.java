@@ -59,7 +59,7 @@ final class ReachClaims {
         && ranks.valuesIterator().exists(Held::ownsWhatWasAnothers);
   }
 
-  /// The view of a rank that `ReachHandover` needs.
+  /// The part of a rank's state that the reachability claim `ReachHandover` reads.
   ///
   /// @param idle whether the rank has no migration in progress
   /// @param ownsWhatWasAnothers whether the rank durably owns a dirfrag that another rank owned

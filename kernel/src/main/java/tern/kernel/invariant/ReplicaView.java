@@ -9,7 +9,7 @@ import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Model;
 
-/// The view of a serving rank that `ReplicaMapInv` needs.
+/// The part of an active or stopping rank's state that the invariant `ReplicaMapInv` reads.
 ///
 /// @param holds the dirfrags in the rank's cache
 /// @param replicas for each dirfrag that the rank owns, the ranks in its replica map
@@ -27,8 +27,9 @@ record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boo
                 isUndeclared(m)));
   }
 
-  /// Whether `m` is a later incarnation that has not sent a rejoin to every other rank. That
-  /// happens if either of the two was started after a stop. TLA+: `Undeclared`.
+  /// Whether a rank has restarted without reporting its replicas to every other rank in a rejoin
+  /// message. That happens if this rank, or the other rank, was started again after an orderly
+  /// stop. TLA+: `Undeclared`.
   private static boolean isUndeclared(Mds m) {
     return m.incarnation() > 1
         && m.map()

@@ -40,16 +40,16 @@ public final class RestInvariants {
     return !Up.isUp(m) || m.state() != State.STOPPING || Shutdown.mayGiveAway(model.rules(), m);
   }
 
-  /// Whether a rank is failed, or has halted at the end of its stop. If no fair action is enabled,
-  /// that is permanent.
+  /// Whether some rank is failed, or has crashed at the end of its shutdown. In a state with no
+  /// weakly fair action enabled, such a rank is lost for good.
   private static boolean hasLost(Cluster cluster) {
     var map = cluster.monitor().map();
     return map.state().containsValue(State.FAILED)
         || (!map.isDegraded() && cluster.instances().containsValue(Instance.HALTED));
   }
 
-  /// Whether a rank has no export, and each of its imports only waits for a failed exporter's
-  /// resolve.
+  /// Whether a rank has no export, and each of its imports only waits to learn its outcome from a
+  /// failed exporter's resolve message.
   private static boolean onlyWaits(Mds m) {
     return !Up.isUp(m)
         || (m.exports().isEmpty()
@@ -75,8 +75,8 @@ public final class RestInvariants {
         .exists(e -> cluster.isOwed(e) && happens(model, cluster, e));
   }
 
-  /// Returns the candidates for a fair event at a rank. The caller checks which of them are fair
-  /// and enabled.
+  /// Returns the events at a rank that may be subject to weak fairness. The caller checks which of
+  /// them really are, and which are enabled.
   private static Iterator<Event> owedAt(Cluster cluster, Mds m) {
     var r = m.rank();
     var deliveries =

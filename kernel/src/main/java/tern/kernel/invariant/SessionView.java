@@ -7,7 +7,8 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// The view of a rank that `SessionsAgreeInv` needs. It is empty for a rank that is not serving.
+/// The part of a rank's state that the invariant `SessionsAgreeInv` reads. It is empty for a rank
+/// that is not active or stopping.
 ///
 /// @param clients the clients with an open session, unless an import is being journaled for the
 ///   session

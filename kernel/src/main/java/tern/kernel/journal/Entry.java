@@ -16,9 +16,10 @@ public sealed interface Entry {
   /// Ceph: `export_go`.
   record ExportGo(Dir dir, int tid) implements Entry {}
 
-  /// The start of an import, which may still be reversed. It also opens the sessions of the
-  /// subtree's clients: `sessions` holds the `stateSeq` that each must have on completion, or 0 if
-  /// it was already open. Ceph: `EImportStart`.
+  /// The start of an import, which may still be reversed. The entry also opens the sessions of the
+  /// subtree's clients. For each client, `sessions` holds the count of state changes (`stateSeq`)
+  /// that its session must have when the entry becomes durable, or 0 if the session was already
+  /// open. Ceph: `EImportStart`.
   record EImportStart(Dir dir, TreeSet<Dir> bounds, Rank from, TreeMap<Client, Integer> sessions)
       implements Entry {
     /// Creates the entry for a subtree without caps.
@@ -36,15 +37,17 @@ public sealed interface Entry {
 
   /// The opening or the end of a client's session. Ceph: `ESession`.
   ///
-  /// @param stateSeq the `stateSeq` that the session must still have on completion
+  /// @param stateSeq the session's count of state changes; the entry takes effect only if the count
+  ///   is unchanged when it becomes durable
   record ESession(Client client, boolean open, int stateSeq) implements Entry {}
 
-  /// The opening of sessions for clients whose caps have arrived from a replica, with the data that
-  /// its completion needs. Ceph: `ESessions`.
+  /// An entry that opens sessions for clients whose caps were handed over by the holder of a
+  /// replica. It also holds the caps, which are issued once the entry is durable. Ceph:
+  /// `ESessions`.
   ///
   /// @param from the holder of the replica
-  /// @param sessions the `stateSeq` that each session must have on completion, or 0 if it was
-  ///   already open
+  /// @param sessions the count of state changes that each session must have when the entry becomes
+  ///   durable, or 0 if it was already open
   record ESessions(
       Dir dir, Rank from, TreeMap<Client, Integer> sessions, TreeMap<Client, Cap.Exported> caps)
       implements Entry {}
@@ -52,8 +55,8 @@ public sealed interface Entry {
   /// The opening of sessions for clients that have reconnected to this rank, or whose caps have
   /// arrived in rejoin messages. Ceph: `ESessions`.
   ///
-  /// @param sessions the `stateSeq` that each session must have on completion, or 0 if it was
-  ///   already open
+  /// @param sessions the count of state changes that each session must have when the entry becomes
+  ///   durable, or 0 if it was already open
   record ERejoinSessions(TreeMap<Client, Integer> sessions) implements Entry {}
 
   /// The first entry of a journal segment: the dirfrags that the rank owns, and the roots of its

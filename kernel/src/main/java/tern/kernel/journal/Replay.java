@@ -51,7 +51,9 @@ public final class Replay {
     };
   }
 
-  /// Ceph: `EImportStart::replay`.
+  /// Replays the start of an import, which makes the ownership of the dirfrags in `covered`
+  /// ambiguous. Fails an assertion if an import of `base` has already started. Ceph:
+  /// `EImportStart::replay`.
   private static Durable start(Durable durable, Dir base, List<Dir> covered) {
     return durable.imports().contains(base)
         ? durable.failed(Assertion.EImportStartReplay)
@@ -59,7 +61,9 @@ public final class Replay {
             set(durable.standing(), covered, Standing.AMBIGUOUS), durable.imports().add(base));
   }
 
-  /// Ceph: `EImportFinish::replay`.
+  /// Replays the end of an import: the rank owns the dirfrags in `covered` if it succeeded, and
+  /// loses them otherwise. Fails an assertion if no import of `base` has started. Ceph:
+  /// `EImportFinish::replay`.
   private static Durable finish(Durable durable, Dir base, List<Dir> covered, boolean success) {
     var standing = durable.standing();
     return durable.imports().contains(base)
@@ -69,8 +73,8 @@ public final class Replay {
         : durable.failed(Assertion.EImportFinishReplay);
   }
 
-  /// Checks that a subtree map agrees with the replay so far, as every map but the first must.
-  /// Ceph: `ESubtreeMap::replay`.
+  /// Checks that a journalled subtree map agrees with the result of the replay so far. Every
+  /// subtree map except the first in the journal must agree. Ceph: `ESubtreeMap::replay`.
   private static Durable verify(Durable durable, Entry.ESubtreeMap map) {
     return durable.standing().equals(map.dirs()) && durable.imports().equals(map.imports())
         ? durable
@@ -83,8 +87,8 @@ public final class Replay {
     return m.journal().foldLeft(m.durably(), (durable, entry) -> replay(tree, durable, entry));
   }
 
-  /// Removes an exported subtree from `durable`. If it is at least half of the tree, collecting the
-  /// remaining dirfrags is faster.
+  /// Removes an exported subtree from `durable`. If the subtree is at least half of the tree, the
+  /// result is built from the remaining dirfrags instead, which is faster.
   private static TreeMap<Dir, Standing> without(
       Tree tree, TreeMap<Dir, Standing> durable, Dir dir, TreeSet<Dir> bounds) {
     var gone = covered(tree, dir, bounds);

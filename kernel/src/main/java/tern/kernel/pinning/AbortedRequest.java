@@ -7,7 +7,8 @@ import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// The request of an export that has ended, kept until all other ranks have replied to it.
+/// An internal request for auth pins that has outlived its export. It is kept until all other ranks
+/// have replied to it.
 ///
 /// TLA+: `remoteRequests.aborted[tid]`. Ceph: an `MDRequestImpl` that is `aborted`.
 ///

@@ -49,10 +49,11 @@ public final class RemotePinning {
     return asked;
   }
 
-  /// A callback that stores a request's [Remote] in its export.
+  /// A callback that stores in an export the updated record ([Remote]) of its auth pins at other
+  /// ranks.
   @FunctionalInterface
   public interface Noting {
-    /// Returns the step with `remote` stored.
+    /// Stores `remote` in the export, and returns the updated step.
     Step note(Step t, Remote remote);
   }
 
@@ -60,8 +61,9 @@ public final class RemotePinning {
     return inodeAuthority(t.tree(), t.mds(), x).first();
   }
 
-  /// Ends an export's request: drops its local auth pins, and asks each rank that has replied to
-  /// drop theirs. TLA+: `RequestCleanup`. Ceph: `MDCache::request_cleanup`.
+  /// Ends the internal request through which an export holds auth pins. Drops its pins at this
+  /// rank, and asks each rank that has replied to drop the pins held there. TLA+: `RequestCleanup`.
+  /// Ceph: `MDCache::request_cleanup`.
   public static Step requestCleanup(Step t, Dir d, int tid, TreeSet<Dir> pins, Remote remote) {
     return authUnpinAll(
         t.sendAll(
@@ -96,9 +98,9 @@ public final class RemotePinning {
         .getOrElse(t);
   }
 
-  /// Grants all the auth pins that another rank's export requests, or else withdraws all that it
-  /// has here. It never waits for a subtree to unfreeze. TLA+: `HandleExportAuthPin`. Ceph:
-  /// `Server::handle_slave_auth_pin`.
+  /// Handles another rank's request for auth pins for an export. Either grants all of them, or
+  /// refuses and also withdraws the pins already granted to that export. It never waits for a
+  /// subtree to unfreeze. TLA+: `HandleExportAuthPin`. Ceph: `Server::handle_slave_auth_pin`.
   public static Step handleExportAuthPin(Step t, Rank from, Message.MMDSExportAuthPin message) {
     var m = t.mds();
     int tid = message.tid();
@@ -142,7 +144,8 @@ public final class RemotePinning {
         .foldLeft(t, (x, tid) -> x.then(y -> endSlaveRequest(y, who, tid)));
   }
 
-  /// TLA+: `EndSlaveRequest`.
+  /// Drops the auth pins that this rank has granted to export attempt `tid` of rank `from`. TLA+:
+  /// `EndSlaveRequest`.
   private static Step endSlaveRequest(Step t, Rank from, int tid) {
     return t.foldDown(
         t.mds().remoteRequests().grantedTo(from, tid),
@@ -155,8 +158,8 @@ public final class RemotePinning {
     return authPinOn(with(t, all -> all.grant(pin)), t.tree().parentOf(pin.dir()));
   }
 
-  /// Stops aborted requests waiting for a failed rank's reply. A request that waited for no other
-  /// rank continues when the failed rank is active again. TLA+: `ForgetSlave`. Ceph:
+  /// Removes the failed rank `who` from the ranks that each [AbortedRequest] waits for. A request
+  /// that waited for no other rank continues when `who` is active again. TLA+: `ForgetSlave`. Ceph:
   /// `MDCache::handle_mds_failure`.
   public static Step forgetSlave(Step t, Rank who) {
     return with(t, all -> all.withAborted(all.aborted().mapValues(r -> without(r, who))));

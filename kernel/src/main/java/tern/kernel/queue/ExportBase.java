@@ -13,8 +13,8 @@ import tern.kernel.Rank;
 /// @param gen the export queue's `gen` at the time of the split
 /// @param restart whether to export the rest of the subtree when all parts have ended
 public record ExportBase(Dir dir, Rank dest, int pending, int gen, boolean restart) {
-  /// Returns a copy with `n` more parts. If `n` is 0, everything left is busy, so the subtree must
-  /// be tried again later. TLA+: `more` of `CountParts`.
+  /// Returns a copy with `n` more parts to export. If `n` is 0, the rest of the subtree is blocked
+  /// by exports in progress, so it must be tried again later. TLA+: `more` of `CountParts`.
   ExportBase plus(int n) {
     return new ExportBase(dir, dest, pending + n, gen, restart || n == 0);
   }

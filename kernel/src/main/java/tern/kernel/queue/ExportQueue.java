@@ -17,7 +17,7 @@ import tern.kernel.Rank;
 /// @param entries the exports that wait for others to end. Ceph: `export_queue`
 /// @param gen a generation number, which starts at 1 and rises whenever the queue is emptied. Ceph:
 ///   `export_queue_gen`
-/// @param locking the number of exports in LOCKING. Ceph: `num_locking_exports`
+/// @param locking the number of exports in `LOCKING`. Ceph: `num_locking_exports`
 /// @param exporting the total size of the exports in progress. Ceph: `total_exporting_size`
 /// @param maxSize the size at which a subtree is too large to be exported whole. Ceph:
 ///   `max_export_size`
@@ -54,7 +54,8 @@ public record ExportQueue(
     return Admission.admits(maxSize, exporting, locking);
   }
 
-  /// Whether the export of `d` is part of a split. TLA+: `IsPart`.
+  /// Whether the export of `d` is one part of a larger subtree that is being exported in parts.
+  /// TLA+: `IsPart`.
   public boolean isPart(Dir d) {
     return parents.containsKey(d);
   }
@@ -75,18 +76,18 @@ public record ExportQueue(
     return withEntries(Vector.empty()).withGen(gen + 1);
   }
 
-  /// Returns a copy that counts one more export in LOCKING. TLA+: `CountLocking`, with 0.
+  /// Returns a copy that counts one more export in `LOCKING`. TLA+: `CountLocking`, with 0.
   public ExportQueue countLocking() {
     return withLocking(locking + 1);
   }
 
-  /// Returns a copy that counts one more export in LOCKING, as part of a split. TLA+:
-  /// `CountLocking`.
+  /// Returns a copy that counts one more export in `LOCKING`, and records `d` as one part of a
+  /// larger export. `split` is the id of that larger export. TLA+: `CountLocking`.
   public ExportQueue countLocking(Dir d, int split) {
     return countLocking().withParents(parents.put(d, split));
   }
 
-  /// Returns a copy that counts one export fewer in LOCKING. TLA+: `CountLocked`.
+  /// Returns a copy that counts one export fewer in `LOCKING`. TLA+: `CountLocked`.
   public ExportQueue countLocked() {
     return withLocking(locking - 1);
   }
@@ -104,9 +105,9 @@ public record ExportQueue(
     return withSplits(splits.put(split, base));
   }
 
-  /// Returns a copy that no longer counts the export of `d`. If that was the last part of a split
-  /// that needs a restart, the rest of the split subtree goes to the front of the queue. TLA+:
-  /// `CountEnd`.
+  /// Returns a copy that no longer counts the export of `d`. That export may have been the last
+  /// running part of a larger subtree. If the rest of that subtree still has to be exported, it
+  /// goes to the front of the queue. TLA+: `CountEnd`.
   ///
   /// @param success whether the export succeeded
   /// @param isHere whether this rank owns a dirfrag
@@ -118,8 +119,8 @@ public record ExportQueue(
     return isPart(d) ? ended.childExportFinish(parents.get(d).get(), success, isHere) : ended;
   }
 
-  /// Returns a copy in which one part of a split has ended. TLA+: `ChildExportFinish`. Ceph:
-  /// `Migrator::child_export_finish`.
+  /// Returns a copy that records the end of one part of a subtree that is being exported in parts.
+  /// TLA+: `ChildExportFinish`. Ceph: `Migrator::child_export_finish`.
   private ExportQueue childExportFinish(int split, boolean success, Predicate<Dir> isHere) {
     var base = splits.get(split).get().ended(success);
     if (base.pending() > 0) {

@@ -51,8 +51,9 @@ record Search(Nesting tree, int maxSize) {
     }
   }
 
-  /// Searches a dirfrag and its descendants. A subtree that is too large is not taken whole if more
-  /// than half of the limit has been found already. TLA+: `Look`.
+  /// Searches `d` and its descendants for parts to export. If the subtree at `d` reaches the size
+  /// limit, and the parts found so far exceed half of that limit, the search stops instead of
+  /// selecting the whole subtree. TLA+: `Look`.
   Seen look(Dir d, Seen before) {
     int own = tree.size(d);
     var all = tree.nested(d).foldLeft(before.enter(own), this::take);

@@ -12,8 +12,8 @@ public sealed interface Split {
   /// @param size its estimated size
   record Whole(int size) implements Split {}
 
-  /// Only these descendants are exported for now. The list is empty if every dirfrag that is not
-  /// being exported has a descendant that is.
+  /// Only these descendants are exported for now. The list is empty if nothing can be exported:
+  /// every dirfrag is either being exported already, or has a descendant that is.
   record Parts(Vector<Dir> dirs) implements Split {}
 
   /// Searches a subtree depth first until it has found enough for one export. A dirfrag with a

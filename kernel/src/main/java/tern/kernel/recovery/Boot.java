@@ -51,10 +51,10 @@ public final class Boot {
     return t.mds().state() == State.REPLAY ? replay(t) : restart(t);
   }
 
-  /// Replays the journal and asks for the state resolve. A rank that is alone skips resolve, and
-  /// its ambiguous imports stay ambiguous. In Ceph Nautilus a rank does not count as alone while
-  /// another is starting, although they have nothing to resolve. Ceph: `MDSRank::replay_start`,
-  /// `replay_done`.
+  /// Replays the journal and asks the monitor for the state `RESOLVE`. If no other rank takes part
+  /// in the recovery, the rank skips that state, and the outcome of its unfinished imports stays
+  /// unknown. Ceph Nautilus does not skip the state while another rank is starting, although the
+  /// two have nothing to resolve. Ceph: `MDSRank::replay_start`, `replay_done`.
   private static Step replay(Step t) {
     var error = t.mds().durableError();
     if (error != null) {
@@ -89,15 +89,15 @@ public final class Boot {
         .remove(r);
   }
 
-  /// Starts a rank that had stopped, with an empty cache and a new journal, and asks for the state
-  /// active. TLA+: `Starting`. Ceph: `MDSRank::starting_done`.
+  /// Starts a rank that had stopped, with an empty cache and a new journal, and asks the monitor
+  /// for the state `ACTIVE`. TLA+: `Starting`. Ceph: `MDSRank::starting_done`.
   private static Step restart(Step t) {
     return t.with(m ->
             m.withInodes(TreeMap.of(Dir.ROOT, TreeSet.empty()))
                 .withDurably(NOTHING)
                 .withSessionMap(SessionMap.NONE)
                 .withAskedToStop(false))
-        // Otherwise a client would wait for this incarnation forever.
+        // Announce the new incarnation to the clients, or a client could wait for it forever.
         .then(x -> x.rules().repairs(Repair.AwaitInstance) ? Reconnecting.reconnectClients(x) : x)
         .owe(new Effect.Ask(State.ACTIVE));
   }

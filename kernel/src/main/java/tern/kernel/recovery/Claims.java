@@ -66,8 +66,8 @@ public final class Claims {
         : Conclude.importFinish(settled, d, true, true);
   }
 
-  /// Whether `d` lies in a subtree that the sender claims, and not at or below one of its bounds.
-  /// TLA+: `Claimed`.
+  /// Whether the sender of a resolve message claims `d`. It does if `d` lies in a subtree that the
+  /// message lists, and not in a subtree nested inside that one. TLA+: `Claimed`.
   private static boolean isClaimed(Step t, Dir d, Message.MMDSResolve message) {
     return message
         .subtrees()
@@ -82,7 +82,8 @@ public final class Claims {
     return t.mds().holds(d) ? assign(t, d, message.subtrees().get(d).get(), from) : t;
   }
 
-  /// Makes `owner` the only authority of a subtree, down to those of its bounds that are cached.
+  /// Makes `owner` the only authority of the subtree at `d`. The subtree ends at the nested subtree
+  /// roots in `bounds`, as far as they are cached.
   static Step assign(Step t, Dir d, TreeSet<Dir> bounds, Rank owner) {
     var have = bounds.filter(t.mds()::holds);
     return trySubtreeMerge(adjustBoundedSubtreeAuth(t, d, have, DirAuth.sole(owner)), d);

@@ -21,9 +21,10 @@ import tern.kernel.session.Reconnecting;
 final class Disambiguate {
   private Disambiguate() {}
 
-  /// Ends resolve if all resolve messages have arrived. A recovering rank settles which subtrees it
-  /// owns and trims the rest; a surviving rank sends its pending rejoin messages. TLA+:
-  /// `MaybeResolveFinish`. Ceph: `MDCache::maybe_resolve_finish`.
+  /// Ends the resolve phase if all resolve messages have arrived. A recovering rank then settles
+  /// which subtrees it owns, and trims the others from its cache. A rank that did not fail sends
+  /// its pending rejoin messages. TLA+: `MaybeResolveFinish`. Ceph:
+  /// `MDCache::maybe_resolve_finish`.
   static Step maybeResolveFinish(Step t) {
     if (!t.mds().recovery().resolveGather().isEmpty()) {
       return t;
@@ -43,8 +44,9 @@ final class Disambiguate {
             .with(m -> recalcAuthBits(t.tree(), m)));
   }
 
-  /// Assigns each ambiguous import of another rank to that rank, unless a third has claimed the
-  /// subtree. TLA+: `DisambiguateOtherImports`. Ceph: `MDCache::disambiguate_other_imports`.
+  /// Settles the imports whose outcome other ranks have reported as unknown. Each such subtree is
+  /// assigned to its importer, unless another rank has claimed it. TLA+:
+  /// `DisambiguateOtherImports`. Ceph: `MDCache::disambiguate_other_imports`.
   static Step disambiguateOtherImports(Step t) {
     var others = t.mds().recovery().otherAmbiguousImports();
     var settled =
@@ -72,7 +74,9 @@ final class Disambiguate {
     return TreeSet.ofAll(m.cache().filterValues(f -> f.isSubtreeRoot()).keySet());
   }
 
-  /// TLA+: `DisambiguateMyImports`. Ceph: `MDCache::disambiguate_my_imports`.
+  /// Settles each of this rank's imports whose outcome was unknown, and asserts that no subtree has
+  /// an ambiguous authority afterwards. TLA+: `DisambiguateMyImports`. Ceph:
+  /// `MDCache::disambiguate_my_imports`.
   static Step disambiguateMyImports(Step t) {
     return t.foldDown(
             TreeSet.ofAll(t.mds().ambiguousImports().keySet()), Disambiguate::disambiguate)
@@ -98,9 +102,10 @@ final class Disambiguate {
     return decided.submit(new Entry.EImportFinish(d, bounds, mine));
   }
 
-  /// Sets the auth bit of the dirfrags whose authority pair names this rank first. Replicas that
-  /// those do not need are dropped without a cache expire message. TLA+: `RecalcAuthBits`. Ceph:
-  /// `MDCache::recalc_auth_bits`, `trim_non_auth`.
+  /// Marks a dirfrag as authoritative (sets its auth bit) if its authority pair names this rank
+  /// first. Then drops the replicas that are not needed for the authoritative dirfrags, without
+  /// sending cache expire messages. TLA+: `RecalcAuthBits`. Ceph: `MDCache::recalc_auth_bits`,
+  /// `trim_non_auth`.
   private static Mds recalcAuthBits(Tree tree, Mds m) {
     var own =
         TreeSet.ofAll(

@@ -42,8 +42,8 @@ public final class Follow {
         .then(x -> retry(x, before));
   }
 
-  /// Returns the stopped ranks to drop from the recovery, under the repair `ForgetStopped`. Ceph
-  /// Nautilus drops none and keeps waiting for them. TLA+: `Gone`.
+  /// Returns the stopped ranks that the recovery should stop waiting for. The set is empty without
+  /// the repair `ForgetStopped`, since Ceph Nautilus keeps waiting for them. TLA+: `Gone`.
   private static TreeSet<Rank> gone(Step t) {
     var map = t.mds().map();
     return forgets(t)
@@ -51,9 +51,9 @@ public final class Follow {
         : TreeSet.empty();
   }
 
-  /// Adds failed and recovering ranks to a recovering rank's recovery set, under the repair
-  /// `ForgetStopped`. A rank that was stopped or starting is not in the set, and must be waited for
-  /// again once it fails. TLA+: `Recall`.
+  /// With the repair `ForgetStopped`, adds all failed and recovering ranks to the set of ranks that
+  /// this recovering rank waits for. A rank that was stopped or starting is missing from that set,
+  /// and must be waited for again if it later fails. TLA+: `Recall`.
   private static Step recall(Step t) {
     var m = t.mds();
     if (!forgets(t) || !m.state().isRecovering()) {
@@ -68,7 +68,8 @@ public final class Follow {
     return t.rules().repairs(Repair.ForgetStopped);
   }
 
-  /// Ceph: `MDSRank::resolve_start`, `rejoin_start`, `active_start`.
+  /// Starts the work of the state that this rank has just entered: `RESOLVE`, `RECONNECT`, `REJOIN`
+  /// or `ACTIVE`. Ceph: `MDSRank::resolve_start`, `rejoin_start`, `active_start`.
   private static Step enter(Step t, MdsMap before) {
     var recovery = t.mds().recovery();
     return switch (t.mds().state()) {
@@ -93,8 +94,8 @@ public final class Follow {
     return RejoinedCaps.forgetRejoin(Rejoins.answerOwed(t)).wakeAll(On.Active);
   }
 
-  /// Asks the clients to reconnect if this rank skipped the state reconnect for lack of sessions.
-  /// In Ceph the rank passes through that state instantly. TLA+: `EnterRejoin`.
+  /// Asks the clients to reconnect if this rank skipped the state `RECONNECT` because it had no
+  /// sessions. In Ceph the rank passes through that state instantly. TLA+: `EnterRejoin`.
   private static Step reconnectIfSkipped(Step t, MdsMap before) {
     return before.stateOf(t.mds().rank()) == State.RECONNECT ? t : Reconnecting.reconnectClients(t);
   }

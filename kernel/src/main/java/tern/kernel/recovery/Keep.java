@@ -4,7 +4,7 @@ import io.vavr.collection.TreeSet;
 import tern.kernel.Dir;
 import tern.kernel.cache.Tree;
 
-/// The dirfrags that a rank must keep cached for the sake of those that it owns.
+/// Computes the dirfrags that a rank must keep cached because of the dirfrags that it owns.
 final class Keep {
   private Keep() {}
 

@@ -12,16 +12,16 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 
-/// A recovering rank's search for the authorities of uncached files on which reconnecting clients
-/// have reported caps.
+/// A recovering rank's search for the authorities of files. Reconnecting clients report their caps,
+/// and the rank must find the authority of each reported file that it has not cached.
 ///
 /// TLA+: module `Opening`. Ceph: `MDCache::open_ino`.
 public final class Opening {
   private Opening() {}
 
-  /// Starts a search for each such uncached file. Until all are found, the rank counts its own
-  /// rejoin as outstanding. TLA+: `OpenMissingInos`. Ceph: `MDCache::rejoin_start`,
-  /// `process_imported_caps`.
+  /// Starts a search for the authority of each uncached file on which a client has reported a cap.
+  /// The rank cannot finish the rejoin phase until all are found. TLA+: `OpenMissingInos`. Ceph:
+  /// `MDCache::rejoin_start`, `process_imported_caps`.
   static Step openMissingInos(Step t) {
     var m = t.mds();
     var missing = TreeSet.ofAll(m.sessionMap().reconnected().keySet()).reject(m::holds);
@@ -33,8 +33,9 @@ public final class Opening {
         .foldDown(missing, (x, d) -> doOpenInoPeer(x, d, TreeSet.empty(), Rank.NONE));
   }
 
-  /// Asks the hinted rank, or else the lowest rank that has not replied. Only ranks that have
-  /// reached rejoin are asked. When all have denied having the file, the next round begins. TLA+:
+  /// Asks one rank whether it is the authority of the file in `d`: the rank that an earlier reply
+  /// suggested, or else the lowest rank that has not replied. Only ranks that have reached `REJOIN`
+  /// are asked. When all have denied having the file, the search starts again. TLA+:
   /// `DoOpenInoPeer`. Ceph: `MDCache::do_open_ino_peer`.
   private static Step doOpenInoPeer(Step t, Dir d, TreeSet<Rank> answered, Rank named) {
     var map = t.mds().map();
@@ -53,13 +54,14 @@ public final class Opening {
             .send(ready.head(), new Message.MMDSOpenIno(d));
   }
 
-  /// Whether rank `q` is in rejoin, active or stopping. TLA+: `AtLeastRejoin`.
+  /// Whether rank `q` is in the state `REJOIN`, `ACTIVE` or `STOPPING`. TLA+: `AtLeastRejoin`.
   static boolean canAnswer(MdsMap map, Rank q) {
     return map.stateOf(q) == State.REJOIN || map.isActiveOrStopping(q);
   }
 
-  /// Continues the searches that wait for rank `who` or for any rank, after `who` has failed or
-  /// become able to answer. TLA+: `KickOpenInoPeers`. Ceph: `MDCache::kick_open_ino_peers`.
+  /// Continues the searches for a file's authority after rank `who` has failed or become able to
+  /// answer. This affects the searches that wait for `who`, or for any rank at all. TLA+:
+  /// `KickOpenInoPeers`. Ceph: `MDCache::kick_open_ino_peers`.
   public static Step kickOpenInoPeers(Step t, Rank who) {
     return t.foldDown(
         t.mds().recovery().unopened(),

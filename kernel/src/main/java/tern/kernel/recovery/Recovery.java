@@ -13,7 +13,7 @@ import tern.kernel.Rank;
 /// @param recoverySet the other ranks that take part in the recovery
 /// @param resolveGather the ranks whose resolve message has not arrived
 /// @param otherAmbiguousImports the ambiguous imports that each other rank has reported, with their
-///   bounds
+///   bounds (nested subtree roots)
 /// @param resolvesPending whether this rank's resolve messages wait for its migrations to end
 /// @param rejoinsPending whether this rank's rejoin messages wait for the others' resolve messages
 /// @param rejoinGather the ranks whose rejoin message has not arrived, including this rank while it
@@ -48,7 +48,7 @@ public record Recovery(
           TreeSet.empty(),
           TreeSet.empty());
 
-  /// Creates a value without searches for files.
+  /// Creates a recovery state in which the rank is not searching for the authority of any file.
   public Recovery(
       TreeSet<Rank> recoverySet,
       TreeSet<Rank> resolveGather,

@@ -27,10 +27,10 @@ import tern.kernel.session.Sessions;
 public final class Rejoins {
   private Rejoins() {}
 
-  /// Sends each rank a list of this rank's replicas of its dirfrags. A recovering rank sends to all
-  /// ranks in the recovery, and a surviving rank to those in rejoin. Sending is put off until all
-  /// resolve messages have arrived; no migration may be in progress then. TLA+:
-  /// `RejoinSendRejoins`. Ceph: `MDCache::rejoin_send_rejoins`.
+  /// Sends rejoin messages, each of which lists this rank's replicas of the receiver's dirfrags. A
+  /// recovering rank sends to all ranks in the recovery, and a rank that did not fail sends to the
+  /// ranks in `REJOIN`. Sending is put off until all resolve messages have arrived. No migration
+  /// may be in progress by then. TLA+: `RejoinSendRejoins`. Ceph: `MDCache::rejoin_send_rejoins`.
   public static Step rejoinSendRejoins(Step t) {
     return t.then(x -> {
       boolean pending =
@@ -40,7 +40,9 @@ public final class Rejoins {
     });
   }
 
-  /// TLA+: `MaybeSendPendingRejoins`. Ceph: `MDCache::maybe_send_pending_rejoins`.
+  /// Sends the rejoin messages that were put off, if any. With the repair `HoldRejoins`, they also
+  /// wait until the MDS map shows that the rejoin phase can proceed. TLA+:
+  /// `MaybeSendPendingRejoins`. Ceph: `MDCache::maybe_send_pending_rejoins`.
   static Step maybeSendPendingRejoins(Step t) {
     boolean holds = t.rules().repairs(Repair.HoldRejoins) && !t.mds().map().isRejoining();
     return t.mds().recovery().rejoinsPending() && !holds ? rejoinSendRejoins(t) : t;
@@ -68,9 +70,10 @@ public final class Rejoins {
         : unsent.filter(q -> m.map().stateOf(q) == State.REJOIN);
   }
 
-  /// Asserts that every subtree has a known authority, and that an ambiguous one has an exporter
-  /// that is sent a rejoin message now and an importer that is not. In Ceph Nautilus this fails if
-  /// the exporter was sent its message before another failure. TLA+: `CheckSubtrees`.
+  /// Asserts that every subtree has a known authority. For a subtree with an ambiguous authority,
+  /// also asserts that its exporter is in `to` and its importer is not; `to` holds the ranks about
+  /// to be sent a rejoin message. In Ceph Nautilus this fails if the exporter was already sent its
+  /// message before another rank failed. TLA+: `CheckSubtrees`.
   private static Step checkSubtrees(Step t, TreeSet<Rank> to) {
     boolean counts = t.rules().repairs(Repair.CountSentRejoins);
     var rejoining = counts ? to.addAll(t.mds().recovery().rejoinSent()) : to;
@@ -85,8 +88,9 @@ public final class Rejoins {
         .check(!pairs.contains(DirAuth.UNDEF), Assertion.RejoinSendRejoinsOwner);
   }
 
-  /// Sends one rejoin message. A survivor includes the nonces that the receiver's previous
-  /// incarnation gave it; a recovering rank has only names.
+  /// Sends a rejoin message to rank `q`. A rank that did not fail (`strong`) includes each
+  /// replica's nonce (version number), which it got from the previous incarnation of `q`. A
+  /// recovering rank knows only the replicas' names.
   private static Step sendRejoin(Step t, Rank q, boolean strong) {
     var replicas = replicasOf(t, q);
     return with(
@@ -106,8 +110,9 @@ public final class Rejoins {
                         t.mds(), t.mds().recovery().foundAt(q).addAll(replicas.keySet()))));
   }
 
-  /// Returns this rank's replicas of the dirfrags of rank `q`, with their nonces. Ambiguous
-  /// subtrees are left out: they belong to a survivor whose message is still to come.
+  /// Returns this rank's replicas of the dirfrags of rank `q`, with their nonces (version numbers).
+  /// Subtrees with an ambiguous authority are left out: they belong to a rank that did not fail,
+  /// and whose message has yet to arrive.
   private static TreeMap<Dir, Integer> replicasOf(Step t, Rank q) {
     var m = t.mds();
     return m.cache()
@@ -115,9 +120,9 @@ public final class Rejoins {
         .mapValues(f -> f.nonce());
   }
 
-  /// Updates the replica maps to match another rank's rejoin message. A recovering rank
-  /// acknowledges only when all such messages have arrived; a sender that is recovering too may
-  /// have sent one before it failed. TLA+: `HandleCacheRejoin`. Ceph:
+  /// Updates the replica maps to match another rank's rejoin message. If this rank is recovering,
+  /// it acknowledges only when all rejoin messages have arrived. A sender that is also recovering
+  /// may have sent an earlier rejoin message before it failed. TLA+: `HandleCacheRejoin`. Ceph:
   /// `MDCache::handle_cache_rejoin`.
   public static Step handleCacheRejoin(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return switch (t.mds().state()) {
@@ -162,8 +167,9 @@ public final class Rejoins {
             clientsWithSession(t.mds()));
   }
 
-  /// Records an acknowledgement, so that a rank that still has some to send from its own rejoin
-  /// does not repeat this one. TLA+: `NoteAnswer`.
+  /// Records that the rejoin message of rank `to` has been acknowledged. This rank may still have
+  /// acknowledgements to send from its own recovery, and must not repeat this one then. TLA+:
+  /// `NoteAnswer`.
   private static Step noteAnswer(Step t, Rank to) {
     boolean owes = t.mds().recovery().rejoinAckGather().contains(t.mds().rank());
     return owes && t.rules().repairs(Repair.OpenRejoinSessions)
@@ -181,13 +187,14 @@ public final class Rejoins {
         (x, d) -> x.with(m -> m.withDirfrag(d, f -> f.withReplicas(f.replicas().remove(holder)))));
   }
 
-  /// Gives each replica in a weak rejoin message a new nonce. Ceph:
-  /// `MDCache::handle_cache_rejoin_weak`.
+  /// Gives a new nonce (version number) to each replica listed in a rejoin message from a
+  /// recovering rank, which Ceph calls a weak rejoin. Ceph: `MDCache::handle_cache_rejoin_weak`.
   private static Step weak(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return t.foldDown(declared(t, message), (x, d) -> Discovery.replicateDir(x, d, from));
   }
 
-  /// Records each replica in a strong rejoin message with its existing nonce. Ceph:
+  /// Records each replica, with its existing nonce (version number), that is listed in a rejoin
+  /// message from a rank that did not fail. Ceph calls this a strong rejoin. Ceph:
   /// `MDCache::handle_cache_rejoin_strong`.
   private static Step strong(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return t.foldDown(
@@ -206,7 +213,8 @@ public final class Rejoins {
     return TreeSet.ofAll(m.cache().filterValues(f -> f.auth()).keySet());
   }
 
-  /// TLA+: `GatherRejoin`.
+  /// Handles a rejoin message at a recovering rank: records the sender's replicas and caps, and
+  /// continues the recovery if no other rejoin message is outstanding. TLA+: `GatherRejoin`.
   private static Step gather(Step t, Rank from, Message.MMDSCacheRejoin message) {
     var told =
         message.strong()
@@ -216,10 +224,11 @@ public final class Rejoins {
         .then(x -> x.mds().recovery().rejoinGather().isEmpty() ? rejoinGatherFinish(x) : x);
   }
 
-  /// Continues once all rejoin messages have arrived. Before it acknowledges them, the rank opens
-  /// sessions for the clients that have reconnected or whose caps have arrived, and waits for that
-  /// as for one more acknowledgement. If a further failure makes this run again, Ceph Nautilus
-  /// opens no more sessions. TLA+: `RejoinGatherFinish`. Ceph: `MDCache::rejoin_gather_finish`.
+  /// Continues a recovery once all rejoin messages have arrived. The rank first opens sessions for
+  /// the clients that have reconnected or whose caps have arrived. It acknowledges the messages,
+  /// and can end the rejoin phase, only when those sessions are durable. If a further failure makes
+  /// this method run again, Ceph Nautilus opens no further sessions. TLA+: `RejoinGatherFinish`.
+  /// Ceph: `MDCache::rejoin_gather_finish`.
   static Step rejoinGatherFinish(Step t) {
     var rejoin = t.mds().sessionMap().rejoin();
     boolean again = t.rules().repairs(Repair.OpenSessionsAgain);
@@ -250,8 +259,9 @@ public final class Rejoins {
     return recovery.recoverySet().diff(recovery.rejoinAckSent());
   }
 
-  /// Acknowledges rejoin messages, with the replicas' nonces and the imported caps. Only the caps
-  /// of the clients in `met` are imported. TLA+: `SendAcks`. Ceph: `MDCache::rejoin_send_acks`.
+  /// Acknowledges rejoin messages, with the replicas' nonces (replica version numbers) and the
+  /// imported caps. Only the caps of the clients in `met` are imported. TLA+: `SendAcks`. Ceph:
+  /// `MDCache::rejoin_send_acks`.
   private static Step answer(Step t, TreeSet<Rank> to, Rejoin came, TreeSet<Client> met) {
     var imported = RejoinedCaps.importRejoinedCaps(t, came, met);
     return to.foldLeft(
@@ -269,10 +279,11 @@ public final class Rejoins {
         .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, m.dirfrag(d).replicas().get(q).get()));
   }
 
-  /// Acknowledges the rejoin messages, if none is outstanding, once the sessions for their caps are
-  /// durable. In Ceph Nautilus this fails an assertion if the rank is active by then, or has
-  /// already acknowledged because another rank failed and rejoined again. TLA+:
-  /// `RejoinOpenSessionsFinish`. Ceph: `MDCache::rejoin_open_sessions_finish`.
+  /// Continues a recovery once the sessions for the caps in rejoin messages are durable. If all
+  /// rejoin messages have arrived, acknowledges them. In Ceph Nautilus this fails an assertion if
+  /// the rank is already active. It also fails one if the rank has already acknowledged the
+  /// messages, because another rank failed and rejoined again. TLA+: `RejoinOpenSessionsFinish`.
+  /// Ceph: `MDCache::rejoin_open_sessions_finish`.
   public static Step rejoinOpenSessionsFinish(Step t, Entry.ERejoinSessions entry) {
     var opened = Sessions.openedByForce(t.replay(entry), entry.sessions());
     return opened.then(x -> {
@@ -292,7 +303,9 @@ public final class Rejoins {
     });
   }
 
-  /// TLA+: `AnswerNoted`.
+  /// Sends the rejoin acknowledgements that an active or stopping rank had put off, and imports the
+  /// caps from those rejoin messages. Does nothing while sessions for the caps are still being
+  /// opened. TLA+: `AnswerNoted`.
   private static Step answerNoted(Step t) {
     var rejoin = t.mds().sessionMap().rejoin();
     var self = t.mds().rank();
@@ -308,8 +321,9 @@ public final class Rejoins {
             clientsWithSession(t.mds()));
   }
 
-  /// Sends the acknowledgements that a newly active rank had put off until an outstanding rejoin
-  /// message arrived. Ceph Nautilus never sends them. TLA+: `AnswerOwed`.
+  /// Acknowledges the rejoin messages that are still unacknowledged when this rank becomes active,
+  /// because it was waiting for one more. This needs the repair `AnswerWhenActive`; Ceph Nautilus
+  /// never sends these acknowledgements. TLA+: `AnswerOwed`.
   static Step answerOwed(Step t) {
     if (!t.rules().repairs(Repair.AnswerWhenActive) || owed(t).isEmpty()) {
       return t;
@@ -327,9 +341,9 @@ public final class Rejoins {
     return unanswered(t).diff(t.mds().recovery().rejoinGather());
   }
 
-  /// Handles an authority's acknowledgement of this rank's rejoin message: updates the nonces, and
-  /// notifies clients whose caps have moved. TLA+: `HandleCacheRejoinAck`. Ceph:
-  /// `MDCache::handle_cache_rejoin_ack`.
+  /// Handles an authority's acknowledgement of this rank's rejoin message: updates the nonces
+  /// (replica version numbers), and notifies clients whose caps have moved. TLA+:
+  /// `HandleCacheRejoinAck`. Ceph: `MDCache::handle_cache_rejoin_ack`.
   public static Step handleCacheRejoinAck(Step t, Rank from, Message.MMDSCacheRejoinAck message) {
     var renewed =
         t.foldDown(
@@ -351,9 +365,9 @@ public final class Rejoins {
         : t;
   }
 
-  /// Ends rejoin if no message is outstanding. The rank asks to become active, or to stop if its
-  /// previous incarnation had already asked for that. TLA+: `RejoinMaybeDone`. Ceph:
-  /// `MDSRank::rejoin_done`.
+  /// Ends the rejoin phase if no rejoin message or acknowledgement is outstanding. The rank then
+  /// asks the monitor for the state `ACTIVE`, or for `STOPPED` if its previous incarnation had
+  /// already asked to stop. TLA+: `RejoinMaybeDone`. Ceph: `MDSRank::rejoin_done`.
   private static Step rejoinMaybeDone(Step t) {
     var m = t.mds();
     boolean done =

@@ -30,14 +30,14 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
     return held().foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, TreeSet.empty()));
   }
 
-  /// Returns the ambiguous imports, with their bounds.
+  /// Returns the ambiguous imports, with their bounds (nested subtree roots).
   TreeMap<Dir, TreeSet<Dir>> ambiguousImports() {
     return durable
         .imports()
         .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, bounds(TreeSet.empty(), d)));
   }
 
-  /// Adds to `found` the bounds of the ambiguous import below `d`.
+  /// Adds to `found` the bounds (nested subtree roots) of the ambiguous import below `d`.
   private TreeSet<Dir> bounds(TreeSet<Dir> found, Dir d) {
     var all = found;
     for (var x : tree.childrenOf(d)) {

@@ -44,8 +44,8 @@ public final class Resolves {
     return t.then(x -> x.mds().recovery().resolvesPending() ? sendSubtreeResolves(x) : x);
   }
 
-  /// Returns the largest subtrees of which this rank is the only authority, each with its bounds.
-  /// TLA+: `ClaimRoots`, `ClaimBounds`.
+  /// Returns the largest subtrees of which this rank is the only authority, each with its bounds
+  /// (nested subtree roots). TLA+: `ClaimRoots`, `ClaimBounds`.
   private static TreeMap<Dir, TreeSet<Dir>> subtrees(Tree tree, Mds m) {
     var mine = TreeSet.ofAll(m.cache().keysIterator().filter(d -> isMine(tree, m, d)));
     return mine.filter(d -> !mine.contains(tree.parentOf(d)))

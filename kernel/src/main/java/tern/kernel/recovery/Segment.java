@@ -46,7 +46,8 @@ public final class Segment {
         || m.imports().get(root).exists(Segment::isJournaled);
   }
 
-  /// TLA+: `Journaled`.
+  /// Whether an import has submitted its start to the journal, and has not been aborted. TLA+:
+  /// `Journaled`.
   private static boolean isJournaled(Import entry) {
     return switch (entry) {
       case Import.LoggingStart _, Import.Acking _, Import.Finishing _ -> true;

@@ -12,21 +12,24 @@ import tern.kernel.Turn;
 public final class Blacklisting {
   private Blacklisting() {}
 
-  /// Kills the client's session unless an import has marked it, and stops waiting for the client to
-  /// reconnect. TLA+: `ApplyBlacklist`. Ceph: `Server::apply_blacklist`.
+  /// Handles the blacklisting of a client. Kills its session, unless an import in progress keeps
+  /// the session open, and stops waiting for the client to reconnect. TLA+: `ApplyBlacklist`. Ceph:
+  /// `Server::apply_blacklist`.
   public static Transition applyBlacklist(Turn turn, Client c, Input input) {
     return turn.when("IsBlacklisted(clients[c])", _ -> input instanceof Input.Blacklisted)
         .when("MayApplyBlacklist(mds[r], c)", m -> mayApplyBlacklist(m, c))
         .act(t -> bar(t, c));
   }
 
-  /// TLA+: `MayApplyBlacklist`.
+  /// Whether this rank can learn now that the client is blacklisted. It must not know already, and
+  /// must be active, stopping, or waiting for that client to reconnect. TLA+: `MayApplyBlacklist`.
   private static boolean mayApplyBlacklist(Mds m, Client c) {
     return !m.sessionMap().blacklist().contains(c)
         && (m.map().isActiveOrStopping(m.rank()) || Reconnecting.mayTick(m, c));
   }
 
-  /// TLA+: `Bar`.
+  /// Adds the client to this rank's blacklist, kills its session if that is allowed, and stops
+  /// waiting for the client to reconnect. TLA+: `Bar`.
   private static Step bar(Step t, Client c) {
     var listed = Sessions.with(t, map -> map.withBlacklist(map.blacklist().add(c)));
     var killed =

@@ -44,7 +44,8 @@ public sealed interface Call {
   ///   `CEPH_CAP_FLAG_RELEASE` asks
   record CapImport(Dir dir, int capId, int seq, int mseq, Cap.Peer peer, boolean release)
       implements OfCap {
-    /// Creates the notice for a cap that the other rank gives up itself, without a release.
+    /// Creates a notice that does not ask the client to release its old cap, because the other rank
+    /// drops that cap itself.
     public CapImport(Dir dir, int capId, int seq, int mseq, Cap.Peer peer) {
       this(dir, capId, seq, mseq, peer, false);
     }
@@ -74,7 +75,7 @@ public sealed interface Call {
   /// rank. Ceph: `MClientReconnect`.
   record ClientReconnect(TreeMap<Dir, Integer> caps) implements FromClient {}
 
-  /// A placeholder for the reconnect that a client without a session never sends. Its delivery
-  /// stands for the rank's time-out.
+  /// A placeholder that a client without a session sends instead of a reconnect message. Its
+  /// delivery models the rank timing out while it waits for that client.
   record Silence() implements FromClient {}
 }

@@ -21,8 +21,8 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     return new Cap(capId, seq + 1, mseq, importing);
   }
 
-  /// Returns this cap after it has arrived in a rejoin message. A cap that was issued here before
-  /// is unchanged. TLA+: `sent` of `ImportCap`.
+  /// Returns this cap as updated when another rank hands it over in a rejoin message. A cap that
+  /// this rank had already issued is returned unchanged. TLA+: `sent` of `ImportCap`.
   Cap migrated() {
     return seq == 0 ? new Cap(capId, 1, mseq + 1, importing) : this;
   }
@@ -44,8 +44,9 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     return new Imported(capId, seq + 1, from.mseq, instance);
   }
 
-  /// Returns the form of this cap that is reported to a rank that handed it over from a replica or
-  /// in a rejoin message. TLA+: `imported` of `LoggedImportCaps`, of `RejoinedCaps`.
+  /// Returns the description of this cap for the reply to the rank that handed it over. That rank
+  /// either held a replica of the file, or sent the cap in a rejoin message. TLA+: `imported` of
+  /// `LoggedImportCaps`, of `RejoinedCaps`.
   Imported taken(int instance) {
     return new Imported(capId, seq, mseq, instance);
   }
@@ -55,7 +56,8 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
   /// @param mseq how often the cap will have migrated after this move
   /// @param instance the exporter's incarnation
   public record Exported(int capId, int seq, int mseq, int instance) {
-    /// Returns the description of the exporter's cap for the client's import message.
+    /// Returns a description of the exporter's cap, for the message that notifies the client of the
+    /// import.
     Peer peer(Rank from) {
       return new Peer(capId, seq, mseq - 1, from, instance);
     }
@@ -72,7 +74,8 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
       return new Imported(0, 0, 0, instance);
     }
 
-    /// Returns the description of the importer's cap for the client's export message.
+    /// Returns a description of the importer's cap, for the message that notifies the client of the
+    /// export.
     Peer peer(Rank to) {
       return new Peer(capId, issueSeq, mseq, to, instance);
     }

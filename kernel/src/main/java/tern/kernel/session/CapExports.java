@@ -25,9 +25,9 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap.Exported;
 import tern.kernel.session.Cap.Imported;
 
-/// Hands caps that a rank has issued on a replica over to the authority. Ceph's mark for caps that
-/// are being exported is not checked, since it is set only in subtrees for which the rank still has
-/// the auth bit.
+/// Transfers caps from a rank that issued them on a replica to the file's authority. Ceph also
+/// checks a flag for caps that are already being exported. The model omits that check, since the
+/// flag is set only in subtrees where the rank still holds the authoritative copy.
 ///
 /// TLA+: module `CapExports`. Ceph: the functions of `Migrator` with `export_caps` or `import_caps`
 /// in their name.
@@ -75,9 +75,9 @@ public final class CapExports {
                 : x);
   }
 
-  /// Pins the file and journals the opening of the clients' sessions. If the subtree is freezing or
-  /// frozen, the message is silently dropped. TLA+: `HandleExportCaps`. Ceph:
-  /// `Migrator::handle_export_caps`.
+  /// Starts to take over the caps that another rank issued on its replica of a file. Pins the file,
+  /// and journals the opening of the clients' sessions. If the subtree is freezing or frozen, the
+  /// message is silently dropped. TLA+: `HandleExportCaps`. Ceph: `Migrator::handle_export_caps`.
   public static Step handleExportCaps(Step t, Rank from, Message.MExportCaps message) {
     var m = t.mds();
     var d = message.dir();

@@ -31,8 +31,9 @@ public final class CapReleases {
     return release(t, context.client(), context.message());
   }
 
-  /// Removes the cap with the released id, unless it has been sent again since. The release waits
-  /// if the subtree is frozen, or if it is freezing and the file is not pinned. TLA+: `Release`.
+  /// Removes the cap that a client has released, unless the rank has sent that cap to the client
+  /// again in the meantime. The release waits if the subtree is frozen, or if the subtree is
+  /// freezing and the file is not pinned. TLA+: `Release`.
   private static Step release(Step t, Client c, Call.CapRelease message) {
     var m = t.mds();
     var d = message.dir();

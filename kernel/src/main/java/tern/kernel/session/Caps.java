@@ -59,8 +59,9 @@ public final class Caps {
     return exports.mapValues(caps -> caps.filterKeys(sessions::containsKey));
   }
 
-  /// Creates a cap for each exported one whose client has none here, once the import is durable.
-  /// TLA+: `AddImportedCaps`. Ceph: `Migrator::finish_import_inode_caps`.
+  /// Creates this rank's caps for an import that has become durable: one for each exported cap,
+  /// unless the client already has a cap on that file here. TLA+: `AddImportedCaps`. Ceph:
+  /// `Migrator::finish_import_inode_caps`.
   public static Step addImportedCaps(Step t, TreeMap<Dir, TreeMap<Client, Exported>> exports) {
     return t.foldDown(
         dirs(exports),

@@ -13,14 +13,16 @@ import tern.kernel.Step;
 public final class Flushing {
   private Flushing() {}
 
-  /// Returns the clients that a flush of the given dirfrags must ask, without repairs. TLA+:
-  /// `FlushClientSessions`. Ceph: `Migrator::get_export_client_set`.
+  /// Returns the clients that must acknowledge a flush message before the given dirfrags are
+  /// exported, in the unrepaired protocol. These are the clients with a cap in the dirfrags and an
+  /// open, connected session. TLA+: `FlushClientSessions`. Ceph: `Migrator::get_export_client_set`.
   public static TreeSet<Client> asked(SessionMap clients, TreeSet<Dir> dirs) {
     return clients.clientsIn(dirs).filter(c -> clients.session(c).isFlushable());
   }
 
-  /// Returns the clients that a flush of the given dirfrags must ask, with the enabled repairs.
-  /// TLA+: `Flushable`.
+  /// Returns the clients that must acknowledge a flush message before the given dirfrags are
+  /// exported. With the repair `FlushUnconnected`, this includes clients that are not connected yet
+  /// but are sure to connect. TLA+: `Flushable`.
   public static TreeSet<Client> asked(Step t, TreeSet<Dir> dirs) {
     var clients = t.mds().sessionMap();
     boolean awaits = t.rules().repairs(Repair.FlushUnconnected);
@@ -30,9 +32,10 @@ public final class Flushing {
             c -> clients.session(c).isFlushable() || (awaits && queuesImport(clients.session(c))));
   }
 
-  /// Whether a session has a queued import message from a migration, so that its client is sure to
-  /// connect: the exporter has sent it here. A cap from a replica gives no such guarantee, since
-  /// its sender may fail first. TLA+: `QueuesImport`.
+  /// Whether a session has a queued message about a cap that arrived with a migration. Its client
+  /// is then sure to connect, because the exporter has redirected the client to this rank. A cap
+  /// handed over by the holder of a replica gives no such guarantee, since that rank may fail
+  /// first. TLA+: `QueuesImport`.
   private static boolean queuesImport(Session session) {
     return session.state() == Session.State.OPEN
         && session.outbox().exists(call -> call instanceof Call.CapImport it && !it.release());

@@ -21,9 +21,9 @@ import tern.kernel.Turn;
 public final class Reconnecting {
   private Reconnecting() {}
 
-  /// Asks for the state after resolve: reconnect if the rank has sessions, and otherwise rejoin.
-  /// Without sessions, reconnect would only announce the new incarnation to the clients. TLA+:
-  /// `AfterResolve`.
+  /// Asks the monitor for the state that follows `RESOLVE`. This is `RECONNECT` if the rank has
+  /// sessions, and otherwise `REJOIN`. Without sessions, `RECONNECT` would only announce the new
+  /// incarnation to the clients. TLA+: `AfterResolve`.
   public static Step goOn(Step t) {
     return t.then(x ->
         x.owe(
@@ -49,8 +49,9 @@ public final class Reconnecting {
         : deny(Sessions.accept(t, c), c);
   }
 
-  /// Denies a reconnect by sending the client a close message. A session that the rank has opened
-  /// since is killed, unless it is still opening or is marked as importing. TLA+: `Deny`.
+  /// Denies a reconnect by sending the client a close message. If the rank has opened a new session
+  /// for the client since it restarted, that session is killed, unless it is still opening or an
+  /// import keeps it open. TLA+: `Deny`.
   private static Step deny(Step t, Client c) {
     return t.then(x -> {
       var closed = x.owe(new Effect.Say(c, new Call.SessionClose()));
@@ -69,21 +70,22 @@ public final class Reconnecting {
     return m.sessionMap().reconnectGather().contains(c);
   }
 
-  /// TLA+: `MayTick`.
+  /// Whether the rank is in the state `RECONNECT` and still waits for client `c`, so that this wait
+  /// can time out. TLA+: `MayTick`.
   static boolean mayTick(Mds m, Client c) {
     return m.state() == State.RECONNECT && awaits(m, c);
   }
 
-  /// Stops waiting for a client, and asks for the state rejoin if it was the last. TLA+:
-  /// `ReconnectGathered`.
+  /// Stops waiting for client `c` to reconnect. If no other client is awaited, asks the monitor for
+  /// the state `REJOIN`. TLA+: `ReconnectGathered`.
   static Step gathered(Step t, Client c) {
     var waited = t.mds().sessionMap().reconnectGather();
     var heard = with(t, map -> map.withReconnectGather(waited.remove(c)));
     return waited.size() == 1 ? heard.owe(new Effect.Ask(State.REJOIN)) : heard;
   }
 
-  /// Times out the reconnect of a live client that has not sent one. TLA+: `ReconnectTick`. Ceph:
-  /// `Server::reconnect_tick`.
+  /// Gives up waiting for a client that is still alive but has not sent a reconnect message. TLA+:
+  /// `ReconnectTick`. Ceph: `Server::reconnect_tick`.
   public static Step reconnectTick(Step t, Client c, Call.FromClient call) {
     return evict(t, c, true);
   }

@@ -24,7 +24,8 @@ import tern.kernel.session.Cap.Peer;
 ///
 /// TLA+: module `Reconnecting`. Ceph: `MDCache`.
 public final class RejoinedCaps {
-  /// The `peer` in the import message of a cap that has not changed rank.
+  /// The placeholder for the previous rank (`peer`) in a cap import message, used when the cap has
+  /// not moved between ranks.
   private static final Peer NOWHERE = new Peer(0, 0, 0, Rank.NONE, 0);
 
   private RejoinedCaps() {}
@@ -74,7 +75,8 @@ public final class RejoinedCaps {
     return t.mds().sessionMap().capsOn(d).get(c).get();
   }
 
-  /// TLA+: `TellImport`. Ceph: `MDCache::do_cap_import`.
+  /// Stores a cap, and sends its client a message that this rank has imported the cap. TLA+:
+  /// `TellImport`. Ceph: `MDCache::do_cap_import`.
   private static Step tell(Step t, Dir d, Client c, Cap cap, Peer peer) {
     return tellCounted(
         with(t, map -> map.withReclaimed(d, c, cap, false)),
@@ -82,8 +84,8 @@ public final class RejoinedCaps {
         new Call.CapImport(d, cap.capId(), cap.seq(), cap.mseq(), peer));
   }
 
-  /// Returns the reported caps on the given dirfrags of another rank. TLA+: `CapExports`. Ceph:
-  /// `MDCache::rejoin_send_rejoins`.
+  /// Returns the caps that reconnecting clients have reported on `theirs`, a set of dirfrags that
+  /// another rank owns. TLA+: `CapExports`. Ceph: `MDCache::rejoin_send_rejoins`.
   public static TreeMap<Dir, TreeMap<Client, Integer>> capExports(Mds m, Iterable<Dir> theirs) {
     return m.sessionMap().reconnected().filterKeys(TreeSet.ofAll(theirs)::contains);
   }
@@ -103,7 +105,8 @@ public final class RejoinedCaps {
     return with(t, map -> map.withRejoin(change.apply(map.rejoin())));
   }
 
-  /// Clears the recorded caps, which are being acknowledged. TLA+: `capImports` in `AnswerRejoins`.
+  /// Forgets the caps recorded from rejoin messages, because those messages are about to be
+  /// acknowledged. TLA+: `capImports` in `AnswerRejoins`.
   public static Step told(Step t) {
     return change(t, rejoin -> rejoin.withCapImports(TreeMap.empty()));
   }
@@ -136,9 +139,10 @@ public final class RejoinedCaps {
         c -> m.sessionMap().sessions().get(c).exists(session -> session.state().isOpened()));
   }
 
-  /// Discards the caps that are still not imported when the rank becomes active. Ceph sends their
-  /// clients an export message with cap id 0, which matches no cap, so the model omits it. TLA+:
-  /// `ForgetRejoin`. Ceph: `MDCache::export_remaining_imported_caps`.
+  /// Discards the caps from rejoin messages that are still not imported when the rank becomes
+  /// active. Ceph also sends their clients an export message with cap id 0. The model omits that
+  /// message, since the id matches no cap. TLA+: `ForgetRejoin`. Ceph:
+  /// `MDCache::export_remaining_imported_caps`.
   public static Step forgetRejoin(Step t) {
     boolean answers = t.rules().repairs(Repair.OpenRejoinSessions) && opensSessions(t.mds());
     return change(
@@ -168,8 +172,8 @@ public final class RejoinedCaps {
     return tell(made, d, c, capOf(made, d, c).migrated(), peer);
   }
 
-  /// Returns the caps imported from rank `from`, as reported in the acknowledgement of its rejoin.
-  /// TLA+: `RejoinedCaps`.
+  /// Returns the caps imported from the rejoin message of rank `from`, in the form in which the
+  /// acknowledgement reports them. TLA+: `RejoinedCaps`.
   public static TreeMap<Dir, TreeMap<Client, Imported>> rejoinedCaps(
       Mds m, Rejoin came, Rank from, TreeSet<Client> met) {
     return came.from(from)
@@ -187,9 +191,9 @@ public final class RejoinedCaps {
         : Imported.none(m.incarnation());
   }
 
-  /// Sends export messages for the caps that an authority has acknowledged, and asserts that they
-  /// are the caps that were sent to it. TLA+: `ExportRejoinedCaps`. Ceph:
-  /// `MDCache::handle_cache_rejoin_ack`.
+  /// Notifies clients that their caps have moved to rank `to`, which has acknowledged importing
+  /// them. Asserts that these are the caps that this rank sent in its rejoin message. TLA+:
+  /// `ExportRejoinedCaps`. Ceph: `MDCache::handle_cache_rejoin_ack`.
   public static Step exportRejoinedCaps(
       Step t, Rank to, TreeMap<Dir, TreeMap<Client, Imported>> imported) {
     var reconnected = t.mds().sessionMap().reconnected();

@@ -85,7 +85,8 @@ public record Session(
     }
   }
 
-  /// A flush that waits until the client has acknowledged `seq` cap messages.
+  /// A flush of this session that an export waits for. It ends when the client has acknowledged
+  /// `seq` cap messages.
   public record Waiting(int seq, Dir dir, int tid) implements Comparable<Waiting> {
     @Override
     public int compareTo(Waiting other) {
@@ -93,7 +94,7 @@ public record Session(
       return bySeq != 0 ? bySeq : flush().compareTo(other.flush());
     }
 
-    /// Returns the export's flush that this wait belongs to.
+    /// Returns the [Flush] that identifies the waiting export attempt.
     Flush flush() {
       return new Flush(dir, tid);
     }
@@ -114,7 +115,8 @@ public record Session(
     return new Session(State.OPEN, 1, 0, false, Vector.empty(), 0, TreeSet.empty());
   }
 
-  /// Whether a flush includes this session: it is open and connected. TLA+: `Flushable`.
+  /// Whether an exporter sends this session's client a flush message: the session must be open and
+  /// connected. TLA+: `Flushable`.
   boolean isFlushable() {
     return state == State.OPEN && connected;
   }
@@ -124,8 +126,9 @@ public record Session(
     return withState(next).withStateSeq(stateSeq + 1);
   }
 
-  /// Returns a copy with `more` import marks added, or removed if `more` is negative. Ceph:
-  /// `Session::inc_importing`, `dec_importing`.
+  /// Returns a copy whose import count is changed by `more`, which may be negative. The session
+  /// cannot be killed while this count is positive. Ceph: `Session::inc_importing`,
+  /// `dec_importing`.
   Session marked(int more) {
     return withImporting(importing + more);
   }

@@ -100,8 +100,8 @@ public record SessionMap(
     return sessions.getOrElse(c, Session.NEW);
   }
 
-  /// Whether a client's session is opening, open or stale, and no import has marked it. TLA+:
-  /// `IsKillable`.
+  /// Whether a client's session may be killed: it is opening, open or stale, and no import in
+  /// progress keeps it open. TLA+: `IsKillable`.
   public boolean isKillable(Client c) {
     return known(c).state().opens() && known(c).importing() == 0;
   }
@@ -199,8 +199,8 @@ public record SessionMap(
     return NONE.withDurable(durable);
   }
 
-  /// Returns the session map after journal replay. Its clients may not know of their sessions.
-  /// TLA+: `ReplayedSessions`.
+  /// Returns the session map that journal replay restores. A client may be unaware of a session
+  /// that is restored for it. TLA+: `ReplayedSessions`.
   public SessionMap replayed() {
     return durable.keySet().foldLeft(halted(), (map, c) -> map.put(c, Session.replayed()));
   }

@@ -54,9 +54,9 @@ public final class Sessions {
         x -> x.mds().sessionMap().has(c) ? tellClient(change(x, c, Session::counted), c, call) : x);
   }
 
-  /// Starts to open sessions for clients whose caps are being imported, where needed, and marks the
-  /// sessions as importing. TLA+: `PrepareForceOpenSessions`. Ceph:
-  /// `Server::prepare_force_open_sessions`.
+  /// Prepares the sessions of clients whose caps are being imported. Starts to open each session
+  /// that is not open yet, and increments its import count, which keeps it from being closed. TLA+:
+  /// `PrepareForceOpenSessions`. Ceph: `Server::prepare_force_open_sessions`.
   public static Step prepareForceOpenSessions(Step t, TreeSet<Client> clients) {
     return fold(
         t,
@@ -73,8 +73,9 @@ public final class Sessions {
     return session.state().opens() ? session : session.enter(Session.State.OPENING);
   }
 
-  /// Returns the `stateSeq` that each client's session must have when its opening is durable, or 0
-  /// if the session is already opening or open. TLA+: `Expected`.
+  /// Returns, for each client, the count of state changes (`stateSeq`) that its session must have
+  /// when the journal entry that opens it becomes durable. The value is 0 if the session is already
+  /// opening or open. TLA+: `Expected`.
   public static TreeMap<Client, Integer> expected(Mds m, TreeSet<Client> clients) {
     return admitted(m, clients)
         .foldLeft(TreeMap.empty(), (all, c) -> all.put(c, expected(m.sessionMap().known(c))));
@@ -84,8 +85,8 @@ public final class Sessions {
     return session.state().opens() ? 0 : session.stateSeq() + 1;
   }
 
-  /// Removes one import mark from each client's session. TLA+: `ReleaseSessionsOf`. Ceph:
-  /// `Session::dec_importing`.
+  /// Decrements the import count of each client's session. An import increments this count to keep
+  /// the session from being closed. TLA+: `ReleaseSessionsOf`. Ceph: `Session::dec_importing`.
   public static Step release(Step t, TreeSet<Client> clients) {
     return fold(
         t,
@@ -93,8 +94,9 @@ public final class Sessions {
         (x, c) -> x.mds().sessionMap().has(c) ? endSpared(change(x, c, s -> s.marked(-1)), c) : x);
   }
 
-  /// Ends a session that only import marks had kept alive. In Ceph Nautilus nothing happens when
-  /// the last mark is removed. TLA+: `EndSpared`.
+  /// Ends a session that was kept only for imports in progress, because its client is blacklisted
+  /// or has asked to close it. This needs a repair: in Ceph Nautilus nothing happens when the last
+  /// import releases the session. TLA+: `EndSpared`.
   private static Step endSpared(Step t, Client c) {
     var map = t.mds().sessionMap();
     if (!map.isKillable(c)) {
@@ -114,7 +116,8 @@ public final class Sessions {
     return fold(t, expected.keySet(), (x, c) -> finishForceOpen(x, c, expected.get(c).get()));
   }
 
-  /// Completes the opening of sessions, and also removes their import marks. TLA+: `OpenedByForce`.
+  /// Completes the opening of sessions for imported caps, and also decrements their import counts,
+  /// so that they can be closed again. TLA+: `OpenedByForce`.
   public static Step openedByForce(Step t, TreeMap<Client, Integer> expected) {
     return finishForceOpenSessions(t, expected)
         .then(x -> release(x, TreeSet.ofAll(expected.keySet())));
@@ -146,7 +149,9 @@ public final class Sessions {
     };
   }
 
-  /// TLA+: `OpenSession`.
+  /// Starts to open a session at its client's request, and journals that. The request is ignored if
+  /// the session is already opening, open, stale or being killed, or if the rank is stopping. A
+  /// blacklisted client is sent a close message instead. TLA+: `OpenSession`.
   private static Step openSession(Step t, Client c) {
     var known = t.mds().sessionMap().known(c);
     boolean dropped =
@@ -164,8 +169,9 @@ public final class Sessions {
         .submit(new Entry.ESession(c, true, opening.stateSeq()));
   }
 
-  /// Closes a session at its client's request. The request is ignored if an import has marked the
-  /// session, or if the client has not received every cap message. TLA+: `CloseSession`.
+  /// Closes a session at its client's request. The request is ignored if an import in progress
+  /// keeps the session open, or if the client has not received every cap message. TLA+:
+  /// `CloseSession`.
   private static Step closeSession(Step t, Client c, int seq) {
     var session = t.mds().sessionMap().known(c);
     if (!session.state().opens()) {
@@ -197,8 +203,9 @@ public final class Sessions {
     return outbox.foldLeft(change(t, c, Session::accepted), (x, call) -> tellClient(x, c, call));
   }
 
-  /// Marks the session of a vanished client as stale, which ends the waits for its flush. TLA+:
-  /// `FindIdleSessions`. Ceph: `Server::find_idle_sessions`.
+  /// Marks the session of a client that has disappeared as stale. Exports then stop waiting for
+  /// that client to acknowledge a flush. TLA+: `FindIdleSessions`. Ceph:
+  /// `Server::find_idle_sessions`.
   public static Transition findIdleSessions(Turn turn, Client c, boolean gone) {
     return turn.serving()
         .when("clients[c].gone", _ -> gone)
@@ -206,28 +213,28 @@ public final class Sessions {
         .act(t -> leave(t, c, Session.State.STALE));
   }
 
-  /// Whether the client has a session in the state open. TLA+: `MayFindIdle`.
+  /// Whether the client has a session in the state `OPEN`. TLA+: `MayFindIdle`.
   static boolean isOpen(Mds m, Client c) {
     return m.sessionMap().has(c) && m.sessionMap().session(c).state() == Session.State.OPEN;
   }
 
-  /// Journals the end of a stale session, unless an import has marked it. TLA+: `KillSession`.
-  /// Ceph: `Server::kill_session`.
+  /// Journals the end of a stale session, unless an import in progress keeps the session open.
+  /// TLA+: `KillSession`. Ceph: `Server::kill_session`.
   public static Transition killSession(Turn turn, Client c) {
     return turn.serving()
         .when("MayKill(mds[r], c)", m -> mayKill(m, c))
         .act(t -> logEnd(t, c, Session.State.KILLING));
   }
 
-  /// TLA+: `MayKill`.
+  /// Whether the client has a stale session that no import in progress keeps open. TLA+: `MayKill`.
   private static boolean mayKill(Mds m, Client c) {
     return m.sessionMap().has(c)
         && m.sessionMap().session(c).state() == Session.State.STALE
         && m.sessionMap().session(c).importing() == 0;
   }
 
-  /// Closes all sessions of a stopping rank, regardless of import marks. TLA+: `TerminateSessions`.
-  /// Ceph: `Server::terminate_sessions`.
+  /// Closes all sessions of a stopping rank, even those that an import in progress still uses.
+  /// TLA+: `TerminateSessions`. Ceph: `Server::terminate_sessions`.
   public static Step terminateSessions(Step t) {
     return fold(t, opens(t.mds()), (x, c) -> logEnd(x, c, Session.State.CLOSING));
   }
@@ -237,13 +244,13 @@ public final class Sessions {
     return TreeSet.ofAll(m.sessionMap().sessions().filterValues(s -> s.state().opens()).keySet());
   }
 
-  /// Whether an import has marked any session.
+  /// Whether an import in progress keeps any session from being closed.
   public static boolean isMarked(Mds m) {
     return m.sessionMap().sessions().values().exists(session -> session.importing() > 0);
   }
 
-  /// Closes the sessions that a reversed import opened for clients that will never learn of them,
-  /// under the repair `CloseForcedSessions`. TLA+: `CloseForced`. Ceph:
+  /// With the repair `CloseForcedSessions`, closes the unused sessions that a reversed import had
+  /// opened. Their clients would never learn of these sessions. TLA+: `CloseForced`. Ceph:
   /// `Server::find_idle_sessions` evicts these clients after minutes.
   public static Step closeForced(Step t, TreeSet<Client> clients) {
     return t.rules().repairs(Repair.CloseForcedSessions)
@@ -262,20 +269,23 @@ public final class Sessions {
         && !map.caps().values().exists(caps -> caps.containsKey(c));
   }
 
+  /// Moves a client's session to `state`, and submits the journal entry that ends the session.
   /// TLA+: `LogEnd`.
   static Step logEnd(Step t, Client c, Session.State state) {
     var left = leave(t, c, state);
     return left.submit(new Entry.ESession(c, false, left.mds().sessionMap().session(c).stateSeq()));
   }
 
-  /// TLA+: `Leave`.
+  /// Moves a client's session to `state`, and stops all flushes from waiting for that client. TLA+:
+  /// `Leave`.
   private static Step leave(Step t, Client c, Session.State state) {
     int all = t.mds().sessionMap().session(c).pushSeq();
     return change(Flushing.finishFlush(t, c, all), c, s -> s.enter(state));
   }
 
-  /// Completes a durable session entry. If the session's state has not changed since, it becomes
-  /// open, or is removed with all its caps. TLA+: `SessionLogged`. Ceph: `Server::_session_logged`.
+  /// Opens or ends a session once its journal entry is durable. Ending it also removes all its
+  /// caps. Nothing happens if the session's state has changed since the entry was submitted. TLA+:
+  /// `SessionLogged`. Ceph: `Server::_session_logged`.
   public static Step sessionLogged(Step t, Entry.ESession entry) {
     var c = entry.client();
     var written = t.replay(entry);
@@ -286,7 +296,8 @@ public final class Sessions {
     return entry.open() ? open(written, c) : remove(written, c);
   }
 
-  /// TLA+: `RemoveSession`.
+  /// Removes a client's session and all its caps. If the session was `CLOSING`, sends the client a
+  /// close message. TLA+: `RemoveSession`.
   private static Step remove(Step t, Client c) {
     boolean closing = t.mds().sessionMap().session(c).state() == Session.State.CLOSING;
     var told = closing ? tellClient(t, c, new Call.SessionClose()) : t;

@@ -34,8 +34,8 @@ public final class Maps {
     };
   }
 
-  /// Installs a new MDS map and reacts to it. A rank that is starting or in replay only stores it,
-  /// and a rank that it marks as stopped takes no further part. TLA+: `SeeMap`.
+  /// Installs a new MDS map and reacts to it. A rank in `STARTING` or `REPLAY` only stores the map.
+  /// A rank that the map marks as stopped takes no further part. TLA+: `SeeMap`.
   private static Step seeMap(Step t, MdsMap map) {
     var before = t.mds().map();
     var seen = t.with(x -> x.withMap(map));
@@ -49,9 +49,10 @@ public final class Maps {
     };
   }
 
-  /// Whether a map moves this rank to stopping without its having seen the state active. In Ceph a
-  /// starting rank then fails an assertion, and a rank in rejoin respawns; the model treats both as
-  /// that failure. TLA+: `SkipsActive`.
+  /// Whether a new map moves this rank to `STOPPING` although the rank never saw itself as
+  /// `ACTIVE`. In Ceph a rank in `STARTING` then fails an assertion, and a rank in `REJOIN`
+  /// restarts its daemon. The model treats both cases as that assertion failure. TLA+:
+  /// `SkipsActive`.
   private static boolean skipsActive(Mds m, MdsMap map) {
     return map.stateOf(m.rank()) == State.STOPPING && !m.map().isActiveOrStopping(m.rank());
   }

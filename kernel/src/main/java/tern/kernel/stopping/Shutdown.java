@@ -39,7 +39,8 @@ public final class Shutdown {
         });
   }
 
-  /// TLA+: `Drains`.
+  /// Returns the roots of the subtrees that this stopping rank owns alone and may export now. TLA+:
+  /// `Drains`.
   private static TreeSet<Dir> drains(Rules rules, Mds m) {
     return TreeSet.ofAll(m.cache().keySet()).filter(d -> mayDrain(rules, m, d));
   }
