@@ -45,7 +45,8 @@ abstract class BindingCommand extends Subcommand {
       names = "--class-path",
       paramLabel = "PATH",
       description =
-          "Load the class of a protocol written in Java from PATH, a list of directories and jars (default: $"
+          "If you name a Java class instead of a model: load the class from PATH, a list of "
+              + "directories and jars (default: $"
               + VARIABLE
               + ", or else the working directory).")
   private @Nullable String classPath;

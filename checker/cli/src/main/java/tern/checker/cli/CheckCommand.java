@@ -42,18 +42,21 @@ import tern.tla.trace.TraceHead;
     name = "check",
     description = {
       "Model-checks the TLA+ spec and the Java kernel, and compares them.",
-      "For each case (one model under one protocol), runs TLC on the spec and explores the "
-          + "kernel. Checks that both have the same states and transitions, checks the safety "
-          + "properties, and compares the result with the expected one in the manifest, "
-          + "spec/models/manifest.json. For liveness properties, see tern liveness.",
-      "Also checks each INVARIANT and PROPERTY that a .cfg file names, with TLC if the "
-          + "kernel does not define it. CHECK_DEADLOCK is ignored: bounded models have terminal "
-          + "states, and a stuck migration violates RestInv.",
+      "The spec and the kernel are two descriptions of Ceph's migration protocol. A case "
+          + "is one model under one variant of the protocol (see --protocol). For each case, "
+          + "runs the model checker TLC on the spec and explores the kernel. Checks that spec "
+          + "and kernel have the same states and transitions, checks the safety properties, and"
+          + " compares the results with those expected in spec/models/manifest.json. For "
+          + "liveness properties, see tern liveness.",
+      "Also checks each INVARIANT and PROPERTY that a .cfg file names; TLC checks any "
+          + "that the kernel does not define. CHECK_DEADLOCK is ignored: bounded models have "
+          + "terminal states, and a stuck migration violates the invariant RestInv instead.",
       "TLC's results are cached in the user's cache directory, so an interrupted run can "
           + "continue. The kernel is always explored, and TLC runs again if the spec, the model "
           + "or the kernel's state graph has changed.",
-      "Exit code: 0 no difference, and no violation except those in the manifest; 1 a "
-          + "difference or another violation; 2 bad input, or a limit cut the search short.",
+      "Exit code: 0 no difference, and no violation except those expected in "
+          + "spec/models/manifest.json; 1 a difference or another violation; 2 bad input, or a "
+          + "limit cut the search short.",
     },
     footer = {
       "  tern check                              all small models, both protocols",
@@ -74,28 +77,34 @@ final class CheckCommand extends BindingCommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "Model names, .cfg files, or one class of a protocol written in Java (default: the "
-              + "small models of the manifest).")
+          "The models to check: names that 'tern models' lists, or .cfg files. Alternatively,"
+              + " the name of one Java class that implements your own protocol (default: Tern's "
+              + "small built-in models).")
   private List<String> models = List.of();
 
   @Option(
       names = "--all",
-      description = "Check every model of the manifest (default: only the small models).")
+      description =
+          "Check every built-in model, including the slow ones (default: only the small "
+              + "models).")
   private boolean all;
 
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
       description =
-          "Check only PROTOCOL: seed (or nautilus), the model of Ceph Nautilus; or sound (or "
-              + "repaired), which adds all repairs (default: both; seed with --repair).")
+          "Check only the variant PROTOCOL: 'seed' (alias 'nautilus') is Ceph Nautilus's "
+              + "migration protocol, with its bugs; 'sound' (alias 'repaired') is that protocol "
+              + "with all of Tern's repairs (default: 'seed' and 'sound'; only 'seed' if --repair "
+              + "is given).")
   private @Nullable Protocol protocol;
 
   @Option(
       names = "--repair",
       paramLabel = "NAME",
       description =
-          "Switch on the repair NAME; may be repeated. tern repairs lists the names (default: none).")
+          "Switch on the repair NAME, a fix for a bug in the modelled protocol; may be "
+              + "repeated. The command tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
   @Mixin private SetOption set = new SetOption();
@@ -104,29 +113,32 @@ final class CheckCommand extends BindingCommand {
       names = "--junit-xml",
       paramLabel = "FILE",
       description =
-          "Also write a JUnit XML report to FILE, with a suite for each model and protocol and "
-              + "a test case for each property. A violation that the manifest lists passes with a "
-              + "note (default: no report).")
+          "Also write a JUnit XML report to FILE, with a suite for each model and --protocol "
+              + "value, and a test case for each property. A violation that is expected in "
+              + "spec/models/manifest.json passes, with a note (default: no report).")
   private @Nullable Path junitXml;
 
   @Option(
       names = "--shard",
       paramLabel = "K/N",
       description =
-          "Split the cases into N parts of about equal work, and check only part K (default: all cases).")
+          "Split the work into N parts of about equal size, and check only part K (default: "
+              + "check everything).")
   private @Nullable String shard;
 
   @Option(
       names = "--fresh",
       description =
-          "Run TLC for every case, and fill the cache without reading it (default: use cached results).")
+          "Always run TLC, even if an earlier result is cached, and cache the new results "
+              + "(default: use cached results).")
   private boolean fresh;
 
   @Option(
       names = "--kernel-only",
       description =
-          "Skip TLC, and compare only the kernel's counts, violations and graph hash with the "
-              + "manifest (default: off).")
+          "Skip TLC and the TLA+ spec. Explore only the Java kernel, and compare its state "
+              + "counts, violations and graph hash with those expected in spec/models/manifest.json"
+              + " (default: off).")
   private boolean kernelOnly;
 
   @Mixin private TimeOption time = new TimeOption();

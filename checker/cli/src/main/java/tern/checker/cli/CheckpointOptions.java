@@ -42,9 +42,10 @@ final class CheckpointOptions {
       names = "--resume",
       paramLabel = "FILE",
       description =
-          "Continue from the checkpoint FILE, which names its model, and keep saving to FILE. A"
-              + " checkpoint from another version of Tern is kept under a new name, and the "
-              + "exploration starts again (default: start from the initial state).")
+          "Continue the exploration saved in the checkpoint FILE, and keep saving to FILE. "
+              + "The file records which model to explore. If another version of Tern wrote the "
+              + "file, it is kept under a new name and the exploration starts again (default: start"
+              + " from the initial state).")
   private @Nullable Path resume;
 
   private String note = "";

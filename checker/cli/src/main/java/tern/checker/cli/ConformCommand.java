@@ -10,9 +10,9 @@ import tern.checker.engine.Limits;
     name = "conform",
     description = {
       "Runs only the comparison of spec and kernel from tern check.",
-      "Compares the transitions and property values of the TLA+ spec and the Java kernel in"
-          + " every state of a model. Also checks the properties that a .cfg file names and only "
-          + "the spec defines.",
+      "Compares the transitions and property values of the TLA+ spec and the Java kernel "
+          + "in every state of a model. If a .cfg file names properties that only the spec "
+          + "defines, also checks those with TLC.",
       "Exit code: 0 spec and kernel are equal; 1 they differ, or a property that only the "
           + "spec defines is violated; 2 bad input, or a limit cut the search short.",
     },
@@ -24,7 +24,9 @@ final class ConformCommand extends BindingCommand {
   @Parameters(
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
-      description = "A model name, a .cfg file, or the class of a protocol written in Java.")
+      description =
+          "A model name that 'tern models' lists, a .cfg file, or the name of a Java class "
+              + "that implements your own protocol.")
   private String name = "";
 
   @Mixin private ModelOptions models = new ModelOptions();

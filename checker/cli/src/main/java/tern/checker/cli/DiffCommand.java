@@ -21,12 +21,13 @@ import tern.tla.trace.TraceHead;
     name = "diff",
     description = {
       "Compares the state graphs of a model under two protocols.",
-      "Counts, by action, the states and transitions that only one protocol has. Then shows"
-          + " where the graphs diverge: for each kind of step that differs in a state common to "
-          + "both, a shortest trace. Without MODEL, prints one line for each small model of the "
-          + "manifest.",
-      "For protocols written in Java, give two classes, or one class and two lists of "
-          + "components (NAME=VALUE,...).",
+      "A and B are variants of Ceph's migration protocol. Counts, by action, the states "
+          + "and transitions that only A or only B has. Then shows where the graphs diverge, in"
+          + " states that both A and B reach: prints a shortest trace for each kind of step "
+          + "that differs there. Without MODEL, prints one line for each of Tern's small "
+          + "built-in models.",
+      "To compare your own protocols written in Java, give two class names. Or give one "
+          + "record class and two lists of values for its components (NAME=VALUE,...).",
       "Exit code: 0 the graphs are equal; 1 they differ; 2 bad input.",
     },
     customSynopsis = "tern diff [MODEL] A B [OPTIONS]",
@@ -42,7 +43,8 @@ final class DiffCommand extends BindingCommand {
       hideParamSyntax = true,
       paramLabel = "[MODEL] A B",
       description =
-          "MODEL is a model name or a .cfg file. A and B are protocols: "
+          "MODEL is a model name or a .cfg file. A and B are the protocol variants to "
+              + "compare, where 'seed' is Ceph Nautilus and 'sound' has all repairs. Each is "
               + NamedProtocol.GRAMMAR
               + ".")
   private List<String> words = List.of();

@@ -38,7 +38,8 @@ import tern.words.why.Reduction;
     description = {
       "Shows a trace as a sequence diagram, reduces it, or converts it.",
       "The diagram shows each step with its changes, and explains any violation. Reads "
-          + "Tern's NDJSON, ITF, and TLC's text or JSON output.",
+          + "traces in Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or "
+          + "JSON output.",
       "Exit code: 0 the trace was shown or written; 2 bad input.",
     },
     footer = {
@@ -62,8 +63,8 @@ final class ExplainCommand extends BindingCommand {
   @Option(
       names = "--reduce",
       description =
-          "Remove the steps that the violation does not need, and replay the remaining steps on"
-              + " the kernel (default: off).")
+          "Shorten the trace: remove the steps that are not needed to reach its violation, "
+              + "and replay the remaining steps on the Java kernel (default: off).")
   private boolean reduce;
 
   @Option(
@@ -77,9 +78,9 @@ final class ExplainCommand extends BindingCommand {
       names = "--without",
       paramLabel = "SOURCES",
       description =
-          "For a liveness counterexample: assume no weak fairness for the steps of SOURCES, as "
-              + "in tern liveness; may be repeated; valid names: ${COMPLETION-CANDIDATES} (default: "
-              + "all are fair).")
+          "For a liveness counterexample: drop the weak fairness assumption for SOURCES, a "
+              + "kind of step, so that such steps need never happen; may be repeated; valid names: "
+              + "${COMPLETION-CANDIDATES} (default: every kind is weakly fair).")
   private List<FairSource> without = List.of();
 
   @Mixin private WaitingOptions waiting = new WaitingOptions();

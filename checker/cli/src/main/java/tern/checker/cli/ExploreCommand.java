@@ -27,8 +27,8 @@ import tern.words.format.Dot;
           + "action properties and assertions. It does not check liveness: see tern liveness. If "
           + "a limit stops the search, prints the limit and a command to continue.",
       "Exit code: 0 no violation found, even if a limit cut the search of a Ceph model "
-          + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of a"
-          + " class short.",
+          + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of"
+          + " your own Java class short.",
     },
     footer = {
       "  tern explore attempts --protocol sound",
@@ -46,7 +46,8 @@ final class ExploreCommand extends BindingCommand {
       completionCandidates = KnownModels.class,
       arity = "0..1",
       description =
-          "A model name, a .cfg file, or the class of a protocol written in Java. Optional with --resume.")
+          "A model name that 'tern models' lists, a .cfg file, or the name of a Java class "
+              + "that implements your own protocol. Optional with --resume.")
   private String name = "";
 
   @Option(

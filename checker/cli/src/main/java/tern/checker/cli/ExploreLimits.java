@@ -15,7 +15,8 @@ final class ExploreLimits {
       names = "--max-states",
       paramLabel = "NUMBER",
       description =
-          "Stop after finding more than NUMBER states (default: no limit; 10,000,000 for a class).")
+          "Stop after finding more than NUMBER states (default: no limit for a model; "
+              + "10,000,000 for your own Java class).")
   private @Nullable Integer maxStates;
 
   @Mixin private TimeOption time = new TimeOption();
@@ -25,8 +26,9 @@ final class ExploreLimits {
       paramLabel = "SIZE",
       converter = Converters.Size.class,
       description =
-          "Stop before the process uses more than SIZE of memory, such as 512m or 8g (default: "
-              + "stop before the heap, 70%% of the machine's memory, is full).")
+          "Stop before the process uses more than SIZE of memory, such as 512m or 8g "
+              + "(default: stop before the Java heap is full; the heap is 70%% of the machine's "
+              + "memory).")
   private @Nullable Long maxMemory;
 
   /// Returns the limits that the user gave. A missing limit on states or time is taken from

@@ -45,14 +45,16 @@ final class FindCommand extends BindingCommand {
       index = "0",
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
-      description = "A model name, a .cfg file, or the class of a protocol written in Java.")
+      description =
+          "A model name that 'tern models' lists, a .cfg file, or the name of a Java class "
+              + "that implements your own protocol.")
   private String name = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "PREDICATE",
-      description = "The situation to find, as a predicate in the grammar below.")
+      description = "The condition that the state must satisfy, written in the grammar below.")
   private List<String> predicate = List.of();
 
   @Option(

@@ -34,13 +34,15 @@ import tern.words.why.Endings;
     name = "findings",
     description = {
       "Lists the bugs found in the model of Ceph Nautilus, or shows one.",
-      "The list is sorted by likelihood, as estimated by a language model. It gives the "
-          + "Ceph component, the symptom that an operator would see, and the status in later Ceph"
-          + " releases. The command then replays each trace, and checks that each repair is "
-          + "necessary. Tern has not reproduced the findings on a Ceph cluster.",
+      "Each such bug is called a finding. The list is sorted by likelihood in production,"
+          + " as estimated by a language model. For each finding it gives the Ceph component, "
+          + "the symptom that an operator would see, and the status in later Ceph releases. The"
+          + " command then replays each finding's trace, and checks that each repair (Tern's "
+          + "fix for a bug) is necessary. Tern has not reproduced the findings on a Ceph "
+          + "cluster.",
       "With NAME, shows the trace of one finding, its preconditions and its estimated likelihood.",
-      "Exit code: 0 the results match spec/findings.json; 1 a repair is not necessary as "
-          + "that file claims; 2 bad input.",
+      "Exit code: 0 the results match spec/findings.json; 1 that file claims that a "
+          + "repair is necessary, but the check does not confirm it; 2 bad input.",
     },
     footer = {
       "  tern findings                    list and replay all findings",
@@ -51,14 +53,14 @@ final class FindingsCommand extends Subcommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
-      description = "The finding to show (default: list all findings).")
+      description = "The name of the finding (bug) to show (default: list all findings).")
   private @Nullable String name;
 
   @Option(
       names = "--write",
       description =
-          "Search the models for the shortest traces, and write spec/findings/NAME.ndjson and "
-              + "NAME.txt (default: off).")
+          "Regenerate the stored traces: search for a shortest trace of each finding, and "
+              + "write spec/findings/NAME.ndjson and NAME.txt (default: off).")
   private boolean write;
 
   @Option(

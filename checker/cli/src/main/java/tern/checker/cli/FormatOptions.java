@@ -23,10 +23,11 @@ final class FormatOptions {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "Print the trace in FORMAT: terminal, a sequence diagram; mermaid, a diagram for "
-              + "Markdown; ndjson, the steps, for tern replay; itf, the states, in Apalache's format;"
-              + " shiviz, a log with vector clocks; tla, a module for TLC; or html, an interactive "
-              + "page, which is opened if the output is a terminal (default: terminal).")
+          "Print the trace in FORMAT. 'terminal' is a sequence diagram as text; 'mermaid' is "
+              + "a diagram for Markdown; 'ndjson' lists the steps, as input for tern replay; 'itf' "
+              + "lists the states in Apalache's trace format; 'shiviz' is a log with vector clocks;"
+              + " 'tla' is a TLA+ module for TLC; 'html' is an interactive page, which opens in a "
+              + "browser if standard output is a terminal (default: terminal).")
   private TraceFormat format = TraceFormat.TERMINAL;
 
   @Option(

@@ -30,7 +30,8 @@ import tern.tla.trace.TraceHead;
     name = "fuzz",
     description = {
       "Takes steps in random orders, and shrinks each violation found.",
-      "Exit code: 0 nothing was found; 1 a violation or the given situation was found; 2 bad input.",
+      "Exit code: 0 nothing was found; 1 a violation was found, or a state that satisfies"
+          + " the given predicate; 2 bad input.",
     },
     footer = {
       "  tern fuzz cancel",
@@ -46,15 +47,18 @@ final class FuzzCommand extends BindingCommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "Model names, .cfg files, or one class of a protocol written in Java. A situation may"
-              + " follow the models, to be searched for instead of violations; tern help find has the"
-              + " grammar.")
+          "The models to fuzz: names that 'tern models' lists, or .cfg files. Alternatively, "
+              + "the name of one Java class that implements your own protocol. If a predicate on "
+              + "states follows the models, the fuzzer searches for a state that satisfies it "
+              + "instead of for violations; 'tern help find' has the grammar.")
   private List<String> words = List.of();
 
   @Option(
       names = "--scale",
       paramLabel = "N",
-      description = "Multiply each of the model's budgets, such as MaxFailures, by N (default: 1).")
+      description =
+          "Multiply by N each of the model's limits on how often an event may happen, such as"
+              + " MaxFailures (default: 1).")
   private int scale = 1;
 
   @Option(
@@ -68,16 +72,16 @@ final class FuzzCommand extends BindingCommand {
       names = "--replay",
       paramLabel = "FILE.steps",
       description =
-          "Instead of fuzzing, replay FILE.steps, which --output wrote for a violation found "
-              + "with --network (default: off).")
+          "Instead of fuzzing, replay the steps in FILE.steps. A run with --network and "
+              + "--output writes such a file for a violation that it finds (default: off).")
   private @Nullable Path replay;
 
   @Option(
       names = "--findings",
       description =
-          "Benchmark the fuzzer: count the steps that it needs to reach each known finding, or "
-              + "the findings named in place of MODEL. Exits with 1 if a finding is missed (default: "
-              + "off).")
+          "Benchmark the fuzzer: count the steps that it needs to rediscover each known bug "
+              + "that 'tern findings' lists. To select some of those bugs, give their names instead"
+              + " of MODEL. Exits with 1 if a bug is missed (default: off).")
   private boolean findings;
 
   @Mixin private GeneratedClusterOptions large = new GeneratedClusterOptions();

@@ -48,8 +48,9 @@ final class FuzzOptions {
       names = "--random-seed",
       paramLabel = "N",
       description =
-          "Seed the random choices with N. Runs with the same seed, --events, --threads and "
-              + "corpus find the same violations (default: a random seed, which is printed).")
+          "Seed the random choices with N. Two runs find the same violations if they have the"
+              + " same N, --events, --threads and --corpus contents (default: a random seed, which "
+              + "is printed).")
   private @Nullable Long seed;
 
   @Option(names = "--threads", paramLabel = "N", description = "Fuzz with N threads (default: 1).")
@@ -70,24 +71,28 @@ final class FuzzOptions {
       names = "--scheduler",
       paramLabel = "NAME",
       description =
-          "Choose steps with the scheduler NAME: guided resumes from saved novel states; replay"
-              + " reaches those states again without copying them; uniform picks any enabled step "
-              + "with equal probability (default: guided).")
+          "Choose steps with the scheduler NAME. 'guided' saves each state that shows new "
+              + "behaviour, and starts most random walks from a saved state. 'replay' also returns "
+              + "to states that showed new behaviour, but by repeating the steps that led there, so"
+              + " it need not copy states. 'uniform' starts every walk in the initial state, and "
+              + "picks each enabled step with equal probability (default: guided).")
   private Strategy strategy = Strategy.GUIDED;
 
   @Option(
       names = "--until",
       paramLabel = "first|all",
       description =
-          "Stop at the first violation, or collect all violations until a limit is reached (default: all).")
+          "'first' stops at the first violation; 'all' keeps collecting violations until a "
+              + "time or step limit is reached (default: all).")
   private Until until = Until.ALL;
 
   @Option(
       names = "--corpus",
       paramLabel = "DIR",
       description =
-          "Resume from the novel states and violations saved in DIR, and add new ones. To merge"
-              + " two corpora, copy one into the other (default: no corpus).")
+          "Keep the fuzzer's progress in DIR: the violations, and the states that showed new "
+              + "behaviour. A later run with the same DIR continues from there. To merge two such "
+              + "directories, copy one into the other (default: no corpus).")
   private @Nullable Path corpus;
 
   @Option(
@@ -95,9 +100,9 @@ final class FuzzOptions {
       paramLabel = "FAULT",
       split = ",",
       description =
-          "Allow the network fault FAULT; separate several with commas. A trace has at most one"
-              + " fault, or N with --scale N; valid names: reorder, loss, duplication, reset "
-              + "(default: none).")
+          "Allow the network fault FAULT; separate several with commas. A trace has at most "
+              + "one fault, or at most N faults with --scale N. The valid names are 'reorder', "
+              + "'loss', 'duplication' and 'reset' (default: none).")
   private List<Fault> faults = new ArrayList<>();
 
   @Option(

@@ -34,7 +34,8 @@ final class GeneratedClusterOptions {
       names = "--check-every",
       paramLabel = "N",
       description =
-          "With --ranks: check invariants every N steps of a rank; 0 checks only assertions (default: "
+          "With --ranks: check the invariants each time a rank has taken N steps; if N is 0, "
+              + "check only assertions (default: "
               + LargeFuzz.CHECK_EVERY
               + ").")
   private @Nullable Integer checkEvery;

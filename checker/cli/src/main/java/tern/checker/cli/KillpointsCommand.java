@@ -21,12 +21,12 @@ import tern.tla.UserError;
     name = "killpoints",
     description = {
       "Shows who owns a subtree after crashes at any two kill points.",
-      "A kill point is a place in Ceph's migration code where a test can crash the rank. In"
-          + " the model, this command crashes the exporter at each of its 13 kill points, the "
-          + "importer at each of its 10, and both at every pair. It explores every order of the "
-          + "recovery steps, journal writes and messages that follow. It prints the actual and "
-          + "the expected owner once every rank is active and no message is in flight, and marks "
-          + "the unreachable pairs.",
+      "A kill point is a place in Ceph's migration code where a test can crash the rank. "
+          + "In the model, this command crashes the exporter at each of its 13 kill points, the"
+          + " importer at each of its 10, and both ranks at every combination of those points. "
+          + "It explores every order of the recovery steps, journal writes and messages that "
+          + "follow. It prints the actual and the expected owner once every rank is active and "
+          + "no message is in flight, and marks the combinations that cannot occur.",
       "Exit code: 0 the owners are as expected and match spec/killpoints.json; 1 otherwise; 2 bad input.",
     },
     footer = {
@@ -55,7 +55,8 @@ final class KillpointsCommand extends Subcommand {
       names = "--model",
       paramLabel = "MODEL",
       description =
-          "Use MODEL, a model name or a .cfg file, which must request exactly one export (default: killpoints).")
+          "Use MODEL, a model name or a .cfg file, which must request exactly one export "
+              + "(default: the model 'killpoints').")
   private String name = MODEL;
 
   @Option(names = "--json", description = "Print the result as one JSON object (default: text).")

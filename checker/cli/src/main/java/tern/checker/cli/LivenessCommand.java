@@ -22,10 +22,10 @@ import tern.tla.trace.TraceHead;
     name = "liveness",
     description = {
       "Checks that every export, import, recovery and stop ends.",
-      "Also checks that every state can reach a state at rest, in which no step of the "
+      "Also checks that every state can reach a quiescent state, in which no step of the "
           + "protocol is enabled. Assumes weak fairness for each source of steps, such as a "
-          + "channel, a journal or the monitor: a step that stays enabled is eventually taken. A "
-          + "counterexample is a trace that ends in a cycle, which repeats forever.",
+          + "channel, a journal or the monitor: a step that stays enabled is eventually taken. "
+          + "A counterexample is a trace that ends in a cycle, which repeats forever.",
       "Exit code: 0 all liveness properties hold; 1 a property is violated; 2 bad input, or"
           + " a limit cut the search short.",
     },
@@ -40,17 +40,19 @@ final class LivenessCommand extends BindingCommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "Model names, .cfg files, or one class of a protocol written in Java (default: the "
-              + "small models of the manifest, under both protocols unless --protocol or --repair is "
-              + "given).")
+          "The models to check: names that 'tern models' lists, or .cfg files. Alternatively,"
+              + " the name of one Java class that implements your own protocol (default: Tern's "
+              + "small built-in models; without --protocol or --repair, each is checked once "
+              + "without repairs and once with all repairs).")
   private List<String> names = List.of();
 
   @Option(
       names = "--without",
       paramLabel = "SOURCES",
       description =
-          "Assume no weak fairness for the steps of SOURCES; may be repeated; valid names: "
-              + "${COMPLETION-CANDIDATES} (default: all are fair).")
+          "Drop the weak fairness assumption for SOURCES, a kind of step, so that such steps "
+              + "need never happen; may be repeated; valid names: ${COMPLETION-CANDIDATES} "
+              + "(default: every kind is weakly fair).")
   private List<FairSource> without = new ArrayList<>();
 
   @Mixin private TimeOption time = new TimeOption();

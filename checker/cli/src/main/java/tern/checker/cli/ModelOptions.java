@@ -39,16 +39,18 @@ public final class ModelOptions {
       names = "--protocol",
       paramLabel = "PROTOCOL",
       description =
-          "Use PROTOCOL: seed (or nautilus), the model of Ceph Nautilus; or sound (or "
-              + "repaired), which adds all repairs (default: the protocol that a trace or checkpoint "
-              + "names, otherwise seed).")
+          "Use the variant PROTOCOL: 'seed' (alias 'nautilus') is Ceph Nautilus's migration "
+              + "protocol, with its bugs; 'sound' (alias 'repaired') is that protocol with all of "
+              + "Tern's repairs (default: the variant recorded in the trace or checkpoint file, if "
+              + "any; otherwise 'seed').")
   private @Nullable Protocol protocol;
 
   @Option(
       names = "--repair",
       paramLabel = "NAME",
       description =
-          "Switch on the repair NAME; may be repeated. tern repairs lists the names (default: none).")
+          "Switch on the repair NAME, a fix for a bug in the modelled protocol; may be "
+              + "repeated. The command tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
   @Mixin SetOption set = new SetOption();

@@ -38,14 +38,16 @@ final class PageCommand extends Subcommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "Start free play in MODEL, a model name or a .cfg file (default: start with the lessons).")
+          "Open the page on MODEL, a model name or a .cfg file, so that you can choose each "
+              + "step yourself (default: start with the lessons).")
   private @Nullable String name;
 
   @Option(
       names = {"--steps", "--actions"},
       paramLabel = "EVENTS",
       description =
-          "With MODEL: first take the steps EVENTS, separated by semicolons (default: none).")
+          "With MODEL: open the page in the state after EVENTS, a list of steps separated by "
+              + "semicolons (default: none).")
   private String steps = "";
 
   @Option(

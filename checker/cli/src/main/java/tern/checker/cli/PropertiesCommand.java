@@ -14,9 +14,9 @@ import tern.kernel.journal.Entry;
     name = "properties",
     description = {
       "Lists the safety and liveness properties and their meanings.",
-      "A name that ends in Inv is an invariant. A name that ends in Prop is an action "
-          + "property or a liveness property. A name that begins with Reach is a goal that at "
-          + "least one model must reach.",
+      "A name that ends in 'Inv' is an invariant. A name that ends in 'Prop' is an action"
+          + " property or a liveness property. A name that begins with 'Reach' is a condition "
+          + "that must be reachable in at least one model.",
       "Exit code: 0.",
     },
     footer = "  tern properties")

@@ -11,7 +11,9 @@ import tern.kernel.journal.Entry;
     name = "repairs",
     description = {
       "Lists the repairs to the model of Ceph Nautilus.",
-      "--repair NAME switches on one repair, and --protocol sound switches on all repairs.",
+      "A repair is a change to the protocol that fixes a bug. In other commands, "
+          + "'--repair NAME' switches on one repair, and '--protocol sound' switches on all "
+          + "repairs.",
       "Exit code: 0.",
     },
     footer = {"  tern repairs", "  tern check cancel --repair MatchCancel"})

@@ -30,8 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
     name = "replay",
     description = {
       "Tests a complete trace on the kernel, step by step.",
-      "Shows the first difference between the trace and the kernel. Reads Tern's NDJSON, "
-          + "ITF, and TLC's text or JSON output.",
+      "Shows the first difference between the trace and the kernel. Reads traces in "
+          + "Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or JSON output.",
       "Exit code: 0 the kernel allows every step; 1 a step differs; 2 bad input.",
     },
     footer = {

@@ -38,7 +38,7 @@ import tern.tla.trace.TraceHead;
       "Runs the kernel in real processes, under load and failures.",
       "The processes are Tern's servers, not Ceph's. After the run, the command verifies "
           + "the files that the clients wrote, and replays every logged step on the kernel.",
-      "Exit code: 0 all checks pass, or with --lead each finding ends as expected; 1 "
+      "Exit code: 0 all checks pass (with --lead: each bug's trace ends as expected); 1 "
           + "otherwise; 2 bad input.",
     },
     footer = {
@@ -54,39 +54,43 @@ final class RunCommand extends Subcommand {
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "Take the ranks, directories, clients and exports from MODEL, but not its bounds "
-              + "(default: the cluster that the options describe).")
+          "Take the ranks, directories, clients and exports from MODEL, a model name or a "
+              + ".cfg file. The model's limits on the number of events do not apply (default: the "
+              + "cluster that the options describe).")
   private @Nullable String name;
 
   @Option(
       names = "--lead",
       paramLabel = "NAME",
       description =
-          "Make the processes follow the trace of the finding NAME; all selects every finding "
-              + "(default: a random workload).")
+          "Make the processes follow the trace of NAME, a known bug that 'tern findings' "
+              + "lists. The name 'all' runs every such trace (default: a random workload).")
   private @Nullable String lead;
 
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
       description =
-          "Use PROTOCOL: seed (or nautilus), the model of Ceph Nautilus; or sound (or "
-              + "repaired), which adds all repairs (default: sound; seed with --lead).")
+          "Use the variant PROTOCOL: 'seed' (alias 'nautilus') is Ceph Nautilus's migration "
+              + "protocol, with its bugs; 'sound' (alias 'repaired') is that protocol with all of "
+              + "Tern's repairs (default: 'sound'; 'seed' if --lead is given).")
   private @Nullable Protocol protocol;
 
   @Option(
       names = "--repair",
       paramLabel = "NAME",
       description =
-          "Switch on the repair NAME; may be repeated. tern repairs lists the names (default: none).")
+          "Switch on the repair NAME, a fix for a bug in the modelled protocol; may be "
+              + "repeated. The command tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
   @Option(
       names = "--directory",
       paramLabel = "DIR",
       description =
-          "Keep the journals, the files and merged.log in DIR, which must be new or empty "
-              + "(default: a temporary directory).")
+          "Keep the run's output (the ranks' journals, the clients' files and the combined "
+              + "log, merged.log) in DIR, which must be new or empty (default: a temporary "
+              + "directory).")
   private @Nullable Path directory;
 
   @Option(

@@ -45,7 +45,9 @@ final class RunOptions {
   @Option(
       names = "--handovers",
       paramLabel = "N",
-      description = "Time N migrations of the subtree /a before the first failure (default: 100).")
+      description =
+          "Migrate the subtree /a N times before the first failure is injected, and measure "
+              + "how long the migrations take (default: 100).")
   private int handovers = 100;
 
   @Option(
@@ -64,7 +66,7 @@ final class RunOptions {
   @Option(
       names = "--stop",
       paramLabel = "N",
-      description = "Stop and restart the last rank N times (default: 0).")
+      description = "Cleanly stop and restart the highest-numbered rank N times (default: 0).")
   private int stops;
 
   @Option(

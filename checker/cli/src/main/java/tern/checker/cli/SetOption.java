@@ -14,8 +14,9 @@ final class SetOption {
       names = "--set",
       paramLabel = "NAME=VALUE",
       description =
-          "Set the model's constant NAME, or the record component NAME of a class, to VALUE, as"
-              + " in MaxPins=2; may be repeated (default: no changes).")
+          "Set the model's constant NAME to VALUE, as in MaxPins=2; may be repeated. If you "
+              + "name a Java record class instead of a model, NAME is one of its components "
+              + "(default: no changes).")
   List<String> changes = new ArrayList<>();
 
   /// Returns `others` with the values of `--set` added or replaced.

@@ -10,7 +10,7 @@ final class SpecOption {
       names = "--spec",
       paramLabel = "FILE.tla",
       description =
-          "For a protocol written in Java: compare it with the TLA+ module FILE.tla (default: "
-              + "the module named after the class).")
+          "If you name a Java class instead of a model: compare the class with the TLA+ "
+              + "module FILE.tla (default: the module named after the class).")
   @Nullable Path file;
 }

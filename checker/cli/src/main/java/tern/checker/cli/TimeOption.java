@@ -12,7 +12,8 @@ final class TimeOption {
       names = "--time",
       paramLabel = "TIME",
       description =
-          "Stop after TIME in total, such as 90s, 10m or 2h (default: no limit; 10m to explore a class).")
+          "Stop after TIME in total, such as 90s, 10m or 2h (default: no limit for a model; "
+              + "10m to explore your own Java class).")
   private @Nullable Duration time;
 
   /// Returns the deadline at which the time limit expires, counted from this call.

@@ -34,7 +34,9 @@ import tools.jackson.databind.node.ObjectNode;
     name = "validate",
     description = {
       "Tests another implementation's partial log on kernel and spec.",
-      "A line of the log may omit its action, its parameters or any part of the state, as long as at most "
+      "Checks that the Java kernel and the TLA+ spec allow every step of the log. A line "
+          + "of the log may omit its action, its parameters or any part of the state, provided "
+          + "that no more than "
           + Validator.MOST_CANDIDATES
           + " states of the model are consistent with the log.",
       "Exit code: 0 every step is allowed; 1 a step is not allowed; 2 bad input.",

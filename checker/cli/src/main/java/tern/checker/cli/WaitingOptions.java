@@ -17,15 +17,17 @@ final class WaitingOptions {
   @Option(
       names = "--waiting",
       description =
-          "Instead of the diagram, list the waits of each migration, recovery and stop, with the"
-              + " next step toward ending each wait or the reason why it is stuck (default: off).")
+          "Instead of the diagram, list what each migration, recovery and stopping rank is "
+              + "waiting for. For each wait, show the next step towards ending it, or the reason "
+              + "why it cannot end (default: off).")
   private boolean waiting;
 
   @Option(
       names = "--at",
       paramLabel = "STEP",
       description =
-          "With --waiting: report the state after STEP steps; 0 is the initial state (default: the last step).")
+          "With --waiting: report on the state after the first STEP steps of the trace; 0 is "
+              + "the initial state (default: the last state).")
   private @Nullable Integer at;
 
   /// Whether `--waiting` was given.
