@@ -68,11 +68,12 @@ import tern.words.why.Ending;
 import tern.words.why.Endings;
 import tern.words.why.TraceClaims;
 
-/// The [Binding] through which commands run on a model of Ceph, with a protocol and bounds.
+/// A model of Ceph with the chosen protocol variant and bounds. It implements [Binding], the
+/// interface through which the commands work on a model.
 ///
 /// @param file the model file
 /// @param config the file's TLC configuration, with all overrides applied
-/// @param model that configuration as the kernel takes it
+/// @param model the same configuration, converted for the kernel
 /// @param head the header for traces of this model
 public record CephBinding(ModelFile file, Config config, Model model, TraceHead head)
     implements Binding<Cluster, Member, Event> {
@@ -151,7 +152,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     }
   }
 
-  /// Returns a liveness report of this model, with its shortest counterexample.
+  /// Converts a liveness report of this model to a command's result, which includes the shortest
+  /// counterexample.
   public CommandResult result(LivenessReport report) {
     Supplier<Optional<TraceView>> trace =
         () ->
@@ -226,8 +228,9 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return view(behaviour(path), headline, List.of());
   }
 
-  /// Explains a behaviour. The explanation ends with its violation, or with `headline` if there is
-  /// none, followed by `notes`.
+  /// Returns a behaviour with an explanation for display. The explanation concludes with the
+  /// behaviour's violation, or with `headline` if there is no violation. The lines in `notes` come
+  /// last.
   public CephTrace view(Behaviour behaviour, String headline, List<String> notes) {
     return view(behaviour, Endings.of(model, behaviour, repairs(), headline).with(notes));
   }
@@ -278,8 +281,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   /// Requires that a behaviour ends in the violation that the trace's header names. The check is
-  /// skipped if the command line changed the model, since the header's claim does not cover that
-  /// model.
+  /// skipped if command-line options changed the model, since the header describes only the
+  /// original model.
   private void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
     boolean same =
@@ -300,8 +303,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     }
   }
 
-  /// Returns the results that the manifest expects, or empty if the model is not listed or was
-  /// changed.
+  /// Returns the results that `manifest.json` expects for this model, or empty if the model is not
+  /// listed there or was changed.
   public Optional<Manifest.Expected> expected() {
     boolean changed = !head.set().isEmpty() || !head.repairs().isEmpty();
     return changed || !file.path().startsWith(Installation.models())
@@ -311,8 +314,9 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
             .map(entry -> entry.protocols().get(isSound() ? Protocol.SOUND : Protocol.SEED));
   }
 
-  /// Returns this model with every budget multiplied. The header names the larger budgets, so that
-  /// a trace replays without `--scale`.
+  /// Returns a copy of this model in which every budget (a limit on the number of events of one
+  /// kind) is multiplied by `scale`. The trace header records the larger budgets, so that a trace
+  /// replays without `--scale`.
   public CephBinding scaled(int scale) {
     var set = new TreeMap<>(head.set());
     var larger = config;
@@ -328,26 +332,30 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return with(larger, set, null);
   }
 
-  /// Returns this model with other constants, and a header that names them and a violation.
+  /// Returns a copy of this model with the configuration `changed`. The copy's trace header records
+  /// the overridden constants (`set`) and the violated property (`violates`).
   CephBinding with(Config changed, SortedMap<String, String> set, @Nullable String violates) {
     var header = new TraceHead(head.model(), head.protocol(), head.repairs(), set, violates);
     return new CephBinding(file, changed, file.model(changed), header);
   }
 
-  /// Whether the user selected the protocol `sound`.
+  /// Whether the user selected `sound`, the protocol variant with all repairs.
   public boolean isSound() {
     return Protocol.SOUND.toString().equals(head.protocol());
   }
 
-  /// Returns the manifest, or an empty one if the spec has none.
+  /// Returns the expected results from `manifest.json`, or an empty manifest if that file is
+  /// missing.
   private static Manifest manifest() {
     return Files.isRegularFile(Installation.models().resolve("manifest.json"))
         ? Installation.manifest()
         : new Manifest(List.of());
   }
 
-  /// Returns a lookup from a violation to its repair. It uses the manifest's entry for this model,
-  /// or else all entries, and answers only if they name exactly one repair that is not in force.
+  /// Returns a function that finds the repair for a violated property. The function searches the
+  /// expected violations in `manifest.json`: first those of this model, then those of all models.
+  /// It ignores repairs that are already switched on, and gives an answer only if exactly one
+  /// repair remains.
   public Endings.Repairs repairs() {
     var manifest = manifest();
     return violated ->

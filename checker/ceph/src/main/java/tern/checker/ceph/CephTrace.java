@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// @param drawing draws the sequence diagram
 public record CephTrace(Account account, Function<Paper, String> drawing) implements TraceView {
-  /// Creates a trace with the usual diagram.
+  /// Creates a trace that is drawn as the default sequence diagram.
   public CephTrace(Account account) {
     this(account, paper -> TraceFormat.TERMINAL.text(account, "", paper));
   }

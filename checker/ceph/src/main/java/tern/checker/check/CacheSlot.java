@@ -18,7 +18,8 @@ final class CacheSlot {
     this.key = key;
   }
 
-  /// Returns the slot for these runs of TLC, or empty if they cannot be cached.
+  /// Returns an accessor for the cache entry of these TLC runs, or empty if the runs cannot be
+  /// cached.
   static Optional<CacheSlot> of(TlcUse use, TlcInputs inputs, List<TlcSpec> runs) {
     return use instanceof TlcUse.Cached cached
         ? inputs.key(runs).map(key -> new CacheSlot(cached, inputs, runs, key))

@@ -8,20 +8,20 @@ import tern.checker.model.SpecProperties;
 import tern.kernel.cluster.Model;
 import tern.tla.config.Config;
 
-/// The unit of work of `tern check`: one model under one protocol.
+/// The unit of work of `tern check`: one model under one protocol variant.
 ///
 /// @param model the model's name
-/// @param protocol `seed`, `sound`, or `seed` with some repairs
+/// @param protocol `seed` (unrepaired), `sound` (fully repaired), or `seed` with some repairs
 /// @param words the command-line arguments that select this case
 /// @param sound whether every property is expected to hold
 /// @param spec the directory of the spec
 /// @param config the model as a TLC configuration
-/// @param kernel the model as the kernel takes it
+/// @param kernel the same model, converted for the kernel
 /// @param reaches the actions that must be taken and the reachability goals that must be reached
 /// @param large whether the model is too large for TLC, so that only the kernel is explored
-/// @param properties the properties that the model file names and only TLC can check
-/// @param expected the results that the manifest expects; null if it has none, or if the bounds or
-///   repairs were changed
+/// @param properties the model file's additional properties, which only TLC can check
+/// @param expected the results that `manifest.json` expects; null if it lists none, or if the
+///   bounds or repairs were changed
 public record Case(
     String model,
     String protocol,
@@ -34,10 +34,11 @@ public record Case(
     boolean large,
     SpecProperties properties,
     @Nullable Expected expected) {
-  /// The assumed number of states of a model that is not in the manifest.
+  /// The number of states assumed for a model that has no recorded count in `manifest.json`.
   private static final long USUAL_STATES = 5_000;
 
-  /// TLC's start and parsing cost about as much as comparing this many states.
+  /// The fixed cost of starting TLC and parsing the spec, expressed as the number of states that
+  /// could be compared in the same time.
   private static final long START_STATES = 500;
 
   /// The approximate factor by which exploring the kernel is faster than comparing it with the
@@ -48,7 +49,8 @@ public record Case(
     reaches = List.copyOf(reaches);
   }
 
-  /// Estimates the work of checking this case, in states compared with TLC.
+  /// Estimates the work of checking this case. The unit is the work of comparing one state with
+  /// TLC.
   public long cost() {
     long states = expected == null ? USUAL_STATES : expected.distinct();
     return START_STATES + (large ? states / FASTER_ALONE : states);

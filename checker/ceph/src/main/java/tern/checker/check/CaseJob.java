@@ -24,8 +24,9 @@ import tern.tla.UserError;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
 
-/// Explores the kernel, then compares its graph with the spec's: with a cached result of TLC if the
-/// hashes are equal, and otherwise state by state while TLC runs.
+/// Checks one [Case]: explores the kernel, then compares the kernel's state graph with the spec's.
+/// If a cached TLC result has the same graph hashes, TLC is not run. Otherwise the graphs are
+/// compared state by state while TLC runs.
 final class CaseJob {
   private final Case work;
   private final SpecJob spec;
@@ -93,7 +94,8 @@ final class CaseJob {
     return graph.complete() ? new Outcome.Alone() : new Outcome.Unfinished(0);
   }
 
-  /// Uses a cached result if it is about the same graph, with the same values of all predicates.
+  /// Returns the spec's results from a cache entry. Returns empty unless the entry describes the
+  /// same graph as `graph`, with the same values of all predicates.
   private Optional<SpecResults> fromCache(StateGraph<Cluster, Event> graph, TlcCache.Entry entry) {
     long begin = System.nanoTime();
     if (!digest(graph).equals(Optional.of(entry.digest()))) {
@@ -117,7 +119,8 @@ final class CaseJob {
     return GraphDigest.of(graph, new AsInSpec(events), progress("hashing"));
   }
 
-  /// Runs TLC, and passes the result to `cache` if both sides are equal and every property holds.
+  /// Runs TLC, and passes the result to `cache` if the graphs of spec and kernel are equal and
+  /// every property holds.
   private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
     var compared = compare(graph);
     var outcome = compared.outcome();
@@ -131,8 +134,8 @@ final class CaseJob {
     return SpecResults.of(compared.tlc(), outcome, named);
   }
 
-  /// Runs TLC on the properties that the model file names and only TLC can check, until the
-  /// deadline.
+  /// Runs TLC on the model file's additional properties, which the kernel cannot check. Stops at
+  /// the deadline.
   private TlcOnlyResults checkNamed(StateGraph<Cluster, Event> graph) {
     if (work.properties().all().isEmpty()) {
       return TlcOnlyResults.NONE;

@@ -21,7 +21,8 @@ import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 import tern.words.format.InForce;
 
-/// Builds the list of cases to check from the user's selection and the manifest.
+/// Builds the list of [Case]s to check, from the user's selection and the models listed in
+/// `manifest.json`.
 public final class CaseList {
   private final Path spec;
   private final Manifest manifest;
@@ -47,7 +48,8 @@ public final class CaseList {
     this.wanted = wanted;
   }
 
-  /// Returns the selected cases, in the order of the given names, or else of the manifest.
+  /// Returns the selected cases, in the order in which the user named the models. If no model is
+  /// named, the order is that of `manifest.json`.
   public static List<Case> of(Path spec, Wanted wanted) {
     FilesInUse.reading(spec, ".tla"); // TLC reads them in its own process
     return new CaseList(spec, wanted).cases();

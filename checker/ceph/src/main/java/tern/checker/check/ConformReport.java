@@ -59,8 +59,9 @@ public final class ConformReport {
     return outcome instanceof Outcome.Equal && named.violations().isEmpty();
   }
 
-  /// Returns the report: the counts of the equal graphs or an explanation of their first
-  /// difference, then the results of the properties that only TLC checks.
+  /// Returns the lines of the report. They begin with the size of the state graph if spec and
+  /// kernel are equal, and otherwise with an explanation of the first difference. The results of
+  /// the properties that only TLC checks follow.
   private List<String> lines() {
     var lines = new ArrayList<>(compared());
     for (var property : named.properties()) {

@@ -9,10 +9,11 @@ import javax.xml.stream.XMLStreamWriter;
 import tern.checker.check.PropertyCase.Outcome;
 import tern.harness.Plain;
 
-/// Writes reports as JUnit XML for build servers. Each model and protocol is a suite, with one test
-/// case for each property and a last one for the manifest's other expectations.
+/// Writes reports as JUnit XML for build servers. Each combination of model and protocol variant is
+/// a suite, with one test case for each property. A final test case covers the other expected
+/// results in `manifest.json`, such as the number of states.
 ///
-/// The properties are checked together, so the last test case carries the time of the whole suite.
+/// The properties are checked together, so the final test case carries the time of the whole suite.
 public final class JUnitXml {
   private final XMLStreamWriter xml;
 

@@ -14,7 +14,7 @@ import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 
 /// Builds the [Report] of a case: combines the results of the spec and the kernel, and compares
-/// them with the manifest.
+/// them with the expected results in `manifest.json`.
 final class ManifestCheck {
   private final Case work;
   private final SpecResults compared;
@@ -179,8 +179,8 @@ final class ManifestCheck {
                     .formatted(missing.property(), missing.steps())));
   }
 
-  /// Whether the action with this name was taken, or the property with this name is true in some
-  /// state.
+  /// Whether the exploration reached `name`. An action counts as reached if it was taken, and a
+  /// property if it is true in some state.
   private boolean isReached(String name) {
     return kernel.actions().getOrDefault(name, 0L) > 0
         || kernel.properties().stream().anyMatch(p -> p.name().equals(name) && p.states() > 0);

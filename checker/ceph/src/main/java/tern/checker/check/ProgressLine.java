@@ -17,7 +17,10 @@ final class ProgressLine {
   private int finished;
   private double lastFinish;
 
-  /// Creates a progress line for `cases` cases whose costs add up to `all`.
+  /// Creates a progress line.
+  ///
+  /// @param cases the number of cases to check
+  /// @param all the sum of the estimated costs of those cases
   ProgressLine(Progress progress, int cases, long all) {
     this.progress = progress;
     this.cases = cases;

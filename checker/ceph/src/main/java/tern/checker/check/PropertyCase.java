@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.checker.model.Manifest;
 
-/// A test case of the JUnit report: the result of one property in one model. A violation that the
-/// manifest expects counts as passed.
+/// A test case of the JUnit report: the result of one property in one model. A violation that is
+/// listed as expected in `manifest.json` counts as passed.
 ///
 /// @param name the name of the property or assertion
 /// @param message the reason for the outcome; may be empty if the test case passed
 public record PropertyCase(String name, Outcome outcome, String message) {
-  /// The name of the test case that covers everything other than single properties.
+  /// The name of the test case for the report as a whole, which covers the checks that belong to no
+  /// single property.
   private static final String WHOLE = "as the manifest says";
 
   private static final String NO_ASSERTION = "NoAssertionInv";
@@ -66,8 +67,8 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     };
   }
 
-  /// Returns the test case of a reachability goal. An unreached goal fails only if the manifest
-  /// requires it.
+  /// Returns the test case for a property that should be true in some reachable state. If no such
+  /// state was found, the test case fails only if `manifest.json` requires this model to reach one.
   private static PropertyCase reach(Report report, PropertyReport property) {
     if (property.holds()) {
       return passed(property.name(), "");
@@ -106,7 +107,7 @@ public record PropertyCase(String name, Outcome outcome, String message) {
             violation.property(), how + ", but the manifest expects %d".formatted(known.steps()));
   }
 
-  /// Returns a test case for each violation that the manifest expects but the check did not find.
+  /// Returns a test case for each violation that is expected in `manifest.json` but was not found.
   private static List<PropertyCase> missing(Report report) {
     var expected = report.work().expected();
     if (expected == null) {

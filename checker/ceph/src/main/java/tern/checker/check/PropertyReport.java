@@ -2,18 +2,20 @@ package tern.checker.check;
 
 /// The result of checking one property.
 ///
-/// @param kind `invariant`, `step`, `reach` or `temporal`
-/// @param holds whether the property is true everywhere or, for a `reach`, in some state; if
-///   undecided, this covers only the explored states
-/// @param states the number of states in which the property is true; for a `step`, in which it is
-///   true of every outgoing step; for a `temporal` that holds, all states
-/// @param decided whether `holds` is final, because the exploration was complete or found a
-///   deciding state
+/// @param kind `invariant`, `step` (an action property), `reach` (must be true in some state) or
+///   `temporal`
+/// @param holds whether the property is true everywhere or, for the kind `reach`, in some state; if
+///   `decided` is false, this covers only the explored states
+/// @param states the number of states in which the property is true. For the kind `step`, a state
+///   counts if the property is true of all its outgoing steps. For a `temporal` property that
+///   holds, every state counts.
+/// @param decided whether `holds` is final, because the exploration was complete or found a state
+///   that settles the question
 public record PropertyReport(
     String name, String kind, boolean holds, long states, boolean decided) {
   static final String REACH = "reach";
 
-  /// Creates a decided result.
+  /// Creates a result that is final, with `decided` set to true.
   public PropertyReport(String name, String kind, boolean holds, long states) {
     this(name, kind, holds, states, true);
   }

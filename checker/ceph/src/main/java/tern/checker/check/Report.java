@@ -43,12 +43,14 @@ public record Report(
     differences = List.copyOf(differences);
   }
 
-  /// Whether the model was not compared with the spec although it is small enough.
+  /// Whether only the kernel was explored, although the model is small enough for TLC to compare it
+  /// with the spec.
   public boolean kernelOnly() {
     return spec == null && !graphHash.isEmpty();
   }
 
-  /// Returns the manifest's entry for a violation, or empty if the manifest does not expect it.
+  /// Returns the entry of `manifest.json` that lists this violation as expected, or empty if there
+  /// is none.
   public Optional<Manifest.Violation> known(Violation violation) {
     var expected = work.expected();
     return expected == null

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.model.Manifest.Expected;
 import tern.harness.Plain;
 
-/// Formats reports as the rows of a table. Column widths come from the manifest's expected counts,
-/// so each row can be printed as soon as its report is ready.
+/// Formats reports as the rows of a table. Column widths are computed in advance from the expected
+/// counts in `manifest.json`, so each row can be printed as soon as its report is ready.
 public final class ReportTable {
   private static final String MODEL = "model, protocol";
   private static final String LARGEST = "999,999";

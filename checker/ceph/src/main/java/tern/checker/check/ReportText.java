@@ -70,8 +70,8 @@ public final class ReportText {
     return table.lines();
   }
 
-  /// Returns the `tern find` command that shows the first violation of a property that the kernel
-  /// checks.
+  /// Returns a `tern find` command line that reproduces the report's first violation. Violations of
+  /// properties that only TLC checks are skipped.
   private static Optional<String> hint(Report report) {
     return report.violations().stream()
         .filter(violation -> !report.work().properties().has(violation.property()))
@@ -150,8 +150,8 @@ public final class ReportText {
     }
   }
 
-  /// Returns a suffix with the number of known violations for the verdict "as expected"; otherwise
-  /// an empty string.
+  /// Returns a suffix such as ` (2 known violations)` for the cases with this verdict. Returns an
+  /// empty string unless the verdict is `AS_EXPECTED` and those cases have violations.
   private String known(Verdict verdict) {
     int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
     return verdict == Verdict.AS_EXPECTED && known > 0
@@ -159,7 +159,8 @@ public final class ReportText {
         : "";
   }
 
-  /// Adds the number of reachability goals that at least one case reached.
+  /// Adds a line that counts the reachability goals (properties that should be true in some state)
+  /// reached by at least one case.
   private void goals() {
     var goals =
         reports.stream()

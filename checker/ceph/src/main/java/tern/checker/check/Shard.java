@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.tla.UserError;
 
-/// Part `index` of `count` parts of a list of cases, counted from 1. The parts are disjoint, cover
-/// the list, and depend only on the list and the manifest's counts.
+/// One part of a list of cases that is split into `count` parts; `index` selects the part, counting
+/// from 1. The parts are disjoint and cover the list. The split depends only on the list and on the
+/// state counts in `manifest.json`.
 public record Shard(int index, int count) {
   private static final Pattern FORM = Pattern.compile("(\\d{1,9})/(\\d{1,9})");
 

@@ -38,7 +38,9 @@ final class SpecJob {
     this.config = config;
   }
 
-  /// Creates the pool of TLC processes for `cases`, of which `parallel` run at a time.
+  /// Creates the pool of TLC processes that will check `cases`.
+  ///
+  /// @param parallel the number of cases that run at the same time
   static TlcPool pool(TlcJar jar, List<Case> cases, int parallel) {
     long states = cases.stream().filter(work -> !work.large()).mapToLong(Case::cost).sum();
     boolean known = cases.stream().allMatch(work -> work.expected() != null);
@@ -68,7 +70,8 @@ final class SpecJob {
     return root.with(work.properties().only(properties, work.config()).text());
   }
 
-  /// Runs TLC on only the given properties of the model file, with one worker like [#run].
+  /// Runs TLC on only the given properties of the model file. Like [#run], it uses a single worker
+  /// thread.
   TlcResult check(List<Named> properties, long states) {
     return await(tlc.startSized(only(properties), states, null));
   }
@@ -100,7 +103,8 @@ final class SpecJob {
     return temporal.isEmpty() ? config : config.over(FAIR);
   }
 
-  /// Returns the properties that the manifest lists and only TLC can check.
+  /// Returns the names of the temporal properties that `manifest.json` lists for this case. Only
+  /// TLC can check them.
   static List<String> temporal(Case work) {
     var expected = work.expected();
     var ours = Invariants.all().map(Property::name).toJavaSet();
@@ -109,8 +113,8 @@ final class SpecJob {
         : expected.properties().stream().filter(name -> !ours.contains(name)).toList();
   }
 
-  /// Returns the properties of a kind that must hold, except those with a known violation, at which
-  /// TLC would stop.
+  /// Returns the names of the properties of this kind that TLC should check. Properties with a
+  /// known violation are left out, because TLC would stop at the violation.
   private static List<String> supposed(Case work, Kind kind) {
     var violated = new HashSet<String>();
     var expected = work.expected();

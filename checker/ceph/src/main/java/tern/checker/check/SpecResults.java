@@ -4,12 +4,13 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.Outcome;
 import tern.checker.tlc.TlcResult;
 
-/// The spec's side of a case, and its comparison with the kernel.
+/// The results of checking the TLA+ spec for one case, and of comparing the spec with the kernel.
 ///
-/// @param tlc null if TLC did not search the model
+/// @param tlc TLC's result; null if TLC did not search the model
 /// @param cached whether TLC's result comes from the cache
-/// @param graphHash the hash to compare with the manifest; empty if there is none
-/// @param named the results for the properties that the model names for TLC
+/// @param graphHash the hash to compare with the expected hash in `manifest.json`; empty if there
+///   is none
+/// @param named the results for the model file's additional properties, which only TLC can check
 record SpecResults(
     @Nullable TlcResult tlc,
     boolean cached,

@@ -30,7 +30,8 @@ final class TlcInputs {
     this.code = List.copyOf(code);
   }
 
-  /// Returns the inputs of a TLC process that runs this jar and Tern's artifact `tla`.
+  /// Returns the inputs of a TLC process whose class path is this jar plus the classes of Tern's
+  /// `tla` module.
   static TlcInputs of(TlcJar jar) {
     var own = TlcSpec.class.getProtectionDomain().getCodeSource().getLocation();
     try {

@@ -25,10 +25,12 @@ record TlcOnlyResults(
     violations = List.copyOf(violations);
   }
 
-  /// Checks all the named properties in one run of TLC, and in more runs if one is violated. TLC
-  /// stops at the first violation, so it is run again on the other properties. It does not report
-  /// which of several temporal properties is violated, so each is then checked alone. Throws a
-  /// [UserError] with the position in the model file if TLC cannot evaluate a property.
+  /// Checks the model file's additional properties with TLC. One run is enough if they all hold.
+  ///
+  /// TLC stops at the first violation, so after a violation it is run again on the remaining
+  /// properties. TLC does not report which of several temporal properties is violated, so in that
+  /// case each is checked alone. Throws a [UserError] with the position in the model file if TLC
+  /// cannot evaluate a property.
   ///
   /// @param states the number of states of the model
   static TlcOnlyResults of(Case work, SpecJob spec, long states) {
@@ -81,8 +83,8 @@ record TlcOnlyResults(
     }
   }
 
-  /// Whether `verdict` is known to concern `named`: it names that property, or no other was
-  /// checked.
+  /// Whether TLC's verdict is known to be about the property `named`. That is so if the verdict
+  /// names the property, or if no other property was checked.
   private static boolean isAbout(Verdict verdict, Named named, List<Named> asked) {
     return asked.size() == 1
         || switch (verdict) {

@@ -1,6 +1,6 @@
 package tern.checker.check;
 
-/// The policy of a check for running TLC and caching its results.
+/// A policy that decides whether `tern check` runs TLC, and whether it caches TLC's results.
 public sealed interface TlcUse {
 
   /// Runs TLC for every case, without a cache.
@@ -11,6 +11,7 @@ public sealed interface TlcUse {
   /// @param fresh whether to run TLC even if the cache has the result
   record Cached(TlcCache cache, boolean fresh) implements TlcUse {}
 
-  /// Runs no TLC, and compares only the kernel with the manifest.
+  /// Never runs TLC. Only the kernel's results are compared with the expected results in
+  /// `manifest.json`.
   record Never() implements TlcUse {}
 }

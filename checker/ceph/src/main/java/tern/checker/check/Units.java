@@ -28,7 +28,8 @@ public final class Units {
         : "%d:%02d:%02d".formatted(whole / 3600, whole / 60 % 60, whole % 60);
   }
 
-  /// Returns the value of an option; throws a [UserError] unless it is from `least` to `most`.
+  /// Returns `value`, the value of a command-line option. Throws a [UserError] unless it lies
+  /// between `least` and `most`, inclusive.
   public static int within(String option, int value, int least, int most) {
     if (value < least || value > most) {
       throw new UserError("%s must be from %,d to %,d: %d".formatted(option, least, most, value));

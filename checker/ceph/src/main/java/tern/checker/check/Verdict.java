@@ -2,13 +2,15 @@ package tern.checker.check;
 
 /// The overall result of checking a case.
 public enum Verdict {
-  /// All results match the manifest, including the expected violations.
+  /// All results match the expected results in `manifest.json`, including the expected violations.
   AS_EXPECTED("as expected"),
-  /// The case is not in the manifest; spec and kernel are equal, and no property is violated.
+  /// Spec and kernel are equal and no property is violated; `manifest.json` has no expected results
+  /// for the case.
   HOLDS("holds"),
-  /// The case is not in the manifest; spec and kernel are equal, and a property is violated.
+  /// Spec and kernel are equal but a property is violated; `manifest.json` has no expected results
+  /// for the case.
   VIOLATED("violated"),
-  /// Spec and kernel differ, or they differ from the manifest.
+  /// Spec and kernel differ from each other, or from the expected results in `manifest.json`.
   DIFFERENT("different"),
   /// The check ran out of time.
   UNFINISHED("out of time");

@@ -25,8 +25,8 @@ public record Violation(String property, List<ActionCall> trace) {
     return trace.size();
   }
 
-  /// Returns the `tern find` situation that matches this violation. Empty unless it concerns an
-  /// assertion or one of the kernel's invariants.
+  /// Returns a predicate with which `tern find` can search for this violation. Returns empty unless
+  /// the violation is of an assertion or of one of the kernel's invariants.
   public Optional<String> situation() {
     if (Arrays.stream(Assertion.values()).anyMatch(it -> it.toString().equals(property))) {
       return Optional.of("any aborted on " + property);

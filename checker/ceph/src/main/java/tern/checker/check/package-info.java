@@ -1,5 +1,6 @@
-/// Implements `tern check`. For each model and protocol, it explores the kernel, runs TLC on the
-/// spec, compares the two state graphs, and compares the results with the manifest.
+/// Implements `tern check`. For each model and protocol variant, it explores the kernel, runs TLC
+/// on the spec, and compares the two state graphs. It then compares the results with the expected
+/// results in `manifest.json`.
 ///
 /// ```text
 /// Case  -> CaseJob (SpecJob) -> ManifestCheck -> Report -> ReportTable, ReportText | ReportJson

@@ -28,8 +28,8 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     return new KernelMachine(left).behaviour(change.way());
   }
 
-  /// Returns the conclusion of the trace: its violation, if any, and the effect of the last step
-  /// under the other protocol.
+  /// Returns the conclusion of the example trace. It states the trace's violation, if any, and what
+  /// the last step does under the other of the two compared protocols.
   public Ending ending(Change<Cluster, Event> change) {
     int step = change.way().length();
     var under = change.kind() == Change.Kind.NEW ? rightName : leftName;
@@ -66,7 +66,8 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     return new Path<>(change.way().initial(), steps.subList(0, steps.size() - 1));
   }
 
-  /// Describes the effect of the differing step under the protocol after the change.
+  /// Describes what the differing step does under the second of the two compared protocols,
+  /// `right`.
   private List<String> instead(Change<Cluster, Event> change) {
     var steps = new ArrayList<Step<Cluster, Event>>(before(change).steps());
     steps.add(change.instead().orElseThrow());

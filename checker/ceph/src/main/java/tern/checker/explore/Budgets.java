@@ -29,10 +29,12 @@ final class Budgets {
     return budget;
   }
 
-  /// Returns the index of the counter that an event spends, or [Move#FREE].
+  /// Returns the index of the budget counter that an event decrements, or [Move#FREE] if the event
+  /// costs nothing.
   ///
-  /// @param failing whether the event completes a failure that has already been paid for: a rank's
-  ///   halt and the monitor's declaration of the failure together spend one unit
+  /// @param failing whether the event is the second half of a failure. A failure consists of the
+  ///   rank's halt and the monitor's declaration of the failure, and only the first of the two is
+  ///   counted.
   static int cost(Event event, boolean failing) {
     var kind = Budget.spentBy(event, failing);
     return kind == null ? Move.FREE : KINDS.indexOf(kind);

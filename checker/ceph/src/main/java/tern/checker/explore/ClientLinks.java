@@ -10,11 +10,11 @@ import tern.kernel.client.Reaction.Say;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// The channels between ranks and clients, which are numbered after all other channels. Each client
-/// and rank have two: *up* to the rank, and *down* to the client.
+/// The channels between ranks and clients, which are numbered after all other channels. Each pair
+/// of a client and a rank has two channels: *up* to the rank, and *down* to the client.
 ///
-/// @param ranks the ranks, which are the first nodes
-/// @param clients the clients, whose nodes follow the monitor's
+/// @param ranks the ranks, which have the lowest node indices
+/// @param clients the clients, whose node indices follow the monitor's
 /// @param first the index of the first of these channels
 record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
   List<Link> links() {
@@ -71,12 +71,12 @@ record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
         : List.of(said);
   }
 
-  /// Returns the effects that deliver a note to every client.
+  /// Returns the effects that deliver a [Note], an immediate notification, to every client.
   List<Effect<Input>> notifyClients(Note note) {
     return clients.stream().<Effect<Input>>map(c -> new Effect.Tell<>(node(c), note)).toList();
   }
 
-  /// Returns the effects that deliver a note to every rank.
+  /// Returns the effects that deliver a [Note], an immediate notification, to every rank.
   List<Effect<Input>> notifyRanks(Note note) {
     return ranks.stream()
         .<Effect<Input>>map(r -> new Effect.Tell<>(ranks.indexOf(r), note))

@@ -50,15 +50,17 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final ClientLinks clientLinks;
   private final Cluster initial;
 
-  /// Optional moves are generated only for the kinds that are not zero in this budget.
+  /// Selects the kinds of optional event, such as exports or failures, that this system generates:
+  /// each kind whose count in this budget is not zero.
   private final Budget possible;
 
   public ClusterSystem(Model model) {
     this(model, Budgets.ONE_OF_EACH);
   }
 
-  /// Returns a system with the same state graph as the constructor's, but faster: it does not
-  /// generate the optional moves whose bound in the model is zero.
+  /// Returns a system that is faster to explore than `new ClusterSystem(model)` and has the same
+  /// state graph. It does not generate the kinds of optional event that the model's bounds forbid
+  /// entirely.
   public static ClusterSystem withinBounds(Model model) {
     return new ClusterSystem(model, model.bounds());
   }
@@ -276,9 +278,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         .map(r -> new Effect.Send<>(link(monitor(), ranks.indexOf(r)), new Input.Published(map)));
   }
 
-  /// Notifies each rank that the new map marks as up or down, within the same step, because that
-  /// decides whether the rank can halt. The clients are also notified, because they look up the
-  /// rank's address.
+  /// Returns the notifications for the ranks that go up or down in the monitor's new map. Each such
+  /// rank is notified within the same step, because its status in the map decides whether it can
+  /// halt. The clients are also notified, because they look up the rank's address.
   private Vector<Effect<Input>> standings(Monitor before, Monitor next) {
     var changed =
         Vector.ofAll(ranks).filter(r -> standing(before.map(), r) != standing(next.map(), r));
@@ -314,9 +316,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// Whether the node has no work in progress. The monitor is quiet if no rank is failed or
-  /// recovering in its map. An incarnation that has not booted needs no check, because a map is in
-  /// flight to it.
+  /// Whether the node has no work in progress. For the monitor, this means that no rank is failed
+  /// or recovering in its map. An incarnation that has not booted needs no special case: a map is
+  /// still in flight to it, so the cluster is not quiescent anyway.
   @Override
   public boolean isQuiet(Member value) {
     return switch (value) {
@@ -335,8 +337,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         && at.mds().state() == MdsMap.State.STOPPED;
   }
 
-  /// Whether the node is a rank that has halted, or the monitor with a failed rank in its map. In a
-  /// state with no fair step enabled, that rank never recovers.
+  /// Whether the node shows that a rank is down: the node is a halted rank, or it is the monitor
+  /// and its map has a failed rank. If no weakly fair step is enabled in such a state, the rank
+  /// never recovers.
   @Override
   public boolean isDown(Member value) {
     return switch (value) {
@@ -361,8 +364,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// Whether the node is a rank whose import is held back until a client connects, which no client
-  /// is obliged to do. Only models that inject the session race hold imports back.
+  /// Whether the node is a rank whose import is waiting for a client to connect. No client is
+  /// obliged to connect, so the wait may last forever. This happens only in models that inject the
+  /// race between an import and the opening of a client's session.
   @Override
   public boolean isHeldUp(Member value) {
     return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());

@@ -109,7 +109,8 @@ public sealed interface Member {
       return new AtClient(client, next, called, down);
     }
 
-    /// Returns this node after it has received a reconnect request from a rank.
+    /// Returns this client's node after the client has received a reconnect request from the rank
+    /// `r`.
     AtClient heard(Rank r) {
       int left = called.get(r).get() - 1;
       return new AtClient(client, state, left == 0 ? called.remove(r) : called.put(r, left), down);

@@ -3,7 +3,7 @@ package tern.checker.findings;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The component of Ceph in which a finding lies, named after its C++ class.
+/// The component of Ceph that contains a bug ([Finding]), named after its main C++ class.
 public enum Component {
   Migrator("exports and imports subtrees"),
   MDCache("a rank's cache; resolve and rejoin"),
@@ -23,7 +23,10 @@ public enum Component {
     this(sentence, "");
   }
 
-  /// @param classes a regular expression for the component's other C++ classes
+  /// Creates a component.
+  ///
+  /// @param classes a regular expression that matches the names of the component's other C++
+  ///   classes
   Component(String sentence, String classes) {
     this.sentence = sentence;
     this.classes = classes;

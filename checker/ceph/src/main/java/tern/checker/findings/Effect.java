@@ -2,7 +2,7 @@ package tern.checker.findings;
 
 import java.util.Locale;
 
-/// The symptom of a finding that the operator of a cluster would see.
+/// The symptom that a cluster's operator would see if a bug ([Finding]) occurred.
 public enum Effect {
   ABORT("a rank aborts", "A rank aborts, and a standby takes over."),
   CLIENT_ABORT(

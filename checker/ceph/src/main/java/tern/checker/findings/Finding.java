@@ -13,19 +13,21 @@ import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.tla.trace.TraceHead;
 
-/// A documented violation in the model of Ceph: one entry of `spec/findings.json`.
+/// A documented bug in the model of Ceph: one entry of `spec/findings.json`.
 ///
 /// @param name the finding's name, which is also the base name of its files
 /// @param consequence a sentence that describes the failure
-/// @param property the assertion or invariant that detects it
-/// @param repair the repair that removes it
-/// @param model the model that contains its shortest trace
-/// @param protocol `seed`; or `sound` if the finding appears only with all other repairs in force
-/// @param changes overrides of the model's bounds, as `NAME=VALUE`; such a model is too large to
-///   explore, so its trace was found by hand
+/// @param property the assertion or invariant that detects the bug
+/// @param repair the repair that fixes the bug
+/// @param model the model that contains the bug's shortest trace
+/// @param protocol `seed` (the unrepaired protocol); or `sound` if the bug appears only when all
+///   other repairs are switched on
+/// @param changes overrides of the model's bounds, as `NAME=VALUE`; a model with overrides is too
+///   large to explore, so the trace was found by hand
 /// @param seedLines the responsible lines in the source of Ceph Nautilus
 /// @param source the faulty function, and its status in today's Ceph
-/// @param production the likelihood (model-labelled) and the symptom in production
+/// @param production the likelihood in production, as estimated by a language model, and the
+///   symptom
 public record Finding(
     String name,
     String consequence,
@@ -41,7 +43,7 @@ public record Finding(
     changes = List.copyOf(changes);
   }
 
-  /// Returns the `tern find` situation that matches this finding's violation.
+  /// Returns a predicate with which `tern find` can search for this finding's violation.
   public String situation() {
     return situation(property);
   }

@@ -31,7 +31,7 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
   /// @param property the violated property
   /// @param steps the length of a shortest counterexample
   public record Need(Repair repair, String model, String property, int steps) {
-    /// Returns the `tern find` situation that matches this violation.
+    /// Returns a predicate with which `tern find` can search for this violation.
     public String situation() {
       return Finding.situation(property);
     }
@@ -42,8 +42,8 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
     return read(spec.resolve("findings.json"), Manifest.read(spec.resolve("models/manifest.json")));
   }
 
-  /// Reads a findings file. Throws a [tern.tla.UserError] with `file:line:column:` if it is
-  /// malformed or names a violation that is not in the manifest.
+  /// Reads a findings file. Throws a [tern.tla.UserError] with `file:line:column:` if the file is
+  /// malformed, or names a violation that `manifest` does not list as expected.
   public static Findings read(Path file, Manifest manifest) {
     var fields = LocatedJson.read(file).object("compared", "findings", "needs");
     return new Findings(
@@ -89,8 +89,9 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         production(fields, property));
   }
 
-  /// Locates the faulty function: the one that the file names, or else that of the assertion, or
-  /// else that of the repair.
+  /// Returns the location of a bug in Ceph's source. Uses the function named in the JSON entry, if
+  /// there is one. Otherwise uses the function that contains the failed assertion or, failing that,
+  /// the function that the repair changes.
   private static Source source(LocatedJson.Fields fields, String property, Repair repair) {
     var place = Finding.assertion(property).map(Assertion::ceph).orElse(repair.ceph());
     var function = fields.has("function") ? fields.get("function").string() : first(place);

@@ -2,8 +2,8 @@ package tern.checker.findings;
 
 import java.util.Locale;
 
-/// The likelihood of a finding in production, the most likely first. It is model-labelled, from the
-/// conditions that the finding's trace needs.
+/// The likelihood that a bug ([Finding]) occurs in production, the most likely first. A language
+/// model estimated each bug's level from the conditions that its trace needs.
 public enum Likelihood {
   EVERYDAY("Needs only messages that cross during normal operation."),
   OCCASIONAL("A rank fails or stops, or a client leaves, within a window of seconds or longer."),

@@ -2,7 +2,8 @@ package tern.checker.findings;
 
 import java.util.Locale;
 
-/// The status of a finding in today's Ceph, meaning the sources that [Findings#compared()] names.
+/// The status of a bug ([Finding]) in recent Ceph releases. [Findings#compared()] names the sources
+/// that were examined.
 public enum Today {
   THERE("Still present."),
   MOVED("Still fails, but in a different place."),

@@ -79,8 +79,9 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     return new Witness(finding, behaviour, path.steps());
   }
 
-  /// Whether this trace is the evidence for `need`: it has all other repairs in force, and bounds
-  /// too large to search for a shortest trace.
+  /// Whether this trace can serve as the evidence that the repair in `need` is necessary. The trace
+  /// must show the violation in `need` with every other repair switched on. This applies only to
+  /// findings whose bounds are too large to search for a shortest trace.
   public boolean shows(Findings.Need need) {
     return need.repair() == finding.repair()
         && need.property().equals(finding.property())

@@ -26,7 +26,8 @@ final class ClusterOutline {
         event -> call(event).toString());
   }
 
-  /// Returns the events that [#call] registered under these names, skipping unknown names.
+  /// Converts the step names in `schedule` back to events. Names that [#call] has not registered
+  /// are skipped.
   List<Event> events(List<String> schedule) {
     return schedule.stream().flatMap(name -> Stream.ofNullable(events.get(name))).toList();
   }
@@ -49,8 +50,8 @@ final class ClusterOutline {
     return text.toString();
   }
 
-  /// Summarises a rank in more detail: its view of each dirfrag's authority, its waiters and its
-  /// recovery.
+  /// Returns a detailed summary of a rank's state: which rank it believes to be the authority of
+  /// each dirfrag, its waiting callbacks, and the progress of its recovery.
   private static String detail(Member member) {
     if (!(member instanceof Member.AtRank(var m, _, _, _))) {
       return "";

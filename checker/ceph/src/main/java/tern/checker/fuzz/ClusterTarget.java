@@ -57,7 +57,8 @@ public final class ClusterTarget implements Target {
     return walker;
   }
 
-  /// Classifies each violation by the missing repair that removes it.
+  /// Returns a classifier that attributes each violation to a repair: one that is switched off, and
+  /// would remove the violation.
   @Override
   public Causes causes(List<Finding> findings) {
     return InForce.of(model.repairs()).isAll()

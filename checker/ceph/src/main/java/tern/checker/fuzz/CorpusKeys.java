@@ -10,10 +10,12 @@ import tern.kernel.Repair;
 import tern.words.codec.ModelCodec;
 import tern.words.format.InForce;
 
-/// Lists the constants of a model in each form that a release of Tern has used.
+/// Lists a model's constants as each release of Tern would have written them, so that the fuzzer
+/// can find a corpus saved by an older release.
 ///
 /// A corpus directory is named after a hash of its model's constants. That hash changes when a
-/// release adds a bound, or adds a repair to `sound`, so an older corpus has another name.
+/// release adds a bound, or adds a repair to the repaired protocol `sound`, so an older corpus has
+/// another name.
 public final class CorpusKeys {
   private static final String REPAIRS = "Repairs";
 
@@ -26,7 +28,8 @@ public final class CorpusKeys {
       var key = new TreeMap<>(constants);
       key.put(REPAIRS, repairs);
       keys.add(new TreeMap<>(key));
-      // New bounds are appended, and an earlier release lacks them only if they are unused.
+      // Releases add new bounds at the end, so remove them from the end. An earlier release can
+      // have run this model only if the bounds that it lacked have their default values.
       for (var bound : ModelCodec.DEFAULTS.reversed().entrySet()) {
         if (bound.getKey().equals(REPAIRS)) {
           continue;

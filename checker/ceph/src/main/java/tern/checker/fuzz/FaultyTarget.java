@@ -96,9 +96,9 @@ public final class FaultyTarget implements Target {
         .findFirst();
   }
 
-  /// Attributes a violation to the first network fault of its schedule, or to a repair if there is
-  /// no fault. A reduced schedule needs each of its faults, so ruling out the first removes the
-  /// violation.
+  /// Returns a classifier that attributes a violation to the first network fault among its steps,
+  /// or to a repair if there is no fault. After reduction, every remaining fault is necessary for
+  /// the violation, so preventing the first fault is enough to remove it.
   @Override
   public Causes causes(List<Finding> findings) {
     var repairs = new RepairCauses(model, findings, names::events);
@@ -133,7 +133,7 @@ public final class FaultyTarget implements Target {
     return Breach.at(model, walker.path(schedule));
   }
 
-  /// Explains a schedule step by step, with a scene for each network fault too.
+  /// Explains a sequence of steps, one by one. Each network fault is shown as a step of its own.
   public Story story(List<String> schedule) {
     var behaviour = behaviour(schedule);
     var commentary = new Commentary(behaviour.initial());

@@ -15,9 +15,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.words.causality.Breach;
 
-/// Finds the repair that removes a violation, by replaying its events with the repair in force. A
-/// repair may add or disable steps, so the replay skips disabled events and takes fair steps at the
-/// end.
+/// Finds the repair that removes a violation, by replaying the violation's events with each repair
+/// switched on. A repair may add or disable steps. The replay therefore skips disabled events, and
+/// finishes by taking the weakly fair steps that are still enabled.
 final class RepairCauses implements Causes {
   private static final int MOST_FAIR_STEPS = 60;
 
@@ -34,8 +34,9 @@ final class RepairCauses implements Causes {
     this.events = events;
   }
 
-  /// Returns the repair that removes a violation. If several do, prefers those that a finding names
-  /// for the property, and then the repair that changes the trace latest.
+  /// Returns the name of the repair that removes a violation. If several repairs do, prefers those
+  /// that are documented as fixing this property. Among the remaining candidates, picks the repair
+  /// that leaves the longest prefix of the trace unchanged.
   @Override
   public String of(String name, List<String> schedule) {
     return last(true, name, schedule)

@@ -10,7 +10,8 @@ import tern.tla.trace.Behaviour;
 public sealed interface Target permits ClusterTarget, FaultyTarget {
   Subject subject();
 
-  /// Returns a classifier of violations by cause, which prefers the repairs that `findings` name.
+  /// Returns a classifier that attributes each violation to a cause, such as a missing repair. If
+  /// several repairs fit, it prefers those documented in `findings`.
   Causes causes(List<Finding> findings);
 
   /// Returns the maximum number of states that a search for a shorter trace may visit.

@@ -14,8 +14,9 @@ import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Witness;
 
-/// A benchmark of the fuzzer on one known finding, with one run for each fixed random seed. A walk
-/// counts if it violates the finding's property and the finding's repair removes the violation.
+/// A benchmark of how quickly the fuzzer rediscovers one known bug ([Finding]), with one run for
+/// each of a fixed set of random seeds. A random walk has rediscovered the bug if it violates the
+/// same property, and the bug's repair removes that violation.
 ///
 /// @param pinned the length of the finding's stored trace
 /// @param runs the successful runs, sorted by their number of events

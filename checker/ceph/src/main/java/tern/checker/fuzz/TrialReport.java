@@ -32,13 +32,13 @@ public record TrialReport(List<Trial> trials) {
         trial.pinned());
   }
 
-  /// Returns the number of findings that the median run rediscovered.
+  /// Returns the number of known bugs that the fuzzer rediscovered with most of the random seeds.
   public long found() {
     return trials.stream().filter(it -> it.median().isPresent()).count();
   }
 
-  /// Returns the number of findings whose median run was reduced to nearly the length of the stored
-  /// trace.
+  /// Returns the number of known bugs for which the fuzzer's reduced trace is nearly as short as
+  /// the stored trace. Each bug is judged by its median run.
   public long near() {
     return trials.stream()
         .filter(it -> it.median().filter(run -> run.reduced() <= it.pinned() + NEAR).isPresent())

@@ -10,12 +10,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The result of exploring a model in which ranks crash at one pair of kill points.
+/// The result of exploring a model in which the exporter and the importer crash at given kill
+/// points.
 ///
 /// @param states the number of reachable states
 /// @param dead the number of states in which every rank with a kill point has crashed
-/// @param ends for each owner of the subtree, the number of those states in which no fair step is
-///   enabled
+/// @param ends the number of final states after the crashes, by the subtree's owner; a state is
+///   final if no weakly fair step is enabled
 /// @param wrong the properties, assertions and checks of [KillRun] that fail after the crashes
 public record Cell(
     Pair pair, int states, int dead, Map<Owner, Integer> ends, SortedSet<String> wrong) {
@@ -30,7 +31,8 @@ public record Cell(
     return copy;
   }
 
-  /// Whether some behaviour reaches all kill points of the pair.
+  /// Whether this combination of crashes can occur: some behaviour reaches both the exporter's and
+  /// the importer's kill point, where one is given.
   public boolean isReached() {
     return dead > 0;
   }

@@ -15,13 +15,16 @@ public record KillMatrix(List<Cell> cells) {
   /// Receives progress reports while the matrix is computed.
   @FunctionalInterface
   public interface Progress {
-    /// Reports the pair being explored, the number of pairs already done, and the number of states
-    /// found so far for this pair.
+    /// Reports progress.
+    ///
+    /// @param pair the pair of kill points that is being explored
+    /// @param done the number of pairs already explored
+    /// @param states the number of states found so far for `pair`
     void at(Pair pair, int done, long states);
   }
 
-  /// Explores the model once for each pair. The model must request exactly one export, and allow no
-  /// crashes except at the kill points.
+  /// Explores the model once for each pair of kill points. The model must request exactly one
+  /// export, and allow no crashes except at the kill points.
   public static KillMatrix of(Model model, List<Pair> pairs, int threads, Progress progress) {
     var cells = new ArrayList<Cell>();
     for (var pair : pairs) {
@@ -32,7 +35,7 @@ public record KillMatrix(List<Cell> cells) {
     return new KillMatrix(cells);
   }
 
-  /// Returns the pairs that no behaviour reaches.
+  /// Returns the pairs of kill points that no behaviour reaches.
   public SortedSet<Pair> unreached() {
     var unreached = new TreeSet<Pair>();
     cells.stream().filter(cell -> !cell.isReached()).map(Cell::pair).forEach(unreached::add);

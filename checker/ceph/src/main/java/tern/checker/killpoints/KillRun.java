@@ -98,7 +98,8 @@ final class KillRun {
     return found[0];
   }
 
-  /// Counts and checks a final state, unless it is an assertion failure.
+  /// Checks a final state and counts it under the subtree's owner. A state in which an assertion
+  /// has failed is skipped.
   private void count(FinalState end) {
     if (!end.cluster().isAlive()) {
       return;

@@ -18,7 +18,8 @@ public record MatrixText(
     String name, String protocol, Model model, KillMatrix matrix, KillPins pins) {
   private static final String UNREACHED = "-";
 
-  /// Whether the reachable pairs and the problems found are exactly the expected ones.
+  /// Whether the reachable pairs of kill points, and the problems found at each, are exactly the
+  /// expected ones.
   public boolean isAsExpected() {
     return pins.differences(matrix).isEmpty();
   }

@@ -28,8 +28,8 @@ final class Inspector {
     this.violated = violated;
   }
 
-  /// Checks the directories that changed at a rank since its state `since`, and the rank's last
-  /// step.
+  /// Checks the properties after a rank has taken some steps. Covers the rank's last step, and the
+  /// directories that have changed at the rank since its earlier state `since`.
   void changes(Mds since, Cluster before, Cluster after) {
     var tree = model.rules().tree();
     var m = after.mds().get(since.rank()).get();
@@ -94,8 +94,8 @@ final class Inspector {
     }
   }
 
-  /// Runs a test on a slice. Returns false if it looks up a directory outside the slice, so that
-  /// the caller checks the whole cluster.
+  /// Runs a test on a [Slice], a small part of the cluster. Returns false if the test looks up a
+  /// directory outside the slice, so that the caller checks the whole cluster.
   private static boolean passes(BooleanSupplier test) {
     try {
       return test.getAsBoolean();

@@ -14,13 +14,14 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Runs random walks of a large cluster. Each walk runs under load for the planned number of steps,
-/// then continues without load until the cluster is at rest.
+/// Runs random walks of a large cluster. Each walk injects faults and external events for the
+/// planned number of steps. It then continues without them until the cluster is quiescent.
 public final class LargeFuzz {
   /// The default number of steps of a walk.
   public static final int STEPS = 250_000;
 
-  /// The default number of steps that a rank takes between two checks of its changes.
+  /// The default interval between two checks of the invariants at a rank, counted in that rank's
+  /// steps.
   public static final int CHECK_EVERY = 500;
 
   private static final long WHOLE_EVERY = 5_000_000;
@@ -48,7 +49,9 @@ public final class LargeFuzz {
     this.inspector = new Inspector(model, name -> violations.put(name, List.copyOf(walk)));
   }
 
-  /// Runs walks until the plan is complete or `enough`, which is polled periodically, returns true.
+  /// Runs random walks until the plan is complete, or until they are stopped early.
+  ///
+  /// @param enough polled periodically; returns true to stop
   public void run(BooleanSupplier enough) {
     var random = new SplittableRandom(plan.seed());
     var workload = new Workload(model);
@@ -79,7 +82,8 @@ public final class LargeFuzz {
     var checked = initial.mds().values().toJavaList();
     var steps = new int[checked.size()];
     boolean over = false;
-    // Limit the length, since a rank that retries forever keeps the walk from coming to rest.
+    // Limit the length, since a rank that retries forever keeps the cluster from becoming
+    // quiescent.
     while (events < plan.events() && walk.size() < (long) plan.steps() + STEPS) {
       over = over || (events % BATCH == 0 && enough.getAsBoolean());
       var event = runner.step(!over && walk.size() < plan.steps());

@@ -28,7 +28,8 @@ public final class LargeTrace {
   /// The maximum number of steps that a reduction may replay in total.
   private static final long WORK = 300_000;
 
-  /// The cost of evaluating an invariant, in steps for each directory of the cluster.
+  /// The cost of evaluating an invariant, per directory of the cluster. The unit is the cost of
+  /// replaying one step.
   private static final double INVARIANT_COST = 0.1;
 
   private static final int LONGEST_STORY = 1_000;
@@ -50,9 +51,9 @@ public final class LargeTrace {
     return events;
   }
 
-  /// Shortens the trace. Tries a trace from [SmallReproducer], then increasingly long suffixes of
-  /// the walk (the load moves, so early steps rarely matter), then removes increasingly short runs
-  /// of steps.
+  /// Shortens the trace, in three stages. First looks for a shorter trace with [SmallReproducer].
+  /// Then tries increasingly long suffixes of the walk; the workload moves between directories, so
+  /// early steps rarely matter. Finally removes increasingly short runs of steps.
   public void reduce() {
     int walked = events.size();
     for (boolean nested : List.of(false, true)) {
@@ -107,7 +108,8 @@ public final class LargeTrace {
     return breach.isIn(rules, before, cluster);
   }
 
-  /// Returns the repair of a known finding that removes this violation, if there is one.
+  /// Returns the name of a repair that removes this violation, if there is one. Only the repairs of
+  /// the known bugs in `findings` are tried.
   public Optional<String> repair(List<Finding> findings) {
     return findings.stream()
         .filter(it -> it.property().equals(breach.name()))

@@ -25,10 +25,12 @@ import tern.kernel.cluster.Model;
 /// without an enabled event is set aside until its node changes, so no step scans the whole
 /// cluster. Not thread-safe.
 final class Runner {
-  /// One in `SLOW` sources is slowed down by the factor `SLOW` for the whole walk.
+  /// A fraction `1 / SLOW` of the step sources is slow for the whole walk: each of them runs `SLOW`
+  /// times less often than the others.
   private static final int SLOW = 16;
 
-  /// The factor by which each source is picked more often than the workload.
+  /// The weight of each [Source] in the random choice of a step. The [Workload], which supplies
+  /// faults and external events, has the weight 1.
   private static final int SOURCE_WEIGHT = 2;
 
   private static final int MAX_FAILED_DRAWS = 10_000;

@@ -15,9 +15,12 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Shape;
 import tern.kernel.session.Client;
 
-/// The dimensions of a generated cluster. Each rank owns a home directory `/hN`, filled with
-/// projects `/hN/pM` of ten directories each. The first projects of a home, and one directory in
-/// each, migrate among its rank and the next two. Each client holds a cap in one of those projects.
+/// The dimensions of a generated cluster.
+///
+/// Each rank owns a home directory `/hN`. A home is filled with subtrees `/hN/pM`, called projects,
+/// of ten directories each. Only the first few projects of a home can migrate, as can one directory
+/// inside each of them. They move among the home's rank and the next two ranks. Each client holds a
+/// cap in one of those projects.
 public record Size(int ranks, int directories, int clients) {
   private static final int PROJECT = 10;
   private static final int BUSY = 8;

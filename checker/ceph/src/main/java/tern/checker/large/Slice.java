@@ -93,8 +93,9 @@ record Slice(TreeSet<Dir> dirs) {
         TreeMap.empty(), (some, d) -> all.get(d).map(it -> some.put(d, it)).getOrElse(some));
   }
 
-  /// Returns the ranks that matter to this slice: those that hold part of it, the root's rank, and
-  /// any that has restarted or is not active.
+  /// Returns the ranks that are needed to check this set of directories: each rank that holds one
+  /// of the directories, the rank that owns the root, and each rank that has restarted or is not
+  /// active.
   TreeMap<Rank, Mds> holders(Cluster cluster) {
     var homes = dirs.filter(d -> !d.equals(Dir.ROOT) && home(d).equals(d)).toJavaList();
     return cluster

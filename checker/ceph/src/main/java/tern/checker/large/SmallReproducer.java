@@ -13,9 +13,9 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 
-/// Reproduces a violation of a generated cluster in a small model: one project (see [Size]) and a
-/// few ranks. All projects have the same structure, so most violations also occur there, in few
-/// steps.
+/// Reproduces a violation of a large generated cluster in a small model. The large cluster consists
+/// of many identical subtrees, called projects (see [Size]); the small model has one project and a
+/// few ranks. Most violations also occur in the small model, in few steps.
 final class SmallReproducer {
   private static final long EVENTS = 150_000;
   private static final int RANKS = 4;
@@ -23,10 +23,11 @@ final class SmallReproducer {
 
   private SmallReproducer() {}
 
-  /// Fuzzes the small model briefly, and returns a reduced trace to the violation `name` if it
-  /// finds one.
+  /// Fuzzes the small model briefly. Returns a reduced trace that violates the property `name`, if
+  /// one is found.
   ///
-  /// @param nested whether the project itself may migrate, as well as the directory inside it
+  /// @param nested whether the model's one project subtree may itself migrate, in addition to the
+  ///   directory inside it
   static Optional<List<Event>> find(Model large, String name, boolean nested) {
     var target = ClusterTarget.seeking(model(large, nested), name);
     return new Campaign(target.subject(), Plan.of(0, EVENTS, Strategy.GUIDED), null)

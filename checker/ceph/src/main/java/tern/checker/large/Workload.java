@@ -15,9 +15,9 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 
-/// Picks random faults and external events without enumerating them, so many are not enabled.
-/// Evenly spread load would cause no races, so nearly all of it goes to a moving hot spot of a few
-/// projects.
+/// Picks random faults and external events for a large cluster. It does not enumerate the enabled
+/// events, so many of its picks are not enabled. Evenly spread load would cause no races, so nearly
+/// all events go to a hot spot: a few subtrees, which change over time.
 final class Workload {
   /// The frequent kinds of event. The number of times that a kind is listed is its weight.
   static final List<Kind> FREQUENT =
@@ -34,16 +34,18 @@ final class Workload {
           Kind.TRIMS,
           Kind.TRIMS);
 
-  /// One in `RARE` draws picks another kind of event that the budgets allow, such as a failure.
+  /// On average, one random event in `RARE` is of an infrequent kind that the budgets allow, such
+  /// as a failure.
   private static final int RARE = 1_000;
 
-  /// The number of adjacent candidate exports in the hot spot. It moves once in `STAY` draws on
-  /// average.
+  /// The size of the hot spot that receives most of the load, as a number of adjacent entries in
+  /// the list of possible exports. On average, the hot spot moves once every `STAY` random events.
   private static final int HOT = 24;
 
   private static final int STAY = 2_000;
 
-  /// One in `COLD` draws ignores the hot spot.
+  /// On average, one random event in `COLD` is chosen from the whole cluster instead of from the
+  /// hot spot that receives most of the load.
   private static final int COLD = 50;
 
   private int spot;
@@ -63,8 +65,8 @@ final class Workload {
     this.clients = model.rules().clients().toJavaList();
   }
 
-  /// Returns a random event, or null if the draw is an export that clearly cannot start, as most
-  /// cannot.
+  /// Returns a random event. Returns null if the pick is an export that clearly cannot start, which
+  /// is true of most exports.
   @Nullable Event draw(Cluster cluster, SplittableRandom random) {
     spot = random.nextInt(STAY) == 0 ? random.nextInt(wishes.size()) : spot;
     var wish =

@@ -54,7 +54,8 @@ final class EndingWords {
     return Optional.empty();
   }
 
-  /// Describes a state from which neither rest nor an assertion failure is reachable.
+  /// Describes a stuck state, from which the cluster can reach neither quiescence nor an assertion
+  /// failure.
   Ending stuck(Cluster last) {
     return new Ending(
         true,
@@ -66,8 +67,10 @@ final class EndingWords {
         List.of(Rest.PROPERTY));
   }
 
-  /// Describes a liveness violation: the last `steps` steps of `path` repeat forever, and the tasks
-  /// `endless` never end.
+  /// Describes a liveness violation.
+  ///
+  /// @param endless the exports, imports, recoveries and stops that never end
+  /// @param steps the number of steps at the end of `path` that repeat forever
   Ending violated(List<Task> endless, Path<Cluster, Event> path, int steps) {
     var headlines = new ArrayList<String>();
     for (var property : propertiesOf(endless)) {
@@ -82,7 +85,8 @@ final class EndingWords {
         TraceEnding.conditions(without));
   }
 
-  /// Explains the properties that the endless tasks violate, and why the trace is weakly fair.
+  /// Returns sentences that explain a liveness violation: which properties are violated because the
+  /// tasks in `endless` never end, and why the trace is weakly fair.
   List<String> meaning(List<Task> endless, Path<Cluster, Event> path, int steps) {
     var lines = new ArrayList<String>();
     for (var property : propertiesOf(endless)) {
@@ -106,8 +110,9 @@ final class EndingWords {
     return lines;
   }
 
-  /// Explains that the endless tasks violate no property, because the fair actions `denied` are
-  /// never taken.
+  /// Returns sentences that explain why a trace violates no liveness property, although the tasks
+  /// in `endless` never end. The trace is not weakly fair: the actions in `denied` stay enabled but
+  /// are never taken.
   List<String> unfair(List<Task> endless, List<Event> denied) {
     return List.of(
         "In this trace %s, but only because a fair action stays enabled and is never taken: %s."
@@ -137,8 +142,10 @@ final class EndingWords {
         .collect(Collectors.joining(", "));
   }
 
-  /// Returns a sentence that says which of the `length` steps of a trace repeat forever: the last
-  /// `steps`.
+  /// Returns a sentence that says which steps of a trace repeat forever.
+  ///
+  /// @param length the length of the trace
+  /// @param steps the number of repeating steps at the end of the trace
   static String where(int length, int steps) {
     return steps == 0
         ? "No further step is taken."

@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 
-/// A kind of source of steps that is weakly fair: a source that stays enabled eventually takes a
-/// step. The other actions, those of the environment and the scan for stale freezes, need never
-/// happen.
+/// A group of steps, such as the deliveries on channels, for which weak fairness is assumed. Each
+/// channel, journal and so on is one source of steps, and a source that stays enabled eventually
+/// takes a step. Actions outside these groups need never happen: they are the environment's actions
+/// and the scan for stale freezes.
 ///
 /// TLA+: the conjuncts of `FairSpec`; the module `Liveness` uses the same names.
 public enum FairSource {
@@ -27,7 +28,7 @@ public enum FairSource {
   MONITOR,
   /// The halting of each rank that the monitor's map marks as failed.
   HALTS,
-  /// The periodic passes of each stopping rank.
+  /// The periodic attempts of each stopping rank to advance its shutdown.
   SHUTDOWNS;
 
   /// A single weakly fair source.

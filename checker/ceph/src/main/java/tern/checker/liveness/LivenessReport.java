@@ -30,7 +30,8 @@ public record LivenessReport(
     Liveness<Cluster, Event> liveness,
     double seconds,
     LivenessStory story) {
-  /// Whether every property holds, with no exception for aborted ranks.
+  /// Whether every liveness property holds unconditionally, even in behaviours in which a rank
+  /// aborts.
   public boolean holds() {
     return liveness.answers().stream().allMatch(Answer.HOLDS::equals);
   }
@@ -71,7 +72,8 @@ public record LivenessReport(
     };
   }
 
-  /// Returns the JSON value of an answer, which programs depend on.
+  /// Returns the string that represents an answer in JSON output. Other programs depend on these
+  /// strings.
   private static String value(Answer answer) {
     return answer == Answer.UNLESS_FAILED ? "unless a rank dies" : words(answer);
   }

@@ -22,7 +22,9 @@ public final class LivenessStory {
   private final KernelMachine machine;
   private final Set<FairSource> without;
 
-  /// @param without the kinds of sources for which fairness was not assumed
+  /// Creates an explainer for the counterexamples of `model`.
+  ///
+  /// @param without the kinds of step for which weak fairness was not assumed
   public LivenessStory(Model model, Set<FairSource> without) {
     this.model = model;
     this.machine = new KernelMachine(model);
@@ -39,7 +41,8 @@ public final class LivenessStory {
         .min(Comparator.comparingInt(counterexample -> counterexample.behaviour().moves().size()));
   }
 
-  /// Returns a counterexample for each property that is violated without an abort.
+  /// Returns a counterexample for each property that is violated in a behaviour in which no rank
+  /// aborts.
   List<Counterexample> counterexamples(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
     var endings = new TraceEnding(model, without, repairs);
     var counterexamples = new ArrayList<Counterexample>();

@@ -20,24 +20,26 @@ import tern.kernel.stopping.Shutdown;
 public final class Migrations {
   private Migrations() {}
 
-  /// A property of the module, with its sentences.
+  /// A liveness property of the TLA+ module `Liveness`, with sentences that describe it.
   public enum Property {
-    /// `ExportEndsProp`
+    /// Every export eventually ends. Its name in the spec is `ExportEndsProp`.
     EXPORT_ENDS(
         "ExportEndsProp",
         "Every export ends, successfully or not.",
         "a subtree stays frozen, and its clients hang."),
-    /// `ImportEndsProp`
+    /// Every import eventually ends. Its name in the spec is `ImportEndsProp`.
     IMPORT_ENDS(
         "ImportEndsProp",
         "Every import ends, successfully or not.",
         "a rank can neither export the subtree again nor stop."),
-    /// `RecoveryEndsProp`
+    /// Every recovering rank eventually finishes its recovery or fails again. The property's name
+    /// in the spec is `RecoveryEndsProp`.
     RECOVERY_ENDS(
         "RecoveryEndsProp",
         "Every recovering rank finishes its recovery, or fails again.",
         "the cluster stays degraded, and nothing can migrate."),
-    /// `StopEndsProp`
+    /// Every stopping rank eventually stops or fails, unless the model's bounds prevent it. The
+    /// property's name in the spec is `StopEndsProp`.
     STOP_ENDS(
         "StopEndsProp",
         "Every stopping rank stops or fails, unless the model's budgets leave no export "
@@ -71,8 +73,8 @@ public final class Migrations {
     }
   }
 
-  /// Returns the liveness requirements of a model, assuming weak fairness for every source whose
-  /// kind is not in `without`.
+  /// Returns the liveness requirements of a model. Weak fairness is assumed for every kind of step
+  /// except those in `without`.
   public static Demands<Cluster, Event> demands(Model model, Set<FairSource> without) {
     return new Demands<>(
         Arrays.stream(Property.values()).map(Property::toString).toList(),

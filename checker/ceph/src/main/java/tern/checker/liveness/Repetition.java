@@ -44,8 +44,9 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
     return tasks;
   }
 
-  /// Returns the steps of fair sources that are enabled in every state of the cycle but never take
-  /// a step. The list is empty exactly if the cycle is weakly fair.
+  /// Returns the steps that this cycle unfairly denies. They belong to a weakly fair source, such
+  /// as a channel, that is enabled in every state of the cycle but never takes a step. The list is
+  /// empty if and only if the cycle is weakly fair.
   ///
   /// @param without the kinds of sources for which fairness is not assumed
   List<Event> denied(Set<FairSource> without) {
@@ -62,7 +63,8 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
         .toList();
   }
 
-  /// Returns the enabled fair steps of each source in a state, ignoring steps that change nothing.
+  /// Returns the weakly fair steps that are enabled in `state`, grouped by their source, such as a
+  /// channel. Steps that change nothing are left out.
   private Map<Source, List<Event>> offered(Cluster state, Set<FairSource> without) {
     var offered = new HashMap<Source, List<Event>>();
     for (var step : state.steps(model)) {
@@ -77,7 +79,8 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
     return offered;
   }
 
-  /// Returns the kinds of the sources of these events, as a value for `--without`.
+  /// Returns the [FairSource] names of these events, formatted as a value for the option
+  /// `--without`.
   static String kinds(List<Event> events) {
     return events.stream()
         .map(FairSource::of)

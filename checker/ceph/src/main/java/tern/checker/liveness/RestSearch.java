@@ -10,8 +10,9 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.QuietInvariants;
 
-/// Searches for a path from one state to rest, which [Rest] does for all states of a graph. The
-/// search is depth-first and tries fair steps first, because they lead to rest.
+/// Searches for a path from one state to a quiescent state. [Rest] answers the same question for
+/// all states of a graph. The search is depth-first and tries weakly fair steps first, because they
+/// lead towards quiescence.
 final class RestSearch {
   /// The maximum number of states to visit.
   private static final int MOST = 5_000;
@@ -22,9 +23,9 @@ final class RestSearch {
   /// The result of the search.
   enum Found {
     REST,
-    /// An assertion failure is reachable, but rest is not.
+    /// An assertion failure is reachable, but no quiescent state is.
     FAILURE,
-    /// Neither rest nor an assertion failure is reachable.
+    /// Neither a quiescent state nor an assertion failure is reachable.
     NOTHING,
     /// The search reached its limit of states.
     UNKNOWN

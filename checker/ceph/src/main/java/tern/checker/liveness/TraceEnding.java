@@ -25,7 +25,9 @@ public final class TraceEnding {
   private final Endings.Repairs repairs;
   private final EndingWords words;
 
-  /// @param without the kinds of sources for which fairness is not assumed
+  /// Creates an explainer for the behaviours of `model`.
+  ///
+  /// @param without the kinds of step for which weak fairness is not assumed
   public TraceEnding(Model model, Set<FairSource> without, Endings.Repairs repairs) {
     this.model = model;
     this.without = Set.copyOf(without);
@@ -60,8 +62,8 @@ public final class TraceEnding {
         : wrong.bad() ? wrong : open(path);
   }
 
-  /// Explains the end of a behaviour from whose last state neither rest nor an assertion failure is
-  /// reachable.
+  /// Explains the end of a behaviour that is stuck: its last state can reach neither quiescence nor
+  /// an assertion failure.
   Ending ofStuck(Behaviour behaviour) {
     var path = KernelMachine.path(behaviour);
     return joined(wrong(behaviour, path), words.stuck(path.last()));
@@ -111,8 +113,8 @@ public final class TraceEnding {
     return notes;
   }
 
-  /// Explains the end of a trace that has no safety violation and does not declare how it
-  /// continues.
+  /// Explains the end of a trace that just stops: it has no safety violation, and is not marked as
+  /// looping or stuttering forever.
   private Ending open(Path<Cluster, Event> path) {
     int earlier = earlier(path);
     for (int steps : earlier < 0 ? new int[] {0} : new int[] {path.length() - earlier, 0}) {
@@ -144,8 +146,8 @@ public final class TraceEnding {
             List.of());
   }
 
-  /// Returns the number of steps after which the last state most recently occurred before, or -1 if
-  /// it is new.
+  /// Finds the most recent earlier occurrence of the path's last state, and returns the number of
+  /// steps that lead to that occurrence. Returns -1 if the last state occurs only once.
   private static int earlier(Path<Cluster, Event> path) {
     for (int steps = path.length() - 1; steps >= 0; steps--) {
       var state = steps == 0 ? path.initial() : path.steps().get(steps - 1).next();

@@ -33,6 +33,8 @@ final class CompanionModule {
   private final Path file;
   private @Nullable SpecModules modules;
 
+  /// Creates a reader for the module in `file`, which need not exist.
+  ///
   /// @param spec the directory of the spec
   CompanionModule(Path spec, Path file) {
     this.spec = spec;

@@ -25,7 +25,7 @@ public final class Installation {
     return spec().resolve("models");
   }
 
-  /// Reads the manifest of the models.
+  /// Reads `manifest.json`, which lists the models and their expected results.
   public static Manifest manifest() {
     return Manifest.read(models().resolve("manifest.json"));
   }

@@ -60,10 +60,10 @@ public record Manifest(List<Entry> models) {
     DEFAULT,
     /// Checked with `--all`.
     ALL,
-    /// Checked with `--all`, but too large for TLC: only the kernel is explored.
+    /// Checked with `--all`, but too large for TLC: only the Java kernel is explored.
     LARGE;
 
-    /// Returns the name used in the manifest.
+    /// Returns the name of this size class as written in `manifest.json`.
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -130,7 +130,8 @@ public record Manifest(List<Entry> models) {
     return new Manifest(models.stream().map(json -> entry(json, names)).toList());
   }
 
-  /// Reads a name and adds it to `before`; throws a [UserError] if it is a duplicate.
+  /// Reads a name from `json`, adds it to the set `before`, and returns it. Throws a [UserError] if
+  /// the set already contains the name.
   private static String unique(LocatedJson json, Set<String> before) {
     String name = json.string();
     if (!before.add(name)) {

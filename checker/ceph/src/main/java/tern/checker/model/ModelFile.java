@@ -31,8 +31,8 @@ import tern.words.codec.ModelCodec;
 
 /// A model: a TLC configuration in a file `NAME.cfg`.
 ///
-/// @param config the file's constants, completed with defaults, for the specification `Spec`; it
-///   names no properties, because every model is checked for all of the kernel's
+/// @param config the file's constants, completed with defaults, as a configuration for the formula
+///   `Spec`. It names no properties, because all of the kernel's properties are always checked.
 /// @param properties the additional properties that the file names
 /// @param lines the line number of each constant in the file
 /// @param purpose the text of the file's leading comment
@@ -136,7 +136,7 @@ public record ModelFile(
             .formatted(path, Collections.max(lines.values()), what);
   }
 
-  /// Returns the manifest's models up to the size class `largest`, sorted by name.
+  /// Returns the models in `manifest.json` whose size class is at most `largest`, sorted by name.
   public static List<ModelFile> upTo(Path directory, Size largest) {
     return Manifest.read(directory.resolve("manifest.json")).models().stream()
         .filter(entry -> entry.size().compareTo(largest) <= 0)

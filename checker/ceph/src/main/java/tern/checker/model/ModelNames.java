@@ -19,9 +19,9 @@ import tern.tla.config.ConfigParser;
 import tern.tla.config.ConfigToken;
 import tern.tla.config.Nearest;
 
-/// Resolves the names in a model file. A name is an operator of the spec, or of the module with the
-/// same base name next to the file, as the TLA+ Toolbox writes them (`MC.cfg` and `MC.tla`).
-/// Modules are read only when needed.
+/// Resolves the operator names that a model file uses. An operator is defined either in the spec,
+/// or in a module beside the model file with the same base name. The TLA+ Toolbox writes such
+/// pairs, as `MC.cfg` and `MC.tla`. Modules are read only when needed.
 final class ModelNames {
   private static final Set<String> CHECKED =
       Invariants.mustHold()
@@ -34,9 +34,11 @@ final class ModelNames {
   private final IntFunction<String> place;
   private @Nullable SpecModules modules;
 
+  /// Creates a resolver for one model file.
+  ///
   /// @param spec the directory of the spec
   /// @param beside the module next to the model file, which need not exist
-  /// @param place returns the prefix of an error about a line
+  /// @param place given a line number, returns the prefix for an error message about that line
   ModelNames(Path spec, Path beside, IntFunction<String> place) {
     this.spec = spec;
     this.own = new CompanionModule(spec, beside);
@@ -49,8 +51,8 @@ final class ModelNames {
     return known;
   }
 
-  /// Returns the value of an operator of the module next to the model file. TLC evaluates it unless
-  /// it is a literal that a configuration could hold.
+  /// Returns the value of an operator that is defined in the module next to the model file. A
+  /// simple literal is read directly; any other definition is evaluated with TLC.
   Value value(ConfigToken name) {
     if (!own.exists()) {
       throw error(
@@ -79,9 +81,9 @@ final class ModelNames {
     }
   }
 
-  /// Returns the properties that a configuration names and the kernel cannot check. Throws a
-  /// [UserError] if it names an undefined operator, or a specification that differs from the
-  /// spec's.
+  /// Returns the properties in a configuration that only TLC can check. Throws a [UserError] if the
+  /// configuration names an undefined operator, or a behaviour formula that differs from that of
+  /// Tern's spec.
   SpecProperties of(ConfigParser file) {
     var behaviours = behaviours(file.single());
     var all = new ArrayList<Named>();
@@ -100,8 +102,8 @@ final class ModelNames {
     }
   }
 
-  /// Rejects a name that the model's module and the spec define differently, since the spec's
-  /// definition would be checked.
+  /// Rejects a name that has different definitions in the model's own module and in the spec.
+  /// Otherwise the spec's definition would silently be checked instead of the user's.
   private void requireOneMeaning(ConfigToken token) {
     var definition = own.exists() ? own.operator(token.text()) : null;
     var other = definition == null ? null : modules().operator(token.text());
@@ -158,8 +160,8 @@ final class ModelNames {
     throw new IllegalStateException("a configuration without behaviours");
   }
 
-  /// Resolves a token to the name of an operator, which must be the spec's operator `own` or
-  /// equivalent to it.
+  /// Resolves a token to the name of an operator. Throws unless that operator is equivalent to the
+  /// operator of the spec whose name is given in `own`.
   private String same(String keyword, String own, ConfigToken token) {
     if (token.is(own)) {
       return own;

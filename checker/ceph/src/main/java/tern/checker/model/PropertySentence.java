@@ -3,8 +3,8 @@ package tern.checker.model;
 import java.util.Locale;
 import tern.kernel.invariant.Property;
 
-/// Describes a property in a sentence, including the reachability claims for which the kernel has
-/// only a name.
+/// Describes a property in a sentence. The kernel has no description of its reachability
+/// properties, so their sentences are derived from their names.
 public final class PropertySentence {
   private static final String GOAL = "Reach";
 
@@ -17,8 +17,10 @@ public final class PropertySentence {
         : property.sentence();
   }
 
-  /// Derives the sentence of a reachability claim from its name without `Reach`, such as
-  /// `ExportLocking` or `Rejoin`.
+  /// Returns the sentence that describes a reachability property.
+  ///
+  /// @param name the property's name without the prefix `Reach`, such as `ExportLocking` or
+  ///   `Rejoin`
   private static String ofGoal(String name) {
     return switch (name) {
       case "ExportQueued" -> "An export waits in a queue.";

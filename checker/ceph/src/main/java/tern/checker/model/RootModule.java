@@ -11,9 +11,9 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// The root module that TLC checks for a model. It is the spec's root, or a generated module that
-/// extends it with the module next to the model file and with the constants that a configuration
-/// cannot express.
+/// The root module that TLC checks for a model. Usually this is the spec's own root module. Some
+/// models have a module beside their `.cfg` file, or constants that a configuration cannot express.
+/// For those, a module is generated that extends the spec's root with these additions.
 ///
 /// @param file the module's file
 /// @param library the other directories in which TLC looks for extended modules

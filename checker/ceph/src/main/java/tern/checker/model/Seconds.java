@@ -15,8 +15,8 @@ public record Seconds(String how, Map<String, Long> models) {
     models = Map.copyOf(models);
   }
 
-  /// Reads the file, which must list exactly the manifest's models. Throws a [tern.tla.UserError]
-  /// with `file:line:column:` if it is malformed.
+  /// Reads the file of times, which must list exactly the models in `manifest`. Throws a
+  /// [tern.tla.UserError] with `file:line:column:` if the file is malformed.
   public static Seconds read(Path file, Manifest manifest) {
     var names = manifest.models().stream().map(Manifest.Entry::name).toArray(String[]::new);
     var fields = LocatedJson.read(file).object("how", "models");
@@ -28,7 +28,8 @@ public record Seconds(String how, Map<String, Long> models) {
     return new Seconds(fields.get("how").string(), models);
   }
 
-  /// Returns the seconds of a model, which must be in the manifest.
+  /// Returns the time in seconds that a model took to check. The model must be listed in
+  /// `manifest.json`.
   public long of(String model) {
     return Objects.requireNonNull(models.get(model), model);
   }

@@ -90,7 +90,8 @@ public final class SpecModules {
     return names;
   }
 
-  /// Whether the operator `name` is `original`, is an alias of it, or has the same definition.
+  /// Whether two operators are equivalent: they are the same operator, the first is an alias of the
+  /// second, or both have the same definition.
   boolean same(String name, String original) {
     var operator = operators.get(name);
     var other = operators.get(original);

@@ -38,7 +38,7 @@ public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable P
     return all.stream().map(Named::name).collect(Collectors.joining(", "));
   }
 
-  /// Returns a copy of `model` that checks only the properties in `some`.
+  /// Returns a copy of the configuration `model` that checks only the given properties.
   public Config only(List<Named> some, Config model) {
     return model
         .over(behaviours)

@@ -1,5 +1,5 @@
-/// Reads the models, which are TLC configurations under `spec/models` shared by TLC and the
-/// checker, and the manifest of their expected results.
+/// Reads the models, and their expected results in `manifest.json`. A model is a TLC configuration
+/// under `spec/models`, used by both TLC and the Java checker.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -6,8 +6,9 @@ import java.util.List;
 
 /// A cell of the coverage matrix: one kind of message arriving while the receiver is in one phase.
 ///
-/// The phase is the receiver's phase for the dirfrag that the message names, or for any dirfrag if
-/// it names none. For a message between a rank and a client, it is the phase of their session.
+/// If the message names a dirfrag, the phase is the receiver's phase for that dirfrag. Otherwise
+/// its phase for any dirfrag counts. For a message between a rank and a client, the phase is the
+/// state of their session.
 public record Cell(Machine machine, String phase, String messageKind) implements Comparable<Cell> {
   private static final Comparator<Cell> ORDER =
       Comparator.comparingInt((Cell cell) -> Machine.all().indexOf(cell.machine))
@@ -22,7 +23,7 @@ public record Cell(Machine machine, String phase, String messageKind) implements
     }
   }
 
-  /// Returns every cell of every machine, row by row.
+  /// Returns every combination of phase and message kind, for every [Machine], ordered by phase.
   public static List<Cell> all() {
     var all = new ArrayList<Cell>();
     for (var machine : Machine.all()) {

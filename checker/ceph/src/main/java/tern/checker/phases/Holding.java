@@ -15,7 +15,8 @@ final class Holding {
 
   private Holding() {}
 
-  /// Returns the phase at the authority: frozen, freezing or neither.
+  /// Returns the state of a dirfrag or an inode at its authoritative rank `m`: frozen, freezing or
+  /// neither.
   ///
   /// @param d the dirfrag, or the dirfrag that contains the inode
   static String owned(Mds m, Dir d) {

@@ -28,8 +28,9 @@ public final class Pinning {
   private static final String NACK = "AuthPinAck, refused";
   private static final String NOT_MINE = "AuthPinAck, not mine";
 
-  /// The rank that is asked to pin inodes. Its phase is the state of the inode that decides its
-  /// reply, or on release the worst state among the pinned inodes.
+  /// The state machine of a rank that is asked to take auth pins on inodes. For a request, its
+  /// phase is the state of the inode that determines the reply. For a release, its phase is the
+  /// least favourable state among the pinned inodes.
   static final Machine GIVER =
       new Machine(
           "giver",
@@ -37,8 +38,8 @@ public final class Pinning {
           Stream.of(Holding.REPLICA, Holding.OWNER, Holding.FREEZING, Holding.FROZEN, READONLY),
           Stream.of(PIN, FINISH));
 
-  /// The exporter that asked for the pins. Its phase tells whether the export is waiting for this
-  /// reply, or the request has outlived its export.
+  /// The state machine of an exporter that has asked another rank for auth pins. Its phase says
+  /// whether an export is still waiting for the reply, or has already ended.
   static final Machine ASKER =
       new Machine(
           "asker",
@@ -52,8 +53,8 @@ public final class Pinning {
 
   private Pinning() {}
 
-  /// Returns the cell for a message that rank `m` receives, or empty if the message is not about an
-  /// export's remote auth pins.
+  /// Returns the coverage [Cell] (receiver's phase and message kind) for a message that rank `m`
+  /// receives. Returns empty if the message is not about an export's remote auth pins.
   public static Optional<Cell> at(Rules rules, Mds m, Rank from, Message message) {
     return switch (message) {
       case Message.MMDSExportAuthPin it ->
@@ -90,7 +91,8 @@ public final class Pinning {
     return m.readonly() ? READONLY : standing(rules, m, has);
   }
 
-  /// Returns the least favourable state among the inodes.
+  /// Returns the state, among those of the given inodes at rank `m`, that is least favourable for
+  /// taking an auth pin.
   private static String standing(Rules rules, Mds m, TreeSet<Dir> inodes) {
     return inodes.toVector().map(x -> standing(rules, m, x)).maxBy(STANDINGS::indexOf).get();
   }

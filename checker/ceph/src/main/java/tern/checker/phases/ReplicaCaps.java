@@ -15,7 +15,7 @@ public final class ReplicaCaps {
   private static final String CAPPED = "replica, cap";
   private static final String AMBIGUOUS = "replica, cap, ambiguous owner";
 
-  /// The state machine of a dirfrag's file at one rank.
+  /// The state machine of a file, as one rank sees it. The model has one such file in a dirfrag.
   static final Machine FILE =
       new Machine(
           "file",
@@ -30,8 +30,8 @@ public final class ReplicaCaps {
 
   private ReplicaCaps() {}
 
-  /// Returns the cell for a message that rank `m` receives, or empty if the message is not about
-  /// caps on replicas.
+  /// Returns the coverage [Cell] (receiver's phase and message kind) for a message that rank `m`
+  /// receives. Returns empty if the message is not about caps on replicas.
   public static Optional<Cell> at(Rules rules, Mds m, Message message) {
     return switch (message) {
       case Message.MGatherCaps it -> Optional.of(cell(rules, m, it.dir(), it));

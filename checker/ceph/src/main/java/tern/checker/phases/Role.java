@@ -86,8 +86,8 @@ public enum Role {
     return mds.state().isRecovering() ? mds.state().name() : Machine.NONE;
   }
 
-  /// Whether two states of a rank have equal exports, imports or recovery phases, depending on this
-  /// role.
+  /// Whether two states of a rank agree on the part that this role concerns: the exports for an
+  /// exporter, the imports for an importer, or the recovery phase for a recovering rank.
   public boolean isAlike(Mds was, Mds is) {
     return switch (this) {
       case EXPORTER -> was.exports().equals(is.exports());

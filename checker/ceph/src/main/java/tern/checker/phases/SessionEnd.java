@@ -20,9 +20,10 @@ public final class SessionEnd {
   private static final String CAP = ", cap";
   private static final String AUTH_CAP = ", cap that counts";
 
-  /// The rank's end. A phase is the state of the client's session, plus whether an import has
-  /// marked it or a recovering rank awaits the client's reconnect. [Machine#NONE] includes closed
-  /// sessions, because ranks do not keep them.
+  /// The state machine of a session, as the rank sees it. A phase is the session's state, plus two
+  /// flags: whether an import in progress uses the session, and whether the rank is recovering and
+  /// awaits the client's reconnect. A closed session has the phase [Machine#NONE], because ranks do
+  /// not keep closed sessions.
   static final Machine RANK =
       new Machine(
           "rank",
@@ -30,8 +31,9 @@ public final class SessionEnd {
           sessions(),
           calls(Call.FromClient.class));
 
-  /// The client's end. A phase is the state of its session with the rank, plus whether it holds a
-  /// cap from that rank on the file that the message names, or on any file if it names none.
+  /// The state machine of a session, as the client sees it. A phase is the session's state, plus
+  /// whether the client holds a cap from the session's rank. The cap must be on the file that the
+  /// message names; if the message names no file, any cap counts.
   static final Machine CLIENT =
       new Machine(
           "client",
@@ -65,7 +67,8 @@ public final class SessionEnd {
         : Stream.of(type);
   }
 
-  /// Returns the cell for a message that rank `m` receives from a client.
+  /// Returns the coverage [Cell] (session phase and message kind) for a message that rank `m`
+  /// receives from a client.
   public static Cell atRank(Mds m, Client c, Call call) {
     return new Cell(RANK, session(m, c), call.getClass().getSimpleName());
   }
@@ -81,7 +84,8 @@ public final class SessionEnd {
         .getOrElse(Machine.NONE);
   }
 
-  /// Returns the cell for a message that a client receives from a rank.
+  /// Returns the coverage [Cell] (session phase and message kind) for a message that a client
+  /// receives from a rank.
   public static Cell atClient(ClientState k, Rank r, Call call) {
     var standing = k.sessions().get(r);
     var phase = standing.map(it -> it + cap(k, r, dirs(k, call))).getOrElse(Machine.NONE);

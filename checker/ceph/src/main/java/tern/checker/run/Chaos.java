@@ -40,8 +40,9 @@ final class Chaos {
     failures();
   }
 
-  /// Restarts each rank in turn between exports, so that one process of r0 runs the code for
-  /// recovery, for migration and for a peer's recovery. [WarmStart] trains its cache on this.
+  /// Runs a short training workload for the JVM's ahead-of-time cache (see [WarmStart]). Restarts
+  /// each rank in turn, with exports in between. As a result, one process of rank 0 executes the
+  /// code for its own recovery, for migration, and for a peer's recovery.
   void warmUp() {
     for (var r : poller.ranks()) {
       startExports();
@@ -135,9 +136,10 @@ final class Chaos {
     fleet.start(name);
   }
 
-  /// Kills and restarts a rank. Every fourth kill hits an owner that is serving writes, because a
-  /// kill during a freeze finds no write in progress that could be lost. Some of the other kills
-  /// hit the recovery from the previous kill.
+  /// Kills and restarts a rank. Most kills happen during a migration, when the subtree may be
+  /// frozen and no write can be lost. So every fourth kill instead targets the subtree's owner
+  /// while it is serving writes. Some of the other kills interrupt the recovery from the previous
+  /// kill.
   private void kill() {
     if (kills == plan.kills()) {
       return;

@@ -151,8 +151,8 @@ final class Fleet implements AutoCloseable {
     return answers.getFirst();
   }
 
-  /// Repeats an order until the process has carried it out and reports a status that satisfies
-  /// `wanted`.
+  /// Sends a command (`order`) to a process repeatedly, until the process has carried it out and
+  /// reports a status that satisfies `wanted`.
   Status retryUntil(String to, Order order, String what, Predicate<Status> wanted) {
     var found = new ArrayList<Status>();
     await(

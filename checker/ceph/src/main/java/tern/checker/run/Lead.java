@@ -22,9 +22,10 @@ import tern.runtime.daemon.Status;
 import tern.tla.UserError;
 import tern.words.causality.Breach;
 
-/// Makes real processes take the steps of a trace, one by one. Messages cross sockets, a journal
-/// entry is synced at the step that completes it, and `Halt` or a kill point is `kill -9`. After
-/// each step, the state of the process must equal its state in the model.
+/// Makes real processes take the steps of a trace, one by one. Messages travel over sockets. A
+/// journal entry is synced to disk at the step that makes it durable in the trace. A crash (the
+/// event `Halt`, or a kill point) is carried out with `kill -9`. After each step, the state of the
+/// process must equal its state in the model.
 public final class Lead {
   private static final Order LOOK = new Order.Look(TreeSet.empty());
 
@@ -110,8 +111,8 @@ public final class Lead {
     return ending(before, events.size() + " steps, each matching the model's state");
   }
 
-  /// Returns the name of the process that takes an event. `DropCall` discards a message to a client
-  /// that may have no process, so it is attributed to the monitor.
+  /// Returns the name of the process that executes an event. The event `DropCall` is attributed to
+  /// the monitor, because it discards a message to a client whose process may not exist.
   private static String place(Event event) {
     return event instanceof Event.DropCall ? Names.MONITOR : Steps.place(event);
   }

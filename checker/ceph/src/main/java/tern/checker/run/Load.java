@@ -26,7 +26,8 @@ import tern.runtime.wire.Bytes;
 final class Load {
   static final int WRITERS = 8;
 
-  /// The number of files in each watched directory except the first.
+  /// The number of files in each directory that the load writes to. The main migrating directory is
+  /// the exception: the plan sets its number of files.
   private static final int FEW = 20;
 
   private static final long RETRY_NANOS = 10_000_000;

@@ -31,8 +31,8 @@ import tern.runtime.daemon.Setup;
 import tern.runtime.wire.Wire;
 import tern.words.causality.Breach;
 
-/// Replays the steps that the processes logged on the kernel's [Cluster], and checks the
-/// properties.
+/// Checks a run of real processes against the kernel: replays their logged steps on a [Cluster],
+/// and checks the properties.
 ///
 /// The replay inserts the events that no process can log:
 /// - `Halt`, when a replacement process has opened the journal;
@@ -137,8 +137,8 @@ final class LogReplay {
     }
   }
 
-  /// Whether the rank's current map has a different epoch from `epoch`. A rank that aborts while it
-  /// handles a map logs its old epoch, which does not identify the map that it handled.
+  /// Whether the logged `epoch` differs from the epoch of the rank's current MDS map, and so
+  /// identifies a new map. A rank that aborts while handling a new map logs its old epoch instead.
   private boolean hasSeen(Event.AtRank event, int epoch) {
     return mds(event.r()).map().epoch() != epoch;
   }
@@ -203,9 +203,10 @@ final class LogReplay {
     }
   }
 
-  /// Checks that `call` is the client's next message from the rank, and discards earlier messages
-  /// that the rank logged but was killed before sending. The model has no event for that loss: its
-  /// steps are atomic, and every message from a rank to a client arrives.
+  /// Checks that `call` is the next message that the client can receive from the rank. First
+  /// discards any earlier messages that the rank logged but never sent, because it was killed. The
+  /// model has no event for that loss: its steps are atomic, and every message from a rank to a
+  /// client arrives.
   private void skipUnsent(Event.Listening event, Call call) {
     var key = Tuple.of(event.c(), event.r());
     var lines = cluster.calls().get(event.c()).get();

@@ -21,7 +21,8 @@ import tern.runtime.daemon.Status;
 final class StatusPoller {
   private static final long INTERVAL_NANOS = 20_000_000;
 
-  /// With a large tree, the ranks are compared with the model only once in this many idle periods.
+  /// The interval between two comparisons of the ranks' states with the model, if the directory
+  /// tree is large. It is counted in the times that the cluster becomes idle.
   private static final int AUDITED = 10;
 
   private record Seen(long asked, Status status) {}

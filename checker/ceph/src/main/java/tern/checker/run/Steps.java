@@ -7,8 +7,8 @@ import tern.runtime.wire.Wire;
 import tern.words.codec.EventCodec;
 import tern.words.story.KernelMachine;
 
-/// Describes the events of a run: their names in traces, their processes, and the expected state
-/// digests.
+/// Helper methods for the events of a run. They give an event's name in a trace, the process that
+/// executes the event, and the expected digest of that process's state.
 final class Steps {
   private static final EventCodec EVENTS = new EventCodec();
 
@@ -27,7 +27,7 @@ final class Steps {
     };
   }
 
-  /// Returns the digest of the state that the event's process has in `cluster`.
+  /// Returns a digest of one node's state in `cluster`: the node whose process executes `event`.
   static int digest(Event event, Cluster cluster) {
     return Wire.digest(
         switch (event) {

@@ -13,7 +13,8 @@ import tern.runtime.daemon.NoteLog;
 import tern.runtime.daemon.Order;
 import tern.tla.UserError;
 
-/// One run, from an empty directory to its verdict.
+/// One execution of `tern run`: starts the processes in an empty directory, applies load and
+/// faults, and produces the verdict.
 public final class Trial {
   private static final long FRAME_NANOS = 50_000_000;
   private static final int FRAMES = 20;

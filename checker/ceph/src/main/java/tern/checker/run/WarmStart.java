@@ -22,8 +22,10 @@ public final class WarmStart {
 
   private WarmStart() {}
 
-  /// Returns `plain` with a newly trained cache if that pays off for `starts` process starts, and
-  /// otherwise `plain` itself.
+  /// Returns the JVM settings for a run. If enough processes will start to repay the effort, trains
+  /// an ahead-of-time cache and adds it to the settings. Otherwise returns `plain` unchanged.
+  ///
+  /// @param starts the expected number of process starts
   public static Jvm of(Jvm plain, int starts) throws IOException {
     if (starts < WORTHWHILE) {
       return plain;

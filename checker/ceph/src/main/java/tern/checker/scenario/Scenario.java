@@ -34,7 +34,8 @@ import tern.words.causality.Breach;
 /// @param happened the events applied so far
 public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Event> happened) {
 
-  /// Starts a scenario in the initial state of a shape, with all budgets at zero and no repairs.
+  /// Starts a scenario in the initial state of a named cluster topology. No repairs are switched
+  /// on, and no optional events are allowed until [#allowing] is called.
   ///
   /// @param shape the name of a topology of ranks, directories and clients in [Shapes], such as
   ///   `"one"`

@@ -60,8 +60,8 @@ public final class TestSource {
 
   private TestSource() {}
 
-  /// Whether a generated class may have this name, which must not clash with a class that it may
-  /// import.
+  /// Whether `name` can be used for a generated test class. It must differ from the name of every
+  /// class that the test may import.
   public static boolean isFree(String name) {
     return !TYPES.contains(name);
   }
@@ -165,8 +165,9 @@ public final class TestSource {
     return path.equals("/") ? type + ".ROOT" : constant(path, type, JavaText.literal(path));
   }
 
-  /// Declares a constant unless it exists, and returns its name, which is derived from `like`:
-  /// `/a/b` gives `A_B`.
+  /// Declares a constant in the generated class, unless it is already declared, and returns the
+  /// constant's name. The name is derived from the parameter `like`: for example, `/a/b` gives
+  /// `A_B`.
   private String constant(String like, String type, String argument) {
     var constant = new Constant(type, "new %s(%s)".formatted(type, argument));
     var word = like.replaceFirst("^/", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);

@@ -19,16 +19,16 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// The fewest faults and external events needed to reach a situation, such as requested exports,
-/// auth pins, trims, stops and failures. The export attempts of a stopping rank do not count, and
-/// keep the model's bound.
+/// The fewest faults and external events needed to reach a state that satisfies a predicate. The
+/// events counted include requested exports, auth pins, cache trims, stops and failures. The export
+/// attempts of a stopping rank are not counted, and stay limited by the model's own bound.
 ///
-/// The model is searched under each smaller budget, in order of increasing total, so the first hit
-/// is minimal. All budgets with that total are searched.
+/// A budget limits the number of events of each kind. The model is searched under each budget
+/// within its bounds, in order of increasing total, so the first success is minimal. The other
+/// budgets with the same total are searched too.
 ///
-/// @param least the sufficient budgets with the smallest total; empty if the situation is
-///   unreachable
-/// @param way the first of the shortest paths that those budgets allow
+/// @param least the sufficient budgets with the smallest total; empty if no such state is reachable
+/// @param way a shortest path that one of those budgets allows; the first found, if there is a tie
 /// @param budgets the number of budgets searched
 /// @param states the total number of states visited
 public record Faults(
@@ -93,8 +93,8 @@ public record Faults(
     }
   }
 
-  /// Returns a sentence that lists the events needed, then the kinds of event that the model allows
-  /// but the situation does not need.
+  /// Returns a sentence that lists the events needed to reach the target state. It then lists the
+  /// kinds of event that the model allows but that are not needed.
   ///
   /// @param bounds the model's bounds
   public String sentence(Budget bounds) {

@@ -1,4 +1,4 @@
-/// Searches for the trace to a situation that needs the fewest faults.
+/// Searches for a trace that reaches a given condition with as few faults as possible.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -66,8 +66,8 @@ abstract class BindingCommand extends Subcommand {
     return UserCodeErrors.guard(() -> loaded, super::call);
   }
 
-  /// Whether a word names a class. A class without a package looks like a model, so it counts as a
-  /// class only if a class path is given.
+  /// Whether a command-line argument names a Java class rather than a model. A class name without a
+  /// package looks like a model name, so it counts as a class only if a class path is given.
   boolean isClass(String word) {
     return ClassPath.isClassName(
         word, classPath != null || (System.getenv(VARIABLE) != null && word.matches("\\p{Lu}.*")));
@@ -82,8 +82,8 @@ abstract class BindingCommand extends Subcommand {
     return models.choose(name);
   }
 
-  /// Reads a trace and binds its model or class. A non-null `model` overrides the name in the
-  /// trace.
+  /// Reads a trace file, and loads the model or class that the trace belongs to. If `model` is not
+  /// null, it overrides the model name in the trace.
   OpenTrace open(ModelOptions models, Path file, @Nullable String model) {
     var text = TextFiles.read(file);
     var header = MODEL.matcher(text);
@@ -100,8 +100,8 @@ abstract class BindingCommand extends Subcommand {
     return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace));
   }
 
-  /// Loads a user's class, after rejecting every option that applies only to Ceph's models. A
-  /// command that was given such an option can therefore safely cast its binding to [CephBinding].
+  /// Loads a user's class. First rejects every option that applies only to Ceph's models. So if a
+  /// command was given such an option, its binding is always a [CephBinding], and a cast is safe.
   ClassBinding load(String name, SortedMap<String, String> components) {
     var refusal = " applies only to models of Ceph's protocol, but " + name + " is a class";
     refuse(ONLY_FOR_CEPH.asMatchPredicate(), "%s" + refusal);

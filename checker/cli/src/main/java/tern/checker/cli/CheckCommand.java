@@ -36,8 +36,8 @@ import tern.tla.Progress;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// The command `tern check`, which model-checks spec and kernel and compares them with each other
-/// and with the manifest.
+/// The command `tern check`, which model-checks the TLA+ spec and the Java kernel. It compares them
+/// with each other, and with the expected results in `manifest.json`.
 @Command(
     name = "check",
     description = {

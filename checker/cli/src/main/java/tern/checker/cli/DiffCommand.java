@@ -114,7 +114,8 @@ final class DiffCommand extends BindingCommand {
     return load(words.getFirst(), components);
   }
 
-  /// Compares two protocols, and prints the result unless it is a row of a table.
+  /// Compares the state graphs of two protocol variants, and returns the report. Also prints the
+  /// report, unless the caller will print it as one row of a table of several models.
   private <S, N, E> DiffReport<S, E> compare(
       String name,
       Binding<S, N, E> left,

@@ -106,8 +106,8 @@ final class FuzzCommand extends BindingCommand {
     }
   }
 
-  /// Benchmarks the fuzzer on the named findings, or on all findings if none is named. Returns
-  /// whether the median run reaches each finding.
+  /// Measures how quickly the fuzzer rediscovers the known bugs named on the command line, or all
+  /// known bugs if none is named. Returns whether each bug was found with most of the random seeds.
   private boolean benchmark() {
     var strategy = options.plan(1, Plan.STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
@@ -175,8 +175,8 @@ final class FuzzCommand extends BindingCommand {
     return found;
   }
 
-  /// Returns the arguments that name models. The remaining arguments form the situation, which is
-  /// recognised by having several words.
+  /// Returns the arguments that name models. They may be followed by a predicate to search for,
+  /// which is recognised by containing a space or a comparison operator.
   private List<String> names() {
     if (words.isEmpty()) {
       throw new UserError(

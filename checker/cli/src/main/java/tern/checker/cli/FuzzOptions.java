@@ -19,7 +19,7 @@ import tern.harness.Fault;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// The options of `tern fuzz` that apply to every protocol.
+/// The options of `tern fuzz` that apply both to Ceph's models and to a user's class.
 final class FuzzOptions {
   private static final Duration TIME = Duration.ofSeconds(30);
 

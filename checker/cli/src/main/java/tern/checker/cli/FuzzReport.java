@@ -106,10 +106,10 @@ final class FuzzReport {
     return object;
   }
 
-  /// Prints the summary; returns whether it has a violation.
+  /// Prints the summary of the run, and returns whether a violation was found.
   ///
-  /// @param more the text after the number of walks
-  /// @param notes the last lines
+  /// @param more the text to print after the number of walks
+  /// @param notes the lines to print at the end
   boolean finish(long walks, String more, List<String> notes) {
     json.put("events", events.getAsLong())
         .put("walks", walks)

@@ -48,7 +48,8 @@ final class FuzzRun {
     this.target = binding.fuzz(situation, options.faults(), scale);
   }
 
-  /// Runs the fuzzer and prints its report. Returns whether a violation or the situation was found.
+  /// Runs the fuzzer and prints its report. Returns whether it found a violation, or a state that
+  /// satisfies the user's predicate.
   ///
   /// @param log the file for the longest walk, or null
   boolean run(Plan plan, @Nullable Path log) {
@@ -79,8 +80,10 @@ final class FuzzRun {
     return found;
   }
 
-  /// Whether a hit on the property or situation `name` should be shrunk and reported. After the
-  /// time limit, only properties that have not been reported yet qualify.
+  /// Whether a trace that the fuzzer has just found should be shrunk and reported. After the time
+  /// limit, a trace qualifies only if its property has not been reported yet.
+  ///
+  /// @param name the violated property, or the predicate that was searched for
   private boolean isWanted(String name, BooleanSupplier outOfTime) {
     return situation.isEmpty()
         ? !outOfTime.getAsBoolean()
@@ -111,7 +114,8 @@ final class FuzzRun {
     }
   }
 
-  /// Whether a schedule can be written as a trace: it has steps, and none is a network fault.
+  /// Whether the fuzzer's result can be written as a trace file: it must have at least one step,
+  /// and no step may be a network fault.
   private boolean isTrace(Found found) {
     return !found.schedule().isEmpty()
         && (options.faults().isEmpty() || FaultyTarget.fault(found.schedule()).isEmpty());

@@ -124,7 +124,8 @@ final class KillpointsCommand extends Subcommand {
   }
 
   /// Returns the expected results from `spec/killpoints.json`. They exist only for the unmodified
-  /// default model, under `seed` or `sound`; otherwise returns [KillPins#NONE].
+  /// default model, with no repairs (`seed`) or all repairs (`sound`). For any other model, returns
+  /// [KillPins#NONE].
   private KillPins pins(CephBinding chosen) {
     boolean changed = !chosen.head().set().isEmpty() || !chosen.head().repairs().isEmpty();
     return changed || !name.equals(MODEL)

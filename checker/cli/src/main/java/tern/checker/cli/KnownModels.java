@@ -4,7 +4,7 @@ import java.util.Iterator;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 
-/// The names of the manifest's models, for shell completion.
+/// The names of the built-in models listed in `manifest.json`, for shell completion.
 public final class KnownModels implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {

@@ -101,8 +101,9 @@ final class LivenessCommand extends BindingCommand {
     return reports.stream().allMatch(LivenessReport::holds);
   }
 
-  /// Returns the named models. If none is named, returns the small models, under both protocols
-  /// unless `--protocol` or `--repair` is given.
+  /// Returns the models named on the command line, or the small built-in models if none is named.
+  /// Each built-in model appears twice, unrepaired and fully repaired, unless `--protocol` or
+  /// `--repair` is given.
   private List<CephBinding> chosen() {
     if (!names.isEmpty()) {
       return names.stream().map(models::choose).toList();

@@ -142,7 +142,8 @@ public final class Main {
     return tern;
   }
 
-  /// Runs a command, [#DEFAULT_COMMAND] when `args` name none; returns the exit code.
+  /// Runs the command that `args` name, or [#DEFAULT_COMMAND] if they name none. Returns the exit
+  /// code.
   static int execute(CommandLine tern, String... args) {
     try {
       if (args.length == 0) {

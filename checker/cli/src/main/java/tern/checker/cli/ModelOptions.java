@@ -70,7 +70,7 @@ public final class ModelOptions {
     return Installation.models();
   }
 
-  /// Returns the names of the manifest's small models, which commands use if no model is named.
+  /// Returns the names of the small built-in models, which commands use if no model is named.
   static List<String> smallModels() {
     return Installation.manifest().models().stream()
         .filter(entry -> entry.size() == Manifest.Size.DEFAULT)
@@ -83,7 +83,8 @@ public final class ModelOptions {
     return choose(name, TraceHead.UNKNOWN);
   }
 
-  /// Returns the model of a trace, with the options applied on top of the trace's header.
+  /// Returns the model of a trace. The settings come from the trace's header, and the command-line
+  /// options override them.
   CephBinding choose(String name, Trace trace) {
     if (!name.equals(trace.head().model()) || ModelFile.isThere(directory(), name)) {
       choose(name); // report errors in the model or the options without blaming the trace
@@ -95,9 +96,9 @@ public final class ModelOptions {
     }
   }
 
-  /// Returns the model of a trace that an earlier release may have written, when `sound` had fewer
-  /// repairs. If `--protocol` is not given and only an earlier set of repairs allows the trace's
-  /// steps, uses that set and prints a note.
+  /// Returns the model of a trace that an earlier release may have written. In earlier releases,
+  /// the repaired protocol `sound` had fewer repairs. If the trace replays only with such an
+  /// earlier set of repairs, and `--protocol` is not given, uses that set and prints a note.
   CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = choose(name, trace);
     TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());
@@ -125,8 +126,9 @@ public final class ModelOptions {
     return Replay.run(trace, new KernelMachine(chosen.model())) instanceof Replay.Agreement;
   }
 
-  /// Returns the model with the options applied on top of the header of a trace. If the model names
-  /// properties that only TLC can check, prints a note, at most once per command.
+  /// Returns the named model. The settings come from the trace header `trace`, and the command-line
+  /// options override them. If the model has properties that only TLC can check, prints a note
+  /// about them, at most once per command.
   CephBinding choose(String name, TraceHead trace) {
     var chosen = chooseForSpec(name, trace);
     var tlcOnly = chosen.file().properties().all();
@@ -159,13 +161,15 @@ public final class ModelOptions {
     return name.startsWith("-") ? "./" + name : name;
   }
 
-  /// Omits the note on properties that only TLC can check, for a command that runs TLC.
+  /// Suppresses the note that some of a model's properties can only be checked by TLC. Commands
+  /// that do run TLC call this.
   ModelOptions withTlc() {
     uncheckedNoted = true;
     return this;
   }
 
-  /// Returns the model with the options applied on top of the header of a trace.
+  /// Returns the named model. The settings come from the trace header `trace`, and the command-line
+  /// options override them.
   private CephBinding chooseForSpec(String name, TraceHead trace) {
     if (ClassPath.isClassName(name, false) && !ModelFile.isThere(directory(), name)) {
       throw new UserError(
@@ -193,8 +197,8 @@ public final class ModelOptions {
     return new CephBinding(file, config, file.model(config), head);
   }
 
-  /// Returns a generated cluster of the given size. It has no `.cfg` file, so the options are
-  /// parsed as constants of the model `handover`.
+  /// Returns a generated cluster of the given size. A generated cluster has no `.cfg` file, so the
+  /// file of the built-in model `handover` is borrowed to parse the command-line options.
   CephBinding generate(Size size, TraceHead trace) {
     var small = chooseForSpec("handover", trace);
     var head = small.head();

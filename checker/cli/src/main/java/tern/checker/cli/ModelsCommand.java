@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import tern.checker.model.Installation;
 import tern.kernel.journal.Entry;
 
-/// The command `tern models`, which lists the models of the manifest.
+/// The command `tern models`, which lists the built-in models.
 @Command(
     name = "models",
     description = {

@@ -12,8 +12,9 @@ import tern.tla.UserError;
 import tern.tla.config.Nearest;
 import tern.tla.trace.TraceHead;
 
-/// A protocol written as one word, such as `seed`, `sound`, `seed+MatchCancel` or
-/// `sound-MatchCancel`. A bare repair name means `seed` with that repair.
+/// A variant of the protocol, written as one command-line word. `seed` has no repairs and `sound`
+/// has all; `seed+MatchCancel` adds one repair, and `sound-MatchCancel` removes one. A bare repair
+/// name means `seed` with that repair.
 ///
 /// @param text the word as the user wrote it
 /// @param repairs the repairs that are switched on

@@ -9,7 +9,8 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.journal.Entry;
 
-/// The command `tern properties`, which lists the properties and goals of the spec.
+/// The command `tern properties`, which lists the spec's safety, liveness and reachability
+/// properties.
 @Command(
     name = "properties",
     description = {

@@ -19,7 +19,8 @@ final class SetOption {
               + "(default: no changes).")
   List<String> changes = new ArrayList<>();
 
-  /// Returns `others` with the values of `--set` added or replaced.
+  /// Returns a copy of the map `others`, in which the assignments from `--set` are added or replace
+  /// existing entries.
   SortedMap<String, String> over(Map<String, String> others) {
     var all = new TreeMap<>(others);
     changes.forEach(change -> TraceHead.addChange(all, change));

@@ -12,7 +12,8 @@ import tern.words.waiting.WaitingReport;
 import tern.words.waiting.WaitingText;
 
 /// The options `--waiting` and `--at` of the commands that print a trace. They replace the diagram
-/// with a report on the waits in one state.
+/// with a report on what each migration, recovery and stop is waiting for, in one state of the
+/// trace.
 final class WaitingOptions {
   @Option(
       names = "--waiting",

@@ -12,7 +12,7 @@ public final class PageHint {
 
   private PageHint() {}
 
-  /// Prints the running command with `--format html` in place of its own format.
+  /// Prints a hint that repeats the current command line, with `--format html` as its format.
   public static void again(CommandSpec command) {
     var words = new ArrayList<String>();
     var given = command.root().commandLine().getParseResult().expandedArgs().iterator();
@@ -29,7 +29,8 @@ public final class PageHint {
     print(String.join(" ", words), command.commandLine().getOut());
   }
 
-  /// Prints the hint for `tern` with the arguments `command`; does nothing if they are empty.
+  /// Prints a hint that suggests running `tern` with the arguments in `command`. Does nothing if
+  /// `command` is empty.
   public static void print(String command, PrintWriter out) {
     if (Browser.isTerminal() && !command.isEmpty()) {
       out.println("To step through the trace in a browser:");

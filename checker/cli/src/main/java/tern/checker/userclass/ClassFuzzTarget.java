@@ -49,8 +49,9 @@ final class ClassFuzzTarget implements FuzzTarget {
             (NodeSystem<Object, Object, Object, Object>) system);
     this.goals = plain.properties(Kind.SOMETIMES).map(Property::name).toList();
     this.unreached = new LinkedHashSet<>(goals);
-    // The fuzzer checks only invariants, so each goal and the situation become the invariant that
-    // they are false. A violation then means that they were reached.
+    // The fuzzer checks only invariants. So each reachability goal, and the user's search
+    // predicate, is negated and checked as an invariant. A violation then means that it was
+    // reached.
     var fuzz = Fuzz.of(system);
     plain
         .properties(Kind.SOMETIMES)

@@ -58,7 +58,8 @@ final class ClassMachine implements Machine {
         .orElseGet(() -> new Walk<>(protocol.system()));
   }
 
-  /// Returns the path of the class that corresponds to a replayed behaviour.
+  /// Converts a replayed behaviour, which consists of TLA+ values, to a path of the Java states and
+  /// events of the user's class.
   static Path<Object, Object> path(ClassBinding binding, Behaviour behaviour) {
     var walk = walk(binding, behaviour.initial());
     var initial = walk.state();

@@ -92,8 +92,8 @@ public record ClassPath(String text, List<Path> entries) {
         : UserCodeErrors.toUserError(name, e);
   }
 
-  /// Replaces the last dot of a name with `$` if the part before it looks like a class name;
-  /// otherwise returns an empty string.
+  /// Returns the name as that of a nested class, with its last dot replaced by `$`. Returns an
+  /// empty string if the part before that dot does not look like a class name.
   private static String nested(String name) {
     int dot = name.lastIndexOf('.');
     int before = name.lastIndexOf('.', dot - 1);

@@ -34,7 +34,8 @@ record ClassResult(
     return new Result<>(result.graph(), result.properties(), violations) + "\n";
   }
 
-  /// Returns the trace of the first violation, skipping unreachable goals, which have no trace.
+  /// Returns the trace of the first violation. A reachability property that fails has no trace, and
+  /// is skipped.
   private Optional<TraceView> counterexample() {
     return result.violations().stream()
         .filter(it -> !is(it, Kind.SOMETIMES))
