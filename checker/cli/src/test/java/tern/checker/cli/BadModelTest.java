@@ -47,7 +47,7 @@ final class BadModelTest {
           MaxPins = 1         | MaxPins = {1}            | :8: MaxPins: expected a non-negative number, not {1}
           MaxPins = 1         | MaxPins = 1 MaxOars = 2  | :8: MaxOars: no such constant
           MaxPins = 1         | MaxPins                  | :9: expected = after MaxPins, not MaxLocks
-          Shape = "one"       |                          | :10: Shape: the constant is missing; the last
+          Shape = "one"       |                          | :10: Shape: the constant is missing; add it after this line
           Repairs = {}        | Repairs = {"Nail"}       | :10: Repairs: {"Nail"} is not a set of repairs; valid names:
           Repairs = {}        | Repairs = {1}            | :10: Repairs: {1} is not a set of repairs; valid names:
           Repairs = {}        | Repairs = 1              | :10: Repairs must be a set of names, such as {}
@@ -111,8 +111,8 @@ final class BadModelTest {
       delimiter = '|',
       textBlock =
           """
-          "ExportDir","params":{"r":0,"d":"/a","to":1}  | ExportDir has no parameter to, only r, d, p
-          "PublishEpoch","params":{"r":0}               | PublishEpoch has no parameter r, nor any other
+          "ExportDir","params":{"r":0,"d":"/a","to":1}  | ExportDir has no parameter to; its parameters are r, d, p
+          "PublishEpoch","params":{"r":0}               | PublishEpoch has no parameter r; it takes none
           "ExportDir","params":{"r":0,"d":"/a","p":2}   | ExportDir: p: no rank r2 in this model, which has only r0, r1
           "ExportDir","params":{"r":-1,"d":"/a","p":1}  | ExportDir: r: no rank r-1 in this model, which has only r0, r1
           "ExportDir","params":{"r":-3,"d":"/a","p":1}  | ExportDir: r: no such rank: -3
@@ -136,10 +136,10 @@ final class BadModelTest {
       delimiter = '|',
       textBlock =
           """
-          SingleOwnerInf        | no property and no assertion is called SingleOwnerInf, did you mean SingleOwnerInv?
-          SingleOwnerInv        | SingleOwnerInv holds at the end, after 1 steps; what is violated there: nothing
-          OwnershipProp         | OwnershipProp allows the last step at the end, after 1 steps; what is violated there: nothing
-          ShutdownPassMigration | nobody has aborted on ShutdownPassMigration at the end, after 1 steps; what is violated there: nothing
+          SingleOwnerInf        | unknown property or assertion SingleOwnerInf, did you mean SingleOwnerInv?
+          SingleOwnerInv        | SingleOwnerInv holds at the end of the trace, after 1 steps; violated there: nothing
+          OwnershipProp         | OwnershipProp allows the last step at the end of the trace, after 1 steps; violated there: nothing
+          ShutdownPassMigration | no rank or client has aborted on ShutdownPassMigration at the end of the trace, after 1 steps; violated there: nothing
           """)
   void whatATraceDoesNotViolateIsToldWithItsLine(String violated, String message) {
     try (var home = new TemporaryHome(directory)) {
@@ -167,8 +167,8 @@ final class BadModelTest {
             error(MainTest.tern(command, home.file("t.itf.json").toString())));
         home.write("t.itf.json", itf.replace(first, first.replace("[\"/a\",", "[\"/zzz\",")));
         assertEquals(
-            "tern: t.itf.json:5: state 0: mds[0].cache[\"/zzz\"]: no directory /zzz in this model, only"
-                + " /, /a",
+            "tern: t.itf.json:5: state 0: mds[0].cache[\"/zzz\"]: no directory /zzz in this model,"
+                + " which has only /, /a",
             error(MainTest.tern(command, home.file("t.itf.json").toString())));
       }
     }

@@ -103,6 +103,6 @@ final class CheckCacheTest {
                 hash));
     assertSays("Kernel only: the spec and the properties", check(0, "--kernel-only"));
     home.replace("spec/models/manifest.json", hash, "00");
-    assertSays("the graph's hash: " + hash + ", the manifest says 00", check(1, "--kernel-only"));
+    assertSays("graph hash: " + hash + ", but the manifest expects 00", check(1, "--kernel-only"));
   }
 }

@@ -84,7 +84,7 @@ class CheckCommandTest {
     expect(report, depth + 1);
     var third = MainTest.tern("check");
     assertEquals(1, third.status(), third.toString());
-    assertContains("depth: " + depth + ", the manifest says " + (depth + 1), third);
+    assertContains("depth: " + depth + ", but the manifest expects " + (depth + 1), third);
     assertContains("1 different", third);
   }
 
@@ -122,7 +122,7 @@ class CheckCommandTest {
   void aManifestWithoutModelsIsNoSuccess() {
     assertRefused(
         MainTest.tern("check"),
-        home.file("spec/models/manifest.json") + ": there is no model to check in it");
+        home.file("spec/models/manifest.json") + ": the manifest lists no model to check");
   }
 
   @Test
@@ -172,7 +172,7 @@ class CheckCommandTest {
     var refused = MainTest.tern("check", "tiny");
     assertEquals(2, refused.status());
     assertTrue(
-        refused.err().contains("tiny.cfg:11: the spec defines no TypeOK_; valid names "),
+        refused.err().contains("tiny.cfg:11: the spec does not define TypeOK_; valid names "),
         refused.err());
     home.replace("spec/models/tiny.cfg", " TypeOK_", "");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
@@ -182,7 +182,7 @@ class CheckCommandTest {
     var explored = MainTest.tern("explore", "tiny", "--json");
     assertEquals(0, explored.status());
     assertEquals(
-        "tern: %s:11: not checked here, only TLC can check IdleInv: see tern check tiny\n"
+        "tern: %s:11: skipping IdleInv, which only TLC can check; run tern check tiny\n"
             .formatted(home.file("spec/models/tiny.cfg")),
         explored.err());
   }
@@ -203,7 +203,7 @@ class CheckCommandTest {
     assertEquals(2, outcome.status(), outcome.toString());
     assertContains("out of time", outcome);
     assertEquals(
-        "tern: 2 of 2 ran out of time: give more with --time, or name fewer models\n",
+        "tern: 2 of 2 cases ran out of time; raise the limit with --time, or name fewer models\n",
         outcome.err());
   }
 
@@ -225,7 +225,7 @@ class CheckCommandTest {
   void badOptionsAreRefused() {
     assertRefused(
         MainTest.tern("check", "tiny", "--time", "soon"),
-        "Invalid value for option '--time': 'soon' is no time such as 90s, 10m or 2h"
+        "Invalid value for option '--time': 'soon' is not a duration; use a value such as 90s, 10m or 2h"
             + " (see tern check --help)");
     assertEquals(2, MainTest.tern("check", "tiny", "--set", "MaxPins").status());
     assertEquals(2, MainTest.tern("check", "tiny", "--set", "MaxPins=many").status());
@@ -233,7 +233,7 @@ class CheckCommandTest {
     assertEquals(2, MainTest.tern("check", "tiny", "--tlc", "nowhere.jar").status());
     assertRefused(
         MainTest.tern("check", "tiny", "--fresh", "--kernel-only"),
-        "--fresh runs TLC and --kernel-only does not: give only one of them");
+        "--fresh runs TLC, but --kernel-only skips it; remove one of the two options");
     assertRefused(
         MainTest.tern("check", "tiny", "--shard", "3/3"),
         "--shard 3/3: more shards than cases; use at most 2");

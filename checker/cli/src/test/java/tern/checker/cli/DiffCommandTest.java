@@ -43,22 +43,22 @@ class DiffCommandTest {
         "tern: expected two protocols, such as seed sound (see tern diff --help)\n",
         MainTest.tern("diff", "cancel").err());
     assertEquals(
-        "tern: sond: sond is no protocol and no repair, did you mean sound or seed?: expected "
+        "tern: sond: sond is neither a protocol nor a repair, did you mean sound or seed?; expected "
             + NamedProtocol.GRAMMAR
             + "\n",
         MainTest.tern("diff", "cancel", "seed", "sond").err());
     assertEquals(
-        "tern: seed-MatchCancel: MatchCancel is not in force\n",
+        "tern: seed-MatchCancel: MatchCancel is already switched off\n",
         MainTest.tern("diff", "cancel", "seed-MatchCancel", "sound").err());
     assertEquals(
-        "tern: sound+MatchCancel: MatchCancel is in force already\n",
+        "tern: sound+MatchCancel: MatchCancel is already switched on\n",
         MainTest.tern("diff", "cancel", "seed", "sound+MatchCancel").err());
     assertEquals(
         "tern: no model cancl, did you mean cancel?\n",
         MainTest.tern("diff", "cancl", "seed", "sound").err());
     assertEquals(
-        "tern: client is a model: it comes first, before two protocols, as in tern diff client seed sound"
-            + " (see tern diff --help)\n",
+        "tern: client is a model, not a protocol; put the model before the two protocols,"
+            + " as in tern diff client seed sound (see tern diff --help)\n",
         MainTest.tern("diff", "client", "seed").err());
     assertEquals(
         MainTest.tern("diff", "client", "seed").err(),

@@ -52,7 +52,9 @@ class ExploreCheckpointTest {
         .out()
         .replaceFirst("(?s)Memory\n.*?peak resident set[^\n]*\n", "")
         .lines()
-        .filter(line -> !line.contains(" states a second") && !line.contains(" states read and "))
+        .filter(line ->
+            !line.contains(" states per second")
+                && !line.contains(" states resumed from the checkpoint and "))
         .collect(joining("\n"));
   }
 
@@ -65,7 +67,7 @@ class ExploreCheckpointTest {
             .out()
             .matches(
                 "(?s).*\nStopped by --max-states\\. \\S+a checkpoint holds 40\\d states\\."
-                    + " To go on: tern explore --resume '\\S+a checkpoint'\n"),
+                    + " To continue: tern explore --resume '\\S+a checkpoint'\n"),
         stopped.out());
     var resumed = MainTest.tern("explore", "--resume", file());
     assertTrue(resumed.out().contains(" s, 40"), resumed.out());
@@ -76,29 +78,40 @@ class ExploreCheckpointTest {
 
   @Test
   void anotherModelIsRefused() {
+    var advice = "; resume with the original model and options";
     var words = new String[] {"explore", "cancel", "--max-states", "9", "--checkpoint", file()};
     assertEquals(0, MainTest.tern(words).status());
     assertFails(
-        file() + " is there already: go on from it with --resume, or delete it",
+        file() + " already exists; continue from it with --resume, or delete it",
         MainTest.tern(words));
     assertFails(
-        file() + " is of another model: MaxPins is 0 there, not 2",
+        file() + " belongs to a different model: MaxPins is 0 in the checkpoint, not 2" + advice,
         MainTest.tern("explore", "--resume", file(), "--set", "MaxPins=2"));
     assertFails(
-        file() + " is of another model: Repairs is {} there, not {\"MatchCancel\"}",
+        file()
+            + " belongs to a different model: Repairs is {} in the checkpoint, not {\"MatchCancel\"}"
+            + advice,
         MainTest.tern("explore", "cancel", "--resume", file(), "--repair", "MatchCancel"));
     assertTrue(
         MainTest.tern("explore", "--resume", file(), "--protocol", "sound")
             .err()
-            .startsWith("tern: " + file() + " is of another model: Repairs is {} there, not {\""));
+            .startsWith(
+                "tern: "
+                    + file()
+                    + " belongs to a different model: Repairs is {} in the checkpoint, not {\""));
     assertTrue(
         MainTest.tern("explore", "late", "--resume", file())
             .err()
-            .matches("tern: .* is of another model: Max\\w+ is \\d there, not \\d\n"));
+            .matches(
+                "tern: .* belongs to a different model: Max\\w+ is \\d in the checkpoint, not \\d"
+                    + advice
+                    + "\n"));
     assertFails(
-        "--resume saves to the file that it goes on from: leave out --checkpoint",
+        "--resume keeps saving to the checkpoint that it reads; remove --checkpoint",
         MainTest.tern("explore", "--resume", file(), "--checkpoint", file() + "2"));
-    assertFails("which model? Name one, or a checkpoint with --resume", MainTest.tern("explore"));
+    assertFails(
+        "no model given; name a model (see tern models), or a checkpoint with --resume",
+        MainTest.tern("explore"));
   }
 
   /// The checkpoint in this test was written by the first release.
@@ -108,7 +121,7 @@ class ExploreCheckpointTest {
     Files.copy(released, Path.of(file()));
     var anew = MainTest.tern("explore", "--resume", file());
     assertEquals(
-        "tern: %s is of another version of Tern: exploring anew; what it held is in %1$s.old\n"
+        "tern: %s was written by another version of Tern, so the exploration starts again; the old checkpoint is kept as %1$s.old\n"
             .formatted(file()),
         anew.err());
     var whole = MainTest.tern("explore", "restarts-twice");
@@ -122,13 +135,13 @@ class ExploreCheckpointTest {
   @Test
   void whatIsNoCheckpointIsRefused() throws Exception {
     assertFails(
-        "cannot go on with " + file() + ": there is no such file or directory",
+        "cannot resume from " + file() + ": no such file or directory",
         MainTest.tern("explore", "--resume", file()));
     assertFails(
-        "cannot go on with " + directory + ": it is a directory",
+        "cannot resume from " + directory + ": it is a directory",
         MainTest.tern("explore", "--resume", directory.toString()));
     assertFails(
-        "cannot write " + file() + "/none: there is no such file or directory",
+        "cannot write " + file() + "/none: no such file or directory",
         MainTest.tern("explore", "cancel", "--checkpoint", file() + "/none"));
     assertEquals(
         2,
@@ -144,15 +157,15 @@ class ExploreCheckpointTest {
         "cannot write " + directory + ": it is a directory",
         MainTest.tern("explore", "cancel", "--checkpoint", directory.toString()));
     assertFails(
-        "cannot go on with /dev/null: it is no regular file",
+        "cannot resume from /dev/null: it is not a regular file",
         MainTest.tern("explore", "--resume", "/dev/null"));
     assertFails(
-        "--checkpoint-interval goes with --checkpoint or --resume",
+        "--checkpoint-interval requires --checkpoint or --resume",
         MainTest.tern("explore", "cancel", "--checkpoint-interval", "1m"));
     Files.createFile(Path.of(file()));
-    assertFails(file() + " is no checkpoint", MainTest.tern("explore", "--resume", file()));
+    assertFails(file() + " is not a Tern checkpoint", MainTest.tern("explore", "--resume", file()));
     Files.writeString(Path.of(file()), "# a text of some other kind, such as a README\n");
-    assertFails(file() + " is no checkpoint", MainTest.tern("explore", "--resume", file()));
+    assertFails(file() + " is not a Tern checkpoint", MainTest.tern("explore", "--resume", file()));
   }
 
   private static Process start(List<String> options, List<String> words) throws Exception {
@@ -186,11 +199,13 @@ class ExploreCheckpointTest {
       assertEquals("", out.readAllAsString());
       var form =
           "tern: interrupted\\. \\S+a checkpoint holds [\\d,]+ states\\."
-              + " To go on: tern explore --resume '\\S+a checkpoint'\n";
+              + " To continue: tern explore --resume '\\S+a checkpoint'\n";
       assertTrue(line.matches(form), line);
       var states = line.replaceFirst("(?s).* holds ([\\d,]+) states.*", "$1");
       var resumed = MainTest.tern("explore", "--resume", file(), "--max-states", "1");
-      assertTrue(resumed.out().contains(" s, " + states + " states read and "), resumed.out());
+      assertTrue(
+          resumed.out().contains(" s, " + states + " states resumed from the checkpoint and "),
+          resumed.out());
     }
   }
 
@@ -207,7 +222,7 @@ class ExploreCheckpointTest {
           text.matches(
               "(?s)bound-all sound: [\\d,]+ states.* stopped: complete to depth \\d+, .*\n"
                   + "Stopped by a full heap\\. \\S+a checkpoint holds [\\d,]+ states\\."
-                  + " To go on: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"),
+                  + " To continue: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"),
           text);
       assertFalse(text.contains("holds 1 states"));
     }
@@ -220,8 +235,8 @@ class ExploreCheckpointTest {
       assertEquals("", out.readAllAsString());
       assertTrue(
           line.matches(
-              "tern: out of memory\\. \\S+a checkpoint is as it was\\."
-                  + " To go on: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"),
+              "tern: out of memory\\. \\S+a checkpoint is unchanged\\."
+                  + " To continue: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"),
           line);
     }
   }

@@ -54,7 +54,7 @@ class ExploreCommandTest {
   @Test
   void whatStopsItIsNamedAndHowToGoFurther() {
     assertContains(
-        "\nStopped by --max-states. To go further: tern explore late --protocol sound"
+        "\nStopped by --max-states. To explore further: tern explore late --protocol sound"
             + " --repair MatchCancel --set MaxPins=1 --max-states 200\n",
         MainTest.tern(
             "explore",
@@ -68,7 +68,7 @@ class ExploreCommandTest {
             "--max-states",
             "100"));
     assertContains(
-        "\nStopped by --time. To go further: tern explore waits-all --protocol seed --time 2s\n",
+        "\nStopped by --time. To explore further: tern explore waits-all --protocol seed --time 2s\n",
         MainTest.tern("explore", "waits-all", "--time", "0s"));
     var json = JSON.readTree(MainTest.tern("explore", "late", "--max-states", "9", "--json").out());
     assertEquals("states", json.at("/stopped").stringValue());
@@ -77,15 +77,16 @@ class ExploreCommandTest {
   @Test
   void theManifestTellsHowManyStatesThereWillBe() {
     var outcome = MainTest.tern("explore", "handover");
-    assertContains("handover seed has 580 states and 1,460 transitions, depth 23", outcome);
-    assertFalse(MainTest.tern("explore", "handover", "--set", "MaxPins=0").out().contains(" has "));
+    assertContains("Expected for handover seed: 580 states, 1,460 transitions, depth 23", outcome);
+    assertFalse(
+        MainTest.tern("explore", "handover", "--set", "MaxPins=0").out().contains("Expected for"));
   }
 
   @Test
   void memoryIsAccountedForPartByPart() {
     var outcome = MainTest.tern("explore", "handover");
     assertContains("\n  visited set             580 ", outcome);
-    assertContains(" bytes a state; heap in use: ", outcome);
+    assertContains(" bytes per state; heap in use: ", outcome);
     var json = JSON.readTree(MainTest.tern("explore", "handover", "--json").out()).at("/memory");
     assertEquals("visited set", json.at("/parts/0/part").stringValue());
     assertEquals(580, json.at("/parts/0/number").intValue());
@@ -100,13 +101,13 @@ class ExploreCommandTest {
   @Test
   void badInputIsOneLine() {
     assertEquals(
-        "tern: --max-states must be at least 1: 0\n",
+        "tern: --max-states must be at least 1, but is 0\n",
         MainTest.tern("explore", "handover", "--max-states", "0").err());
     assertEquals(
         "tern: --max-memory must be at least 256m\n",
         MainTest.tern("explore", "handover", "--max-memory", "255m").err());
     assertEquals(
-        "tern: Invalid value for option '--max-memory': '8' is no size such as 512m or 8g"
+        "tern: Invalid value for option '--max-memory': '8' is not a size; use a value such as 512m or 8g"
             + " (see tern explore --help)\n",
         MainTest.tern("explore", "handover", "--max-memory", "8").err());
     assertEquals(

@@ -24,7 +24,7 @@ class ExploreLineTest {
     var text = shown(200, OptionalLong.of(2468));
     assertTrue(
         text.matches(
-            "\\r\\S+late: 1,234 states \\(50%\\), [\\d,]+ a second, 56 to go, depth 12"
+            "\\r\\S+late: 1,234 states \\(50%\\), [\\d,]+ per second, 56 queued, depth 12"
                 + "(, [\\d.]+ [KMG]iB)?, 0:00"),
         text);
   }

@@ -62,7 +62,7 @@ final class FilesInUseTest {
   @Test
   void theModelIsNotReplacedByTheConfigurationBesideAModule() throws IOException {
     assertRefused(
-        "cannot write %s: %s goes with it, and what is there is not of Tern's writing; choose another name"
+        "cannot write %s: this would overwrite %s, which Tern did not generate; choose another name"
             .formatted(at("my.tla"), model),
         find("--format", "tla", "--output", at("my.tla")));
   }
@@ -157,7 +157,7 @@ final class FilesInUseTest {
 
   @Test
   void aFileThatWouldNotBeWrittenIsNotAskedForInVain() throws IOException {
-    var error = "--format and --output are for one trace: ";
+    var error = "--format and --output apply only to a single trace; ";
     assertRefused(error + "name a finding, without --write", "findings", "--output", at("x"));
     assertRefused(
         error + "name a model, without --json", "diff", "seed", "sound", "--output", at("x"));

@@ -30,10 +30,10 @@ final class ForecastTest {
             SPEC,
             new CaseList.Wanted(List.of("cancel", "handover"), false, null, List.of(), List.of()));
     assertEquals(
-        Optional.of("4 cases, 3 at a time, are likely to take about 20 minutes"),
+        Optional.of("Checking 4 cases, 3 at a time; estimated time: 20 min"),
         Forecast.of(spec, cases, 3));
     assertEquals(
-        Optional.of("1 cases, 1 at a time, are likely to take about 10 minutes"),
+        Optional.of("Checking 1 cases, 1 at a time; estimated time: 10 min"),
         Forecast.of(spec, cases.subList(0, 1), 1));
   }
 

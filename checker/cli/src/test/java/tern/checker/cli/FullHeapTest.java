@@ -31,7 +31,7 @@ final class FullHeapTest {
         var err = run.errorReader()) {
       var text = out.readAllAsString();
       assertEquals(
-          "tern: out of memory: set TERN_OPTS=-Xmx... to more, or take a smaller model\n",
+          "tern: out of memory; enlarge the heap with TERN_OPTS=-Xmx..., or use a smaller model\n",
           err.readAllAsString());
       assertTrue(run.waitFor(60, SECONDS));
       assertEquals(2, run.exitValue());

@@ -42,7 +42,7 @@ final class FuzzCommandTest {
             "HandleExportCancelUnknown: 7 steps (shortest)",
             "removed by: IgnoreUnknownCancel",
             "% of its steps",
-            "tern explore does better")) {
+            "tern explore searches them exhaustively")) {
       assertTrue(out.contains(text), out);
     }
   }
@@ -117,6 +117,7 @@ final class FuzzCommandTest {
         Files.readString(directory.resolve("HourClock-Early.txt")).contains("✗ Early, after"));
     tern(0, "replay TMP/HourClock-Early.ndjson TMP/walk.ndjson");
     says("✗ hour = 4 and ticked: 1 step (shortest)", 1, command + "'hour = 4 and ticked'");
+    says("✗ hour=4: 0 steps (shortest)", 1, command + "hour=4");
   }
 
   @Test

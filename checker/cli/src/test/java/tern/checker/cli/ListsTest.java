@@ -52,9 +52,9 @@ final class ListsTest {
     var out = MainTest.tern("properties").out();
     for (var line :
         List.of(
-            "ReachExportLoggingFinish  An export is in LOGGINGFINISH.",
-            "ReachImportAcking         An import is in ACKING.",
-            "ReachReplay               A rank is in replay.")) {
+            "ReachExportLoggingFinish  An export is in the phase LOGGINGFINISH.",
+            "ReachImportAcking         An import is in the phase ACKING.",
+            "ReachReplay               A rank is in the recovery state replay.")) {
       assertTrue(out.contains("\n" + line + "\n"), out);
     }
   }
@@ -63,7 +63,7 @@ final class ListsTest {
   void helpSaysWhereTheRepairsAreInsteadOfListingThem() {
     for (var command : List.of("check", "explore", "find", "conform")) {
       var help = MainTest.tern(command, "--help").out().replaceAll("\\s+", " ");
-      assertTrue(help.contains("tern repairs lists them"), help);
+      assertTrue(help.contains("tern repairs lists the names"), help);
       assertFalse(help.contains("DeclineSecondDiscover"), help);
     }
     assertEquals(

@@ -45,7 +45,7 @@ class LivenessCommandTest {
         "tern: no model handovr, did you mean handover?\n",
         MainTest.tern("liveness", "handovr").err());
     assertEquals(
-        "tern: handover ran out of time: give more with --time\n",
+        "tern: handover ran out of time; raise the limit with --time\n",
         MainTest.tern("liveness", "handover", "--time", "0s").err());
     var unknown = MainTest.tern("liveness", "handover", "--without", "chanels");
     assertEquals(2, unknown.status());

@@ -32,11 +32,9 @@ final class LoopOptionsTest {
   @Test
   void replaySaysWhatIsRepeated() {
     assertEquals("", ReplayCommand.repeated(behaviour(OptionalInt.empty())));
+    assertEquals("; no further step follows", ReplayCommand.repeated(behaviour(OptionalInt.of(0))));
     assertEquals(
-        "; then nothing happens any more", ReplayCommand.repeated(behaviour(OptionalInt.of(0))));
-    assertEquals(
-        "; steps 1 to 1 are repeated for ever",
-        ReplayCommand.repeated(behaviour(OptionalInt.of(1))));
+        "; steps 1 to 1 repeat forever", ReplayCommand.repeated(behaviour(OptionalInt.of(1))));
   }
 
   @Test
@@ -48,8 +46,7 @@ final class LoopOptionsTest {
             UserError.class,
             () -> ReplayCommand.requireEnd(file, CLIENT, behaviour(OptionalInt.of(0))));
     assertEquals(
-        "loop.ndjson tells what is repeated for ever, which no test can wait for: --as-test takes traces"
-            + " that end",
+        "loop.ndjson is a liveness counterexample, which never ends; --as-test needs a finite trace",
         refused.getMessage());
   }
 
@@ -64,7 +61,8 @@ final class LoopOptionsTest {
   @Test
   void theFewestFaultsAreNotLookedForWhereNoStateIsWrong() {
     assertEquals(
-        "The fewest faults are not known: they are looked for where the last state is wrong.",
+        "The minimum number of faults is unknown: --fewest-faults needs a trace"
+            + " whose last state violates a safety property.",
         ExplainCommand.fewestFaults(CLIENT, behaviour(OptionalInt.of(0)), NEVER_ENDS));
   }
 }

@@ -90,7 +90,7 @@ final class MainTest {
         new Outcome(
             2,
             "",
-            "tern: the input is nested too deep: make it flatter, or set TERN_OPTS=-Xss... to more\n"),
+            "tern: the input is nested too deeply; simplify it, or enlarge the stack with TERN_OPTS=-Xss...\n"),
         tern(new Deep(), "deep"));
   }
 
@@ -105,12 +105,12 @@ final class MainTest {
   void aWrongValueIsToldWithoutJavasWords() {
     for (var value : List.of("x", "1e6", "5000000000")) {
       assertEquals(
-          "tern: Invalid value for option '--max-states': '%s' is no whole number up to 2,147,483,647 (see tern explore --help)\n"
+          "tern: Invalid value for option '--max-states': '%s' is not a whole number up to 2,147,483,647 (see tern explore --help)\n"
               .formatted(value),
           tern("explore", "late", "--max-states", value).err());
     }
     assertEquals(
-        "tern: Invalid value for option '--dot': a file has a name (see tern explore --help)\n",
+        "tern: Invalid value for option '--dot': the file name is empty (see tern explore --help)\n",
         tern("explore", "late", "--dot=").err());
     assertEquals(
         "tern: expected NAME=VALUE, such as MaxPins=2, not MaxPins\n",

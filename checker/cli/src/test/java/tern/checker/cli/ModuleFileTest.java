@@ -53,7 +53,7 @@ final class ModuleFileTest {
         List.of("Migration", "migration", "Reachability", "TLC", "Naturals", "INTEGERS", "Bags")) {
       assertRefused(
           name + ".tla",
-          "cannot write %%s: TLC would read it for the module %s that the spec or TLC has; choose another name"
+          "cannot write %%s: it would hide the module %s of the spec or of TLC; choose another name"
               .formatted(name));
     }
   }
@@ -62,7 +62,9 @@ final class ModuleFileTest {
   void aWordOfTheLanguageIsNoName() {
     for (var name : List.of("SUBSET", "LET", "TRUE", "WF_x", "SF_", "_", "12")) {
       assertRefused(
-          name + ".tla", "%%s is no name for a TLA+ module: %s is none in TLA+".formatted(name));
+          name + ".tla",
+          "%%s is not a valid name for a TLA+ module: %s is not a TLA+ identifier; choose another name"
+              .formatted(name));
     }
   }
 

@@ -21,7 +21,7 @@ import tern.kernel.cluster.Shapes;
 @Isolated
 final class OwnModuleTest {
   private static final String NOTE =
-      "tern: Home.cfg:8: not checked here, only TLC can check OneFreezeInv: see tern check Home.cfg\n";
+      "tern: Home.cfg:8: skipping OneFreezeInv, which only TLC can check; run tern check Home.cfg\n";
 
   private final Path directory;
   private final TemporaryHome home;
@@ -106,7 +106,9 @@ final class OwnModuleTest {
     assertEquals(0, MainTest.tern("replay", trace).status());
     var refused = MainTest.tern("replay", trace, "--as-test", home.file("ATest.java").toString());
     assertEquals(2, refused.status());
-    assertTrue(refused.err().contains("ATest.java: a test names its topology, "), refused.err());
+    assertTrue(
+        refused.err().contains("ATest.java: a generated test needs a named topology "),
+        refused.err());
   }
 
   @ParameterizedTest
@@ -123,13 +125,13 @@ final class OwnModuleTest {
       quoteCharacter = '`',
       textBlock =
           """
-          Around  | :4: Shape: /a is in itself
-          Short   | :4: Shape.exports.{<<0, "/a">>}: not a tuple of 3: <<0, "/a">>
+          Around  | :4: Shape: /a is inside itself
+          Short   | :4: Shape.exports.{<<0, "/a">>}: not a tuple of 3 elements: <<0, "/a">>
           Moved   | :4: Shape.parent: the path of /b must begin with /a/, since it is in /a
           Away    | :4: Shape.owner: the owner of / must be rank 0
           Wrong   | :4: Wrong: Attempted to apply the operator overridden by the Java method
           Number  | :4: Shape: not a string: 7
-          HomTree | :4: Home.tla defines no HomTree, did you mean HomeTree?
+          HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?
           """)
   void aTopologyThatIsNoneIsToldWithItsLine(String name, String message) {
     home.replace("Home.cfg", "HomeTree", name);
@@ -147,7 +149,8 @@ final class OwnModuleTest {
   @Test
   void aModuleThatIsMissingIsToldWithItsLine() throws IOException {
     Files.delete(home.file("Home.tla"));
-    assertRefused("Home.cfg:4: there is no Home.tla that defines HomeTree", tern("check"));
+    assertRefused(
+        "Home.cfg:4: HomeTree must be defined in Home.tla, which does not exist", tern("check"));
   }
 
   @ParameterizedTest
@@ -155,8 +158,8 @@ final class OwnModuleTest {
       delimiter = '|',
       textBlock =
           """
-          my-home | is no name for a TLA+ module: use letters, digits and _
-          State   | has the name of a module that the spec or TLC has; choose another name
+          my-home | is not a valid name for a TLA+ module: use letters, digits and _
+          State   | has the same name as a module of the spec or of TLC; choose another name
           """)
   void aModuleThatTlcCannotFindIsToldWithItsLine(String name, String message) throws IOException {
     Files.move(home.file("Home.tla"), home.file(name + ".tla"));

@@ -53,7 +53,7 @@ class RunCommandTest {
         tern(0, "run client-back --files 20 --handovers 2 --kill 1 --json --trace " + trace),
         "{\"well\":true,");
     says(TextFiles.read(trace), "ClientHandleCaps", "Halt", "ClientReconnect");
-    says(tern(0, "replay " + trace), "all of them the kernel's");
+    says(tern(0, "replay " + trace), "all allowed by the kernel");
   }
 
   @Test
@@ -63,7 +63,7 @@ class RunCommandTest {
             1,
             "run --ranks 2 --clients 0 --files 50 --handovers 10 --kill 0 --slow-disk 5 --fault thawed"),
         "WRONG",
-        "all the kernel's",
+        "all allowed by the kernel",
         "invariants  all hold");
   }
 

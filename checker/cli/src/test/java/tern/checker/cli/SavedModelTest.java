@@ -29,7 +29,10 @@ final class SavedModelTest {
     assertTrue(choose(saved).current());
     saved.computeIfPresent("constants", (_, lines) -> lines.replace("MaxLocks=1\n", ""));
     var error = assertThrows(UserError.class, () -> choose(saved));
-    assertEquals("a.ckpt is of another model: MaxLocks is 0 there, not 1", error.getMessage());
+    assertEquals(
+        "a.ckpt belongs to a different model: MaxLocks is 0 in the checkpoint, not 1;"
+            + " resume with the original model and options",
+        error.getMessage());
   }
 
   private static SortedMap<String, String> savedWith(String protocol, List<String> repairs) {

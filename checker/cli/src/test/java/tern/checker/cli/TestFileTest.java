@@ -87,10 +87,11 @@ final class TestFileTest {
     for (var name : List.of("Test", "Event", "Scenario")) {
       assertRefused(
           name + ".java",
-          "cannot write %%s: the test needs another class %s; choose another name".formatted(name));
+          "cannot write %%s: the test already uses a class named %s; choose another name"
+              .formatted(name));
     }
     assertRefused(
         "src/test/java/org/new/KeptTest.java",
-        "cannot write %s: its directory makes it a class of the package org.new, which is no name in Java");
+        "cannot write %s: its directory implies the package org.new, which is not a valid Java name");
   }
 }

@@ -57,16 +57,19 @@ class PredicateParserTest {
   @Test
   void whatMakesNoSenseIsRefusedWithThePlace() {
     assertEquals(
-        "no variable phse, did you mean phase?; a string is written \"phse\"", refusal("phse = 1"));
+        "no variable phse, did you mean phase? (for a string, write \"phse\")",
+        refusal("phse = 1"));
     assertEquals("in the predicate, character 9: expected ], found = 1", refusal("phase[1 = 1"));
     assertEquals(
-        "in the predicate, character 10: expected and, or, or the end, found x",
+        "in the predicate, character 10: expected 'and', 'or' or the end, found x",
         refusal("1 = 1    x"));
     assertEquals(
-        "in the predicate, character 7: expected fails or holds, found the end", refusal("Small "));
+        "in the predicate, character 7: expected 'fails' or 'holds', found the end",
+        refusal("Small "));
     assertEquals("\"HELD\" and 1 cannot be compared", refusal("phase[1] = 1"));
-    assertEquals("there is nothing at 3 in <<\"HELD\", \"FREE\">>", refusal("phase[3] = \"HELD\""));
-    assertEquals("2 is neither TRUE nor FALSE: compare it with something", refusal("client.left"));
+    assertEquals(
+        "no key, index or field 3 in <<\"HELD\", \"FREE\">>", refusal("phase[3] = \"HELD\""));
+    assertEquals("2 is not a boolean: compare it with a value", refusal("client.left"));
   }
 
   @Test
