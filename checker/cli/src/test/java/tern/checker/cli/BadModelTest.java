@@ -52,7 +52,7 @@ final class BadModelTest {
           Repairs = {}        | Repairs = {1}            | :10: Repairs: {1} is not a set of repairs; valid names:
           Repairs = {}        | Repairs = 1              | :10: Repairs must be a set of names, such as {}
           """)
-  void aConstantIsToldWithItsLineByEveryCommand(String text, String instead, String message) {
+  void everyCommandReportsABadConstantWithItsLine(String text, String instead, String message) {
     try (var home = new TemporaryHome(directory)) {
       home.replace("spec/models/tiny.cfg", text, instead == null ? "" : instead);
       var commands =
@@ -71,7 +71,7 @@ final class BadModelTest {
   }
 
   @Test
-  void aChangeIsToldAsItIsGiven() {
+  void aBadSetOptionIsQuotedInTheError() {
     try (var _ = new TemporaryHome(directory)) {
       assertEquals(
           "tern: MaxPins=-1: MaxPins: expected a non-negative number, not -1",
@@ -96,7 +96,7 @@ final class BadModelTest {
           "repairs":["Nail"]             | Repairs={"Nail"}: Repairs: {"Nail"} is not a set of repairs; valid names:
           "repairs":"MatchCancel"        | expected a list of repairs, found "MatchCancel"
           """)
-  void whatATraceSaysOfItsModelIsToldWithItsLine(String head, String message) {
+  void aBadTraceHeaderIsReportedWithItsLine(String head, String message) {
     try (var home = new TemporaryHome(directory)) {
       home.write("t.ndjson", "{\"tern\":1,\"model\":\"tiny\"," + head + "}\n" + STEP);
       var file = home.file("t.ndjson").toString();
@@ -120,7 +120,7 @@ final class BadModelTest {
           "ExportDir","params":{"r":0,"d":"/zzz","p":1} | ExportDir: d: no directory /zzz in this model, which has only /, /a
           "ClientGone","params":{"c":"c1"}              | ClientGone: c: no client c1 in this model, which has no clients
           """)
-  void whatAStepNamesThatIsNotThereIsToldWithItsLine(String action, String message) {
+  void aBadStepParameterIsReportedWithItsLine(String action, String message) {
     try (var home = new TemporaryHome(directory)) {
       home.write(
           "t.ndjson", "{\"tern\":1,\"model\":\"tiny\"}\n" + STEP + "{\"action\":" + action + "}\n");
@@ -141,7 +141,7 @@ final class BadModelTest {
           OwnershipProp         | OwnershipProp allows the last step at the end of the trace, after 1 steps; violated there: nothing
           ShutdownPassMigration | no rank or client has aborted on ShutdownPassMigration at the end of the trace, after 1 steps; violated there: nothing
           """)
-  void whatATraceDoesNotViolateIsToldWithItsLine(String violated, String message) {
+  void aFalseViolationClaimIsReportedWithItsLine(String violated, String message) {
     try (var home = new TemporaryHome(directory)) {
       home.write(
           "t.ndjson", "{\"tern\":1,\"model\":\"tiny\",\"violates\":\"" + violated + "\"}\n" + STEP);
@@ -153,7 +153,7 @@ final class BadModelTest {
   }
 
   @Test
-  void aStateThatNamesARankThatIsNotThereIsToldWithItsLine() throws Exception {
+  void anUnknownRankOrDirectoryInAStateIsReportedWithItsLine() throws Exception {
     try (var home = new TemporaryHome(directory)) {
       home.write("t.ndjson", "{\"tern\":1,\"model\":\"tiny\"}\n" + STEP);
       var itf = MainTest.tern("explain", home.file("t.ndjson").toString(), "--format", "itf").out();
@@ -191,7 +191,7 @@ final class BadModelTest {
   }
 
   @Test
-  void aStateThatIsNoneIsToldWithItsLine() {
+  void aMalformedStateIsReportedWithItsLine() {
     try (var home = new TemporaryHome(directory)) {
       home.write(
           "t.txt",
@@ -212,7 +212,7 @@ final class BadModelTest {
   }
 
   @Test
-  void aRankThatIsNotThereSeesNothingAndIsNotSeen() {
+  void anUnknownRankInAPredicateIsRejected() {
     try (var _ = new TemporaryHome(directory)) {
       assertEquals(
           "tern: character 16 of the predicate: no rank 9 in this model, which has only r0, r1"

@@ -85,7 +85,7 @@ final class CheckCacheTest {
   }
 
   @Test
-  void theKernelAloneIsComparedWithThePinnedHashAndTheReportSaysSo() {
+  void kernelOnlyComparesTheGraphHashWithTheManifest() {
     home.write("spec/Exporting.tla", "TLC cannot read this.");
     var report = json(check(0, "--kernel-only", "--json"));
     assertTrue(report.get("spec").isNull() && report.get("equal").isNull(), report.toString());

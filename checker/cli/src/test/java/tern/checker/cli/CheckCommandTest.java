@@ -89,7 +89,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void tellsWhereSpecAndKernelDiffer() {
+  void reportsWhereSpecAndKernelDiffer() {
     home.replace("spec/Dispatching.tla", "!.mds.lastTid = tid]", "!.mds.lastTid = tid + 1]");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "sound");
     assertEquals(1, outcome.status(), outcome.toString());
@@ -119,14 +119,14 @@ class CheckCommandTest {
   }
 
   @Test
-  void aManifestWithoutModelsIsNoSuccess() {
+  void aManifestWithoutModelsIsAnError() {
     assertRefused(
         MainTest.tern("check"),
         home.file("spec/models/manifest.json") + ": the manifest lists no model to check");
   }
 
   @Test
-  void whatIsNoNumberOfTimesOrNoRepairIsNamed() {
+  void aBadBoundOrRepairSetIsReportedWithItsLine() {
     var file = home.file("spec/models/tiny.cfg");
     home.replace("spec/models/tiny.cfg", "MaxPins = 1", "MaxPins = -1");
     assertRefused(
@@ -142,7 +142,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void anUnknownModelIsGuessed() {
+  void anUnknownModelGetsASuggestion() {
     assertRefused(MainTest.tern("check", "tinny"), "no model tinny, did you mean tiny?");
     assertRefused(MainTest.tern("check", "bound"), "no model bound; valid names: tiny");
   }
@@ -160,7 +160,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void whatAModelNamesIsCheckedByTlc() {
+  void tlcChecksTheInvariantsThatAModelNames() {
     home.replace(
         "spec/Reachability.tla",
         "ReachExportLocking ==",
@@ -198,7 +198,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void tooLittleTimeIsSaid() {
+  void runningOutOfTimeIsReported() {
     var outcome = MainTest.tern("check", "tiny", "--time", "0s");
     assertEquals(2, outcome.status(), outcome.toString());
     assertContains("out of time", outcome);
@@ -208,7 +208,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void aReportWithoutTimeHasNoPasses() throws Exception {
+  void aJunitReportHasNoPassesAfterATimeout() throws Exception {
     var file = home.file("tern.xml");
     var outcome =
         MainTest.tern(
@@ -240,7 +240,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void aClassGetsAReportForABuildServer(@TempDir Path reports) throws Exception {
+  void checkingAClassWritesAJunitReport(@TempDir Path reports) throws Exception {
     var file = reports.resolve("tern.xml");
     var outcome =
         MainTest.tern(

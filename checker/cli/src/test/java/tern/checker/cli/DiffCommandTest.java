@@ -11,7 +11,7 @@ class DiffCommandTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   @Test
-  void equalModelsEndWithZero() {
+  void equalModelsExitWithZero() {
     var outcome = MainTest.tern("diff", "handover", "seed", "sound");
     assertEquals(0, outcome.status(), outcome.err());
     assertEquals("handover: equal under seed and sound: 580 states, 1,460 steps\n", outcome.out());
@@ -25,7 +25,7 @@ class DiffCommandTest {
   }
 
   @Test
-  void aRepairThatIsLeftOutIsMissed() {
+  void removingARepairShowsAsADifference() {
     var outcome = MainTest.tern("diff", "cancel", "sound-IgnoreUnknownCancel", "sound", "--json");
     assertEquals(1, outcome.status(), outcome.err());
     var json = JSON.readTree(outcome.out());

@@ -60,7 +60,7 @@ class ExploreCheckpointTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"cancel", "stopping-bystander", "late", "stopping-importer"})
-  void aResumedExplorationFindsTheSame(String model) {
+  void aResumedExplorationMatchesAnUninterruptedOne(String model) {
     var stopped = MainTest.tern("explore", model, "--max-states", "400", "--checkpoint", file());
     assertTrue(
         stopped
@@ -116,7 +116,7 @@ class ExploreCheckpointTest {
 
   /// The checkpoint in this test was written by the first release.
   @Test
-  void aCheckpointOfAnotherVersionIsExploredAnewAndKept() throws Exception {
+  void aCheckpointOfAnotherVersionIsKeptAndExplorationRestarts() throws Exception {
     var released = Path.of("src/test/resources/released/restarts-twice.ckpt");
     Files.copy(released, Path.of(file()));
     var anew = MainTest.tern("explore", "--resume", file());
@@ -133,7 +133,7 @@ class ExploreCheckpointTest {
   }
 
   @Test
-  void whatIsNoCheckpointIsRefused() throws Exception {
+  void anInvalidCheckpointFileOrOptionIsRejected() throws Exception {
     assertFails(
         "cannot resume from " + file() + ": no such file or directory",
         MainTest.tern("explore", "--resume", file()));
@@ -185,7 +185,7 @@ class ExploreCheckpointTest {
   }
 
   @Test
-  void aSignalMakesItSaveAndSayHowToGoOn() throws Exception {
+  void aSignalSavesACheckpointAndPrintsTheResumeCommand() throws Exception {
     var run = start(List.of(), with(LARGE, "--checkpoint", file(), "--checkpoint-interval", "1s"));
     while (run.isAlive() && savedBytes() < 100_000) {
       Thread.sleep(5);
@@ -210,7 +210,7 @@ class ExploreCheckpointTest {
   }
 
   @Test
-  void aFullHeapEndsItInOrder() throws Exception {
+  void aFullHeapStopsTheExplorationCleanly() throws Exception {
     var run = start(List.of("-Xmx40m", "-XX:+UseParallelGC"), with(LARGE, "--checkpoint", file()));
     try (var out = run.inputReader();
         var err = run.errorReader()) {

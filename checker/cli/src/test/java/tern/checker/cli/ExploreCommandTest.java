@@ -41,7 +41,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void aLimitEndsItAndSaysHowFarItGot() {
+  void aStateLimitStopsTheExplorationAndReportsTheDepth() {
     var outcome = MainTest.tern("explore", "handover", "--max-states", "100", "--json");
     assertEquals(0, outcome.status(), outcome.err());
     var json = JSON.readTree(outcome.out());
@@ -52,7 +52,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void whatStopsItIsNamedAndHowToGoFurther() {
+  void aStoppedExplorationNamesTheLimitAndHowToRaiseIt() {
     assertContains(
         "\nStopped by --max-states. To explore further: tern explore late --protocol sound"
             + " --repair MatchCancel --set MaxPins=1 --max-states 200\n",
@@ -75,7 +75,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void theManifestTellsHowManyStatesThereWillBe() {
+  void theExpectedSizeComesFromTheManifest() {
     var outcome = MainTest.tern("explore", "handover");
     assertContains("Expected for handover seed: 580 states, 1,460 transitions, depth 23", outcome);
     assertFalse(

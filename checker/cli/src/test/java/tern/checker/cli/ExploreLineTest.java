@@ -30,7 +30,7 @@ class ExploreLineTest {
   }
 
   @Test
-  void withoutATerminalThereIsNothing() {
+  void nothingIsShownWithoutATerminal() {
     assertEquals("", shown(0, OptionalLong.empty()));
   }
 }

@@ -12,7 +12,7 @@ class FieldTrials {
   }
 
   @Test
-  void everyFindingComesTrueAndNoneWhenRepaired() {
+  void everyFindingIsReproducedUnlessRepaired() {
     var lead = "run --lead " + System.getProperty("findings", "all");
     System.out.print(
         RunCommandTest.tern(0, lead) + RunCommandTest.tern(0, lead + " --protocol sound"));

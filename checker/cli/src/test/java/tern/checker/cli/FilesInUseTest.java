@@ -79,7 +79,7 @@ final class FilesInUseTest {
   }
 
   @Test
-  void anotherWayToTheSameFileIsNoOtherFile() throws IOException {
+  void anInputIsNotOverwrittenThroughAnotherPath() throws IOException {
     Files.createSymbolicLink(directory.resolve("link"), model);
     Files.createLink(directory.resolve("twin"), model);
     for (var name : List.of("link", "twin", "./my.cfg", "MY.Cfg")) {
@@ -122,7 +122,7 @@ final class FilesInUseTest {
   }
 
   @Test
-  void twoOptionsDoNotNameOneFile() throws IOException {
+  void twoOptionsCannotNameTheSameFile() throws IOException {
     assertRefused(
         "two options name the same file: " + at("x"),
         find("--trace", at("x"), "--output", at("x")));
@@ -140,7 +140,7 @@ final class FilesInUseTest {
   }
 
   @Test
-  void aCheckpointIsNotDrawnOver() throws IOException {
+  void aCheckpointIsNotOverwrittenByTheDotFile() throws IOException {
     var explored =
         MainTest.tern("explore", at("my.cfg"), "--max-states", "50", "--checkpoint", at("x.ckpt"));
     assertEquals(0, explored.status(), explored.toString());
@@ -156,7 +156,7 @@ final class FilesInUseTest {
   }
 
   @Test
-  void aFileThatWouldNotBeWrittenIsNotAskedForInVain() throws IOException {
+  void anOutputOptionThatWouldBeIgnoredIsRejected() throws IOException {
     var error = "--format and --output apply only to a single trace; ";
     assertRefused(error + "name a finding, without --write", "findings", "--output", at("x"));
     assertRefused(

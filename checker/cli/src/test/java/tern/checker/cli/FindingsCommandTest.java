@@ -30,7 +30,7 @@ final class FindingsCommandTest {
   }
 
   @Test
-  void noFileIsLeftOfAFindingThatIsGone() throws IOException {
+  void everyStoredFileBelongsToAFinding() throws IOException {
     var names = Findings.of(ModelOptions.spec()).all().stream().map(f -> f.name()).toList();
     try (var files = Files.list(ModelOptions.spec().resolve("findings"))) {
       var gone =
@@ -54,7 +54,7 @@ final class FindingsCommandTest {
   }
 
   @Test
-  void anUnknownNameIsToldWithTheNearest() {
+  void anUnknownNameGetsASuggestion() {
     assertEquals(
         new MainTest.Outcome(2, "", "tern: no finding late-anser, did you mean late-answer?\n"),
         MainTest.tern("findings", "late-anser"));

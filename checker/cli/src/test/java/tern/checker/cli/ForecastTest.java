@@ -38,7 +38,7 @@ final class ForecastTest {
   }
 
   @Test
-  void nothingIsSaidWhereNothingHasBeenMeasured(@TempDir Path spec) throws Exception {
+  void thereIsNoForecastWithoutMeasurements(@TempDir Path spec) throws Exception {
     Files.createDirectories(spec.resolve("models"));
     assertEquals(Optional.empty(), Forecast.of(spec, List.of(), 1));
   }

@@ -24,7 +24,7 @@ final class FullHeapTest {
         "diff attempts-all seed sound",
         "check attempts-large --protocol sound",
       })
-  void aFullHeapIsToldInOneLine(String command) throws Exception {
+  void aFullHeapIsReportedInOneLine(String command) throws Exception {
     var words = (command + (command.startsWith("check") ? "" : LARGER)).split(" ");
     var run = TernProcess.start(List.of("-Xmx20m", "-XX:+UseParallelGC"), List.of(words));
     try (var out = run.inputReader();

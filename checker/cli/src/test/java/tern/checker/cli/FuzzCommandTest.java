@@ -98,7 +98,7 @@ final class FuzzCommandTest {
   }
 
   @Test
-  void aLogReadsTheSameFromAnyEditor() throws IOException {
+  void aLogMayHaveAByteOrderMarkAndCrLf() throws IOException {
     var text = Files.readString(ModelOptions.spec().resolve("findings/unknown-cancel.ndjson"));
     Files.writeString(directory.resolve("log"), "\uFEFF" + text.replace("\n", "\r\n"));
     says("aborts on assertion HandleExportCancelUnknown", 0, "validate TMP/log --kernel-only");
@@ -121,7 +121,7 @@ final class FuzzCommandTest {
   }
 
   @Test
-  void theReportOfAClassSaysWhatWasNotCovered() {
+  void theReportOfAClassListsUncheckedAndUnreachedProperties() {
     var command =
         "fuzz org.example.Lock --set manner=PATIENT --set giving=true --events 50 --set clients=";
     says("novel states\nLiveness is not checked: Free\n", 0, command + 2);

@@ -26,7 +26,7 @@ final class HelpTest {
   }
 
   @Test
-  void helpSaysWhatTheOptionSays() {
+  void theHelpCommandMatchesTheHelpOption() {
     assertEquals(MainTest.tern("--help"), MainTest.tern("help"));
     assertEquals(MainTest.tern("check", "--help"), MainTest.tern("help", "check"));
     assertEquals(MainTest.tern("help", "--help"), MainTest.tern("help", "help"));

@@ -102,7 +102,7 @@ final class LauncherTest {
 
   /// Truncates and then deletes each file that a build produces.
   @Test
-  void aBuildThatIsNotWholeIsMadeAnew() throws Exception {
+  void anIncompleteBuildIsRepeated() throws Exception {
     var made = new ArrayList<>(List.of("checker/target/lib/c.jar"));
     PARTS.forEach(part -> made.add(part + "/target/classes/A.class"));
     script(
@@ -122,7 +122,7 @@ final class LauncherTest {
   }
 
   @Test
-  void aSourceOfEachArtifactThatChangesIsBuilt() throws Exception {
+  void aChangedSourceInAnyArtifactTriggersABuild() throws Exception {
     run();
     for (var part : PARTS) {
       var source = home().resolve(part).resolve("src/main/A.java");
@@ -156,7 +156,7 @@ final class LauncherTest {
   }
 
   @Test
-  void aBuildThatWasKilledIsMadeAnew() throws Exception {
+  void aKilledBuildIsRepeated() throws Exception {
     var half = home().resolve("kernel/target/classes/A.class");
     script(
         "bin/mvn",
@@ -171,7 +171,7 @@ final class LauncherTest {
   }
 
   @Test
-  void moreMemoryThanThereIsIsBadInput() throws Exception {
+  void requestingMoreMemoryThanTheMachineHasIsBadInput() throws Exception {
     script(
         "jdk/bin/java",
         "echo 'Error occurred'; echo 'Could not reserve enough space for object heap'; exit 1");
@@ -186,7 +186,7 @@ final class LauncherTest {
   }
 
   @Test
-  void whatTheCompilerSaysIsTheReasonOfABuildThatFails() throws Exception {
+  void aFailedBuildReportsTheCompilerError() throws Exception {
     script(
         "bin/mvn",
         "echo '[ERROR] COMPILATION ERROR :'; echo '[ERROR] /x/Y.java:[1,2] error'; exit 1");
@@ -194,19 +194,19 @@ final class LauncherTest {
   }
 
   @Test
-  void whatIsFatalIsTheReasonOfABuildThatDoesNotBegin() throws Exception {
+  void aBuildThatCannotStartReportsTheFatalError() throws Exception {
     script("bin/mvn", "echo '[ERROR] Some problems:'; echo '[FATAL] Non-parseable POM'; exit 1");
     assertEquals(new Outcome(2, "", failed("[FATAL] Non-parseable POM")), run());
   }
 
   @Test
-  void aBuildThatCannotEvenSayWhyMayHaveFilledTheDisk() throws Exception {
+  void anEmptyBuildLogSuggestsAFullDisk() throws Exception {
     script("bin/mvn", "exit 1");
     assertEquals(new Outcome(2, "", failed("it is empty, is the disk full?")), run());
   }
 
   @Test
-  void aPlaceThatCannotBeWrittenIsNamed() throws Exception {
+  void anUnwritableBuildDirectoryIsReported() throws Exception {
     var target = Files.createFile(home().resolve("checker/target"));
     assertEquals(
         new Outcome(
@@ -215,7 +215,7 @@ final class LauncherTest {
   }
 
   @Test
-  void aJdkWithoutJavaIsPassedOver() throws Exception {
+  void aJdkWithoutJavaIsSkipped() throws Exception {
     Files.delete(directory.resolve("jdk/bin/java"));
     // The launcher falls back to the JDK that runs this test, which finds no classes.
     assertTrue(run().err().contains("tern.checker.cli.Main"), run().toString());
@@ -237,7 +237,7 @@ final class LauncherTest {
   }
 
   @Test
-  void theHeapGetsWhatMaxMemoryLeavesForIt() throws Exception {
+  void theHeapSizeIsDerivedFromMaxMemory() throws Exception {
     script(
         "jdk/bin/java", "printf '%s ' \"$@\" | grep -o -e '-X[mX][^ ]*[0-9]m\\?\\b' | tail -n 1");
     assertEquals("-XX:MaxRAMPercentage=70\n", heap("explore", "late"));
@@ -251,7 +251,7 @@ final class LauncherTest {
   }
 
   @Test
-  void aSignalEndsTheBuildAtOnceAndMavenToo() throws Exception {
+  void aSignalStopsTheBuildAndMavenImmediately() throws Exception {
     script("bin/mvn", "echo $$ >'%s'; exec sleep 60".formatted(directory.resolve("pid")));
     var process = start("version");
     var pid = directory.resolve("pid");

@@ -48,7 +48,7 @@ final class ListsTest {
   }
 
   @Test
-  void aGoalIsASentence() {
+  void aGoalIsDescribedByASentence() {
     var out = MainTest.tern("properties").out();
     for (var line :
         List.of(

@@ -27,14 +27,14 @@ final class LivenessModuleTest {
   }
 
   @Test
-  void anExportThatNeverEndsWhereNothingHasToHappen() throws Exception {
+  void tlcConfirmsAStutteringCounterexample() throws Exception {
     String report = tlc("client", "--without", "channels");
     assertTrue(report.contains("Temporal properties were violated"), report);
     assertTrue(report.contains("State 3: Stuttering"), report);
   }
 
   @Test
-  void noWayLeadsToRest() throws Exception {
+  void tlcConfirmsACounterexampleThatNeverReachesRest() throws Exception {
     String report = tlc("crossing-for-ever");
     assertTrue(report.contains("Temporal properties were violated"), report);
   }

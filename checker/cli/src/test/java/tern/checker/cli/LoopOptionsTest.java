@@ -30,7 +30,7 @@ final class LoopOptionsTest {
   }
 
   @Test
-  void replaySaysWhatIsRepeated() {
+  void replayDescribesTheLoop() {
     assertEquals("", ReplayCommand.repeated(behaviour(OptionalInt.empty())));
     assertEquals("; no further step follows", ReplayCommand.repeated(behaviour(OptionalInt.of(0))));
     assertEquals(
@@ -38,7 +38,7 @@ final class LoopOptionsTest {
   }
 
   @Test
-  void noTestIsWrittenOfWhatOnlyALoopViolates() {
+  void asTestRejectsALivenessCounterexample() {
     var file = Path.of("loop.ndjson");
     ReplayCommand.requireEnd(file, CLIENT, behaviour(OptionalInt.empty()));
     var refused =
@@ -51,7 +51,7 @@ final class LoopOptionsTest {
   }
 
   @Test
-  void aLoopIsNotReducedAndSaysSo() {
+  void aLoopIsReportedAsNotReduced() {
     var loop = behaviour(OptionalInt.of(0));
     var reduction = Reduction.of(CLIENT.model(), loop);
     assertEquals(loop, reduction.behaviour());
@@ -59,7 +59,7 @@ final class LoopOptionsTest {
   }
 
   @Test
-  void theFewestFaultsAreNotLookedForWhereNoStateIsWrong() {
+  void fewestFaultsNeedsASafetyViolation() {
     assertEquals(
         "The minimum number of faults is unknown: --fewest-faults needs a trace"
             + " whose last state violates a safety property.",

@@ -61,7 +61,7 @@ final class MainTest {
   }
 
   @Test
-  void anInternalErrorIsOneLineUntilAskedForMore() {
+  void anInternalErrorIsOneLineWithoutDebug() {
     var fail = new Fail(new IllegalStateException("a\nb"));
     assertEquals(
         new Outcome(
@@ -75,7 +75,7 @@ final class MainTest {
   }
 
   @Test
-  void whatAUserHasWrittenIsNeitherActedOnNorRepeatedAtLength() {
+  void userInputIsEscapedAndTruncatedInErrors() {
     var outcome = tern("\u001B[2J" + "x".repeat(100_000));
     assertEquals(2, outcome.status());
     assertTrue(outcome.err().startsWith("tern: no such command: \\u001b[2Jx"), outcome.err());
@@ -85,7 +85,7 @@ final class MainTest {
   }
 
   @Test
-  void whatIsNestedTooDeepIsNoInternalError() {
+  void aStackOverflowIsReportedAsBadInput() {
     assertEquals(
         new Outcome(
             2,
@@ -102,7 +102,7 @@ final class MainTest {
   }
 
   @Test
-  void aWrongValueIsToldWithoutJavasWords() {
+  void aBadOptionValueIsReportedWithoutJavaTerms() {
     for (var value : List.of("x", "1e6", "5000000000")) {
       assertEquals(
           "tern: Invalid value for option '--max-states': '%s' is not a whole number up to 2,147,483,647 (see tern explore --help)\n"

@@ -48,7 +48,7 @@ final class ModuleFileTest {
   }
 
   @Test
-  void aModuleThatTlcLooksForIsNotHidden() {
+  void aNameThatHidesAnExistingModuleIsRejected() {
     for (var name :
         List.of("Migration", "migration", "Reachability", "TLC", "Naturals", "INTEGERS", "Bags")) {
       assertRefused(
@@ -59,7 +59,7 @@ final class ModuleFileTest {
   }
 
   @Test
-  void aWordOfTheLanguageIsNoName() {
+  void aModuleNameMustBeATlaIdentifier() {
     for (var name : List.of("SUBSET", "LET", "TRUE", "WF_x", "SF_", "_", "12")) {
       assertRefused(
           name + ".tla",
@@ -69,7 +69,7 @@ final class ModuleFileTest {
   }
 
   @Test
-  void whatTernWroteIsWrittenAnew() throws IOException {
+  void generatedFilesMayBeOverwritten() throws IOException {
     for (var name : List.of("K1.tla", "spec/K1.tla", "1a.tla")) {
       assertEquals(new Outcome(0, "", ""), write(name));
       assertEquals(new Outcome(0, "", ""), write(name));
@@ -77,7 +77,7 @@ final class ModuleFileTest {
   }
 
   @Test
-  void aConfigurationSaysWhatIsNotTheDefault() throws IOException {
+  void aConfigurationOmitsDefaultConstants() throws IOException {
     assertEquals(new Outcome(0, "", ""), write("K1.tla"));
     var written = Files.readString(directory.resolve("K1.cfg"));
     var constants = "CONSTANTS\n  Shape = \"one\"\n  MaxExports = 1\n  MaxPins = 1\n";
@@ -86,7 +86,7 @@ final class ModuleFileTest {
   }
 
   @Test
-  void aConfigurationOfTheUserStays() throws IOException {
+  void aHandWrittenConfigurationIsNotOverwritten() throws IOException {
     assertEquals(new Outcome(0, "", ""), write("K1.tla"));
     var module = Files.readString(directory.resolve("K1.tla"));
     var file = directory.resolve("K1.cfg");

@@ -113,7 +113,7 @@ final class OwnModuleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Chain", "Released"}) // Released has only an earlier release's settings
-  void aTopologyByPathsIsThatOfTheSpec(String name) {
+  void aTopologyBuiltFromPathsEqualsTheNamedShape(String name) {
     home.replace("Home.cfg", "HomeTree", name);
     var file = ModelFile.read(home.file("Home.cfg"), home.file("spec"));
     assertEquals(Shapes.named("nested"), file.model(file.config()).shape());
@@ -133,13 +133,13 @@ final class OwnModuleTest {
           Number  | :4: Shape: not a string: 7
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?
           """)
-  void aTopologyThatIsNoneIsToldWithItsLine(String name, String message) {
+  void anInvalidTopologyIsReportedWithItsLine(String name, String message) {
     home.replace("Home.cfg", "HomeTree", name);
     assertRefused("Home.cfg" + message, tern("explore"));
   }
 
   @Test
-  void aModuleThatDoesNotParseIsToldWithItsLine() {
+  void aSyntaxErrorInTheModuleIsReportedWithItsLine() {
     home.replace("Home.tla", "HomeTree == Topology(2,", "HomeTree == Topology(2");
     assertRefused("Home.cfg:4: HomeTree: Home.tla:3:24: Encountered \"{\"", tern("explore"));
     home.replace("Home.tla", "HomeTree == Topology(2", "HomeTree == Topologi(2,");
@@ -147,7 +147,7 @@ final class OwnModuleTest {
   }
 
   @Test
-  void aModuleThatIsMissingIsToldWithItsLine() throws IOException {
+  void aMissingModuleIsReportedWithItsLine() throws IOException {
     Files.delete(home.file("Home.tla"));
     assertRefused(
         "Home.cfg:4: HomeTree must be defined in Home.tla, which does not exist", tern("check"));
@@ -161,7 +161,7 @@ final class OwnModuleTest {
           my-home | is not a valid name for a TLA+ module: use letters, digits and _
           State   | has the same name as a module of the spec or of TLC; choose another name
           """)
-  void aModuleThatTlcCannotFindIsToldWithItsLine(String name, String message) throws IOException {
+  void anUnusableModuleNameIsReportedWithItsLine(String name, String message) throws IOException {
     Files.move(home.file("Home.tla"), home.file(name + ".tla"));
     Files.move(home.file("Home.cfg"), home.file(name + ".cfg"));
     var outcome = MainTest.tern("explore", home.file(name + ".cfg").toString());

@@ -139,7 +139,7 @@ final class ReleasedFilesTest {
   }
 
   @Test
-  void aCorpusGivesItsViolationsAtOnce() {
+  void aCorpusReproducesItsViolationsImmediately() {
     var result = json(1, "fuzz cancel --events 1 --random-seed 1 --corpus @cd61b71b/corpus");
     assertEquals(
         List.of("HandleExportCancelUnknown 7", "ShutdownPassMigration 10"),

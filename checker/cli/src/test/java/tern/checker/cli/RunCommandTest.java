@@ -57,7 +57,7 @@ class RunCommandTest {
   }
 
   @Test
-  void onlyTheFilesShowWritesInAFrozenDirectory() {
+  void onlyTheFileCheckDetectsWritesInAFrozenDirectory() {
     says(
         tern(
             1,
@@ -68,7 +68,7 @@ class RunCommandTest {
   }
 
   @Test
-  void theLessonShowsWhatLeadingPrints() {
+  void theLessonMatchesTheOutputOfRunLead() {
     var lesson = TextFiles.read(Path.of("../page/src/main/lessons/11-real.md"));
     says(
         lesson.replaceAll("pid \\d+ +", ""),
@@ -80,7 +80,7 @@ class RunCommandTest {
   }
 
   @Test
-  void aFindingWithAKillAndAClientComesTrue() {
+  void aFindingWithAKillAndAClientIsReproduced() {
     says(tern(0, "run --lead refused-cap"), "BootStart", "1 of 1");
   }
 

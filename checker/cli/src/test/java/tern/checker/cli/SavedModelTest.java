@@ -23,7 +23,7 @@ final class SavedModelTest {
   }
 
   @Test
-  void aBoundThatACheckpointDoesNotKnowHasItsDefault() {
+  void aBoundMissingFromACheckpointHasItsDefault() {
     var saved = SavedModel.identity(MODELS.choose("cancel"));
     saved.computeIfPresent("constants", (_, lines) -> lines.replace("MaxPins=0\n", ""));
     assertTrue(choose(saved).current());

@@ -62,7 +62,7 @@ final class TestFileTest {
   }
 
   @Test
-  void aTestIsJavaWhateverTheModelAndTheDirectoryAreCalled() throws Exception {
+  void aTestCompilesDespiteSpecialCharactersInPaths() throws Exception {
     var strange = Files.createDirectories(directory.resolve("a \\u000a \"b\" \n *"));
     var model = strange.resolve("x \\u000a } \\u0022 \\ \n \033[31m \u202E y.cfg");
     Files.copy(SPEC.resolve("models/cancel.cfg"), model);
@@ -83,7 +83,7 @@ final class TestFileTest {
   }
 
   @Test
-  void aNameThatJavaDoesNotTakeIsRefused() throws Exception {
+  void anInvalidClassOrPackageNameIsRejected() throws Exception {
     for (var name : List.of("Test", "Event", "Scenario")) {
       assertRefused(
           name + ".java",

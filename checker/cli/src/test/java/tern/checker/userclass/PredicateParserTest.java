@@ -55,7 +55,7 @@ class PredicateParserTest {
   }
 
   @Test
-  void whatMakesNoSenseIsRefusedWithThePlace() {
+  void anInvalidPredicateIsRejectedWithAnExplanation() {
     assertEquals(
         "no variable phse, did you mean phase? (for a string, write \"phse\")",
         refusal("phse = 1"));
