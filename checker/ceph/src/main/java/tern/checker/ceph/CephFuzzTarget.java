@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
+import tern.checker.check.Units;
 import tern.checker.engine.Question;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Campaign;
@@ -86,7 +87,8 @@ final class CephFuzzTarget implements FuzzTarget {
   @Override
   public TraceView view(String name, String cause, List<String> schedule) {
     var behaviour = target.behaviour(schedule);
-    var otherwise = "After %d steps: %s".formatted(schedule.size(), OneLine.of(name));
+    var otherwise =
+        "After %s: %s".formatted(Units.count(schedule.size(), "step"), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
       var ending = Endings.at(behaviour.last(), faulty.breaches(schedule), Endings.Repairs.NONE);
       var account =

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.check.Case;
+import tern.checker.check.Units;
 import tern.checker.model.Manifest;
 import tern.checker.model.Seconds;
 
@@ -28,7 +29,8 @@ final class Forecast {
     var seconds = Seconds.read(measured, Manifest.read(spec.resolve("models/manifest.json")));
     double sum = cases.stream().mapToLong(one -> seconds.of(one.model())).sum() / PROTOCOLS / cores;
     return Optional.of(
-        "Checking %,d cases, %d at a time; estimated time: %d min"
-            .formatted(cases.size(), cores, Math.max(1, Math.round(sum / MINUTE))));
+        "Checking %s, %d at a time; estimated time: %d min"
+            .formatted(
+                Units.count(cases.size(), "case"), cores, Math.max(1, Math.round(sum / MINUTE))));
   }
 }

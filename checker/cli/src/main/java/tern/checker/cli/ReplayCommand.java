@@ -151,8 +151,10 @@ final class ReplayCommand extends BindingCommand {
     int steps = behaviour.repeated().getAsInt();
     return steps == 0
         ? "; no further step follows"
-        : "; steps %d to %d repeat forever"
-            .formatted(behaviour.stem() + 1, behaviour.moves().size());
+        : steps == 1
+            ? "; step %d repeats forever".formatted(behaviour.moves().size())
+            : "; steps %d to %d repeat forever"
+                .formatted(behaviour.stem() + 1, behaviour.moves().size());
   }
 
   private static String text(@Nullable Value value, String missing) {

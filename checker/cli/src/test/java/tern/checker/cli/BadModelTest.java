@@ -137,9 +137,9 @@ final class BadModelTest {
       textBlock =
           """
           SingleOwnerInf        | unknown property or assertion SingleOwnerInf, did you mean SingleOwnerInv?
-          SingleOwnerInv        | SingleOwnerInv holds at the end of the trace, after 1 steps; violated there: nothing
-          OwnershipProp         | OwnershipProp allows the last step at the end of the trace, after 1 steps; violated there: nothing
-          ShutdownPassMigration | no rank or client has aborted on ShutdownPassMigration at the end of the trace, after 1 steps; violated there: nothing
+          SingleOwnerInv        | SingleOwnerInv holds at the end of the trace, after step 1; violated there: nothing
+          OwnershipProp         | OwnershipProp allows the last step at the end of the trace, after step 1; violated there: nothing
+          ShutdownPassMigration | no rank or client has aborted on ShutdownPassMigration at the end of the trace, after step 1; violated there: nothing
           """)
   void aFalseViolationClaimIsReportedWithItsLine(String violated, String message) {
     try (var home = new TemporaryHome(directory)) {

@@ -33,7 +33,7 @@ final class ForecastTest {
         Optional.of("Checking 4 cases, 3 at a time; estimated time: 20 min"),
         Forecast.of(spec, cases, 3));
     assertEquals(
-        Optional.of("Checking 1 cases, 1 at a time; estimated time: 10 min"),
+        Optional.of("Checking 1 case, 1 at a time; estimated time: 10 min"),
         Forecast.of(spec, cases.subList(0, 1), 1));
   }
 

@@ -33,8 +33,7 @@ final class LoopOptionsTest {
   void replayDescribesTheLoop() {
     assertEquals("", ReplayCommand.repeated(behaviour(OptionalInt.empty())));
     assertEquals("; no further step follows", ReplayCommand.repeated(behaviour(OptionalInt.of(0))));
-    assertEquals(
-        "; steps 1 to 1 repeat forever", ReplayCommand.repeated(behaviour(OptionalInt.of(1))));
+    assertEquals("; step 1 repeats forever", ReplayCommand.repeated(behaviour(OptionalInt.of(1))));
   }
 
   @Test
