@@ -280,9 +280,9 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new TraceHead(head.model(), protocol.toString(), repairs, head.set(), head.violates());
   }
 
-  /// Requires that a behaviour ends in the violation that the trace's header names. The check is
-  /// skipped if command-line options changed the model, since the header describes only the
-  /// original model.
+  /// Checks a trace's claim about its violation: throws unless `behaviour` ends in the violation
+  /// that the header of `trace` names. The check is skipped if command-line options changed the
+  /// model, since the header describes only the original model.
   private void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
     boolean same =
@@ -303,8 +303,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     }
   }
 
-  /// Returns the results that `manifest.json` expects for this model, or empty if the model is not
-  /// listed there or was changed.
+  /// Returns the results that `manifest.json` expects for this model. Returns empty if the model is
+  /// not listed there, or if constants were overridden or repairs added.
   public Optional<Manifest.Expected> expected() {
     boolean changed = !head.set().isEmpty() || !head.repairs().isEmpty();
     return changed || !file.path().startsWith(Installation.models())

@@ -57,7 +57,8 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
     return text(TraceFormat.ITF);
   }
 
-  /// Returns the trace in a format that does not depend on the terminal.
+  /// Returns the trace as text in the given format. The layout is fixed, and does not adapt to the
+  /// user's terminal.
   public String text(TraceFormat format) {
     return format.text(account, "", Paper.PLAIN);
   }

@@ -30,7 +30,8 @@ final class CacheSlot {
     return use.fresh() ? Optional.empty() : use.cache().get(key);
   }
 
-  /// Stores a result, unless a module was edited while TLC ran.
+  /// Stores a result of TLC in the cache. Stores nothing if one of TLC's input files, such as a
+  /// TLA+ module, has changed since this slot was created.
   void write(TlcCache.Entry entry) {
     if (inputs.key(runs).equals(Optional.of(key))) {
       use.cache().put(key, entry);

@@ -41,8 +41,8 @@ public record Case(
   /// could be compared in the same time.
   private static final long START_STATES = 500;
 
-  /// The approximate factor by which exploring the kernel is faster than comparing it with the
-  /// spec.
+  /// The approximate speed-up from skipping TLC: exploring only the kernel is this many times
+  /// faster than comparing the kernel with the spec.
   private static final long FASTER_ALONE = 300;
 
   public Case {

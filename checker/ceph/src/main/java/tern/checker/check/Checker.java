@@ -14,7 +14,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.tla.Progress;
 
-/// Checks cases in parallel, one for each core.
+/// Checks several `Case`s in parallel. Each processor core runs one case at a time.
 public final class Checker {
   private final TlcJar tlc;
   private final TlcUse use;

@@ -42,7 +42,7 @@ public final class ExploreReport {
         .map(it -> PropertyResults.paths(graph).get(it.property()));
   }
 
-  /// Returns the lines of the report, which begins with `name`.
+  /// Returns the report as lines of text. The first line begins with `name`, the name of the model.
   public List<String> lines(String name) {
     var lines = new ArrayList<String>();
     lines.add(
@@ -95,7 +95,8 @@ public final class ExploreReport {
             .formatted(graph.completeDepth(), graph.size() - graph.expanded());
   }
 
-  /// Adds the time, the properties and the memory to the JSON of the exploration, and returns it.
+  /// Adds this report's duration, property results, memory usage and violations to `json`, and
+  /// returns `json`.
   public ObjectNode addTo(ObjectNode json) {
     json.withObjectProperty("kernel").put("seconds", Units.rounded(seconds));
     json.set("properties", ReportJson.properties(properties));

@@ -10,8 +10,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// The memory usage of an exploration, as text and as JSON.
 final class MemoryReport {
 
-  /// The number of entries at the start of `parts` whose memory use grows with the number of
-  /// states. These entries are the visited set, the index and the paths.
+  /// The number of data structures whose size grows with the number of states. They are the visited
+  /// set, the index and the paths, and they come first in `parts`.
   private static final int OF_STATES = 3;
 
   private final List<Footprint> parts;

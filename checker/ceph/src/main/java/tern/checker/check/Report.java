@@ -43,8 +43,8 @@ public record Report(
     differences = List.copyOf(differences);
   }
 
-  /// Whether only the kernel was explored, although the model is small enough for TLC to compare it
-  /// with the spec.
+  /// Whether the comparison with the spec was skipped on request, so that only the kernel was
+  /// explored. False for a model that is too large for TLC anyway.
   public boolean kernelOnly() {
     return spec == null && !graphHash.isEmpty();
   }

@@ -19,7 +19,7 @@ public record Shard(int index, int count) {
     }
   }
 
-  /// Parses `K/N`.
+  /// Parses a shard from the text `K/N`, which means part K of N parts.
   public static Shard parse(String text) {
     var numbers = FORM.matcher(text);
     if (!numbers.matches()) {

@@ -58,7 +58,9 @@ final class SpecJob {
     return new SpecJob(work, tlc, deadline, root, work.config().checking(List.of(), List.of()));
   }
 
-  /// Returns the runs of TLC that the case needs if every property holds.
+  /// Returns the inputs of the TLC runs that this case needs, assuming that no property is
+  /// violated. There is one main run, plus a second if the model file names properties that only
+  /// TLC can check.
   List<TlcSpec> runs() {
     var named = work.properties().all();
     return named.isEmpty()

@@ -25,13 +25,15 @@ final class TlcInputs {
   private final List<Path> code;
   private byte @Nullable [] codeHash;
 
+  /// Creates an object that computes the cache keys for one installation of TLC.
+  ///
   /// @param code the class path of TLC's process: jars and directories
   TlcInputs(List<Path> code) {
     this.code = List.copyOf(code);
   }
 
-  /// Returns the inputs of a TLC process whose class path is this jar plus the classes of Tern's
-  /// `tla` module.
+  /// Returns an object that computes the cache keys for runs of the TLC in `jar`. The keys cover
+  /// TLC's whole class path: that jar, and the classes of Tern's `tla` module.
   static TlcInputs of(TlcJar jar) {
     var own = TlcSpec.class.getProtectionDomain().getCodeSource().getLocation();
     try {

@@ -63,7 +63,8 @@ record TlcOnlyResults(
     return new TlcOnlyResults(reports, violations, true);
   }
 
-  /// Returns the results for a case whose properties all held in an earlier run of TLC.
+  /// Returns results in which every additional property of the model file holds, without running
+  /// TLC. Use this when an earlier run of TLC has already checked them.
   static TlcOnlyResults holding(Case work, long states) {
     var reports = work.properties().all().stream().map(named -> report(named, true, states));
     return new TlcOnlyResults(reports.toList(), List.of(), true);

@@ -37,8 +37,8 @@ public record Violation(String property, List<ActionCall> trace) {
         : Optional.empty();
   }
 
-  /// Returns the arguments with which `tern` shows the first violation in a browser; empty if there
-  /// is none.
+  /// Returns the arguments of a `tern` command that shows the first of `violations` as a web page.
+  /// Returns an empty string if the list is empty.
   ///
   /// @param model the arguments that select the model
   public static String pageCommand(String model, List<Violation> violations) {

@@ -23,7 +23,8 @@ import tern.words.why.Endings;
 /// @param rightName the name of the protocol after the change
 public record DiffStory(Model left, Model right, String leftName, String rightName) {
 
-  /// Returns the trace that ends with the differing step.
+  /// Returns the example trace of a change. Its last step is the one on which the two protocols
+  /// differ.
   public Behaviour behaviour(Change<Cluster, Event> change) {
     return new KernelMachine(left).behaviour(change.way());
   }

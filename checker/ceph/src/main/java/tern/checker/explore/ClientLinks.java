@@ -10,12 +10,15 @@ import tern.kernel.client.Reaction.Say;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// The channels between ranks and clients, which are numbered after all other channels. Each pair
-/// of a client and a rank has two channels: *up* to the rank, and *down* to the client.
+/// The channels between ranks and clients. Each client has two channels for each rank: *up* to the
+/// rank, and *down* to the client.
 ///
-/// @param ranks the ranks, which have the lowest node indices
-/// @param clients the clients, whose node indices follow the monitor's
-/// @param first the index of the first of these channels
+/// Nodes and channels are identified by index. The nodes are the ranks, then the monitor, then the
+/// clients. These channels come after all other channels.
+///
+/// @param ranks the ranks, in the order of their node indices
+/// @param clients the clients, in the order of their node indices
+/// @param first the lowest index of a channel between a rank and a client
 record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
   List<Link> links() {
     var links = new ArrayList<Link>();

@@ -25,7 +25,8 @@ public final class ClusterQuestions {
     this.model = model;
   }
 
-  /// Returns a question for each property, in the order of [Invariants#all].
+  /// Returns all of the kernel's properties as questions for the explorer to evaluate, in the order
+  /// of [Invariants#all].
   public static List<Question<Cluster, Member>> all(Model model) {
     var questions = new ClusterQuestions(model);
     return Invariants.all().map(questions::of).asJava();

@@ -50,8 +50,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final ClientLinks clientLinks;
   private final Cluster initial;
 
-  /// Selects the kinds of optional event, such as exports or failures, that this system generates:
-  /// each kind whose count in this budget is not zero.
+  /// The kinds of optional event, such as exports or failures, that this system generates. A kind
+  /// is generated if its count here is not zero.
   private final Budget possible;
 
   public ClusterSystem(Model model) {
@@ -214,7 +214,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// Returns the effects that empty every channel into a node.
+  /// Returns the effects that discard all messages in flight to a node.
   private Vector<Effect<Input>> linksInto(int node) {
     return Vector.range(0, links.size())
         .filter(link -> links.get(link).to() == node)
@@ -278,9 +278,10 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         .map(r -> new Effect.Send<>(link(monitor(), ranks.indexOf(r)), new Input.Published(map)));
   }
 
-  /// Returns the notifications for the ranks that go up or down in the monitor's new map. Each such
-  /// rank is notified within the same step, because its status in the map decides whether it can
-  /// halt. The clients are also notified, because they look up the rank's address.
+  /// Returns the notifications to send when the monitor's map changes a rank's status between up,
+  /// stopped and failed. The rank is notified within the same step, because that status decides
+  /// whether the rank can halt. The clients are notified too, because they look up the rank's
+  /// address in the map.
   private Vector<Effect<Input>> standings(Monitor before, Monitor next) {
     var changed =
         Vector.ofAll(ranks).filter(r -> standing(before.map(), r) != standing(next.map(), r));
@@ -317,8 +318,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   /// Whether the node has no work in progress. For the monitor, this means that no rank is failed
-  /// or recovering in its map. An incarnation that has not booted needs no special case: a map is
-  /// still in flight to it, so the cluster is not quiescent anyway.
+  /// or recovering in its map. The monitor ignores whether a rank's new incarnation has booted.
+  /// Until it boots, a map is in flight to it, so the cluster is not quiescent anyway.
   @Override
   public boolean isQuiet(Member value) {
     return switch (value) {

@@ -37,7 +37,10 @@ public final class Code {
     }
   }
 
-  /// Adds the files of a package to the digest, from the directory or jar that contains `member`.
+  /// Adds the class files of a package and its subpackages to `digest`.
+  ///
+  /// @param member a class that is in the same directory tree or jar as the package
+  /// @param name the package's path, such as `tern/kernel`
   private static void add(Class<?> member, String name, MessageDigest digest)
       throws IOException, URISyntaxException {
     var place = Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -61,8 +61,8 @@ public sealed interface Member {
   /// @param monitor the kernel's state of the monitor
   /// @param instances the status of each rank's current incarnation
   record AtMonitor(Monitor monitor, TreeMap<Rank, Instance> instances) implements Member {
-    /// Returns this node with a new monitor state. A rank to which the new map assigns a new
-    /// incarnation is marked as not booted.
+    /// Returns a copy of this node in which the monitor's state is `next`. If the map in `next`
+    /// gives a rank a new incarnation, the copy marks that incarnation as not yet booted.
     AtMonitor with(Monitor next) {
       var begun =
           instances.map(

@@ -23,10 +23,11 @@ public enum Component {
     this(sentence, "");
   }
 
-  /// Creates a component.
+  /// Creates a component that consists of several C++ classes.
   ///
-  /// @param classes a regular expression that matches the names of the component's other C++
-  ///   classes
+  /// @param sentence a short description of the component
+  /// @param classes a regular expression that matches the names of its C++ classes, apart from the
+  ///   class that it is named after
   Component(String sentence, String classes) {
     this.sentence = sentence;
     this.classes = classes;

@@ -31,7 +31,7 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
   /// @param property the violated property
   /// @param steps the length of a shortest counterexample
   public record Need(Repair repair, String model, String property, int steps) {
-    /// Returns a predicate with which `tern find` can search for this violation.
+    /// Returns a search condition for `tern find` that matches a violation of `property`.
     public String situation() {
       return Finding.situation(property);
     }
@@ -112,8 +112,8 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         optional(fields, "upstream"));
   }
 
-  /// Returns the first function of a comma-separated list. A name without a class belongs to
-  /// `Migrator`.
+  /// Returns the first C++ function in a comma-separated list, as `Class::function`. If the list
+  /// gives no class for that function, the class is `Migrator`.
   private static String first(String place) {
     var function = place.replaceFirst(",.*", "");
     return function.contains("::") ? function : Component.Migrator + "::" + function;

@@ -79,9 +79,10 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     return new Witness(finding, behaviour, path.steps());
   }
 
-  /// Whether this trace can serve as the evidence that the repair in `need` is necessary. The trace
-  /// must show the violation in `need` with every other repair switched on. This applies only to
-  /// findings whose bounds are too large to search for a shortest trace.
+  /// Whether this trace proves `need`, the claim that a repair is necessary. To do so, the trace
+  /// must end in the violation that `need` names, with every other repair switched on. Always false
+  /// unless the finding overrides its model's bounds, which makes the model too large to search for
+  /// a shortest trace.
   public boolean shows(Findings.Need need) {
     return need.repair() == finding.repair()
         && need.property().equals(finding.property())

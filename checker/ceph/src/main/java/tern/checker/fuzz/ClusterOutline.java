@@ -32,7 +32,8 @@ final class ClusterOutline {
     return schedule.stream().flatMap(name -> Stream.ofNullable(events.get(name))).toList();
   }
 
-  /// Encodes an event as an action call, and registers the event under the call's text.
+  /// Converts an event to the action call that names it in the fuzzer's schedules. Also remembers
+  /// the event, so that `events` can convert the name back.
   synchronized Call call(Event event) {
     var call = KernelMachine.call(codec, event);
     events.put(call.toString(), event);

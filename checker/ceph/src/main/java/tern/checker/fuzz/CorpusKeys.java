@@ -10,12 +10,12 @@ import tern.kernel.Repair;
 import tern.words.codec.ModelCodec;
 import tern.words.format.InForce;
 
-/// Lists a model's constants as each release of Tern would have written them, so that the fuzzer
-/// can find a corpus saved by an older release.
+/// Lets the fuzzer find a corpus that an older release of Tern saved, by listing a model's
+/// constants as each release would have written them.
 ///
-/// A corpus directory is named after a hash of its model's constants. That hash changes when a
-/// release adds a bound, or adds a repair to the repaired protocol `sound`, so an older corpus has
-/// another name.
+/// A corpus directory is named after a hash of its model's constants. The constants change when a
+/// release adds a bound, or adds a repair to `sound`, the protocol with all repairs. An older
+/// corpus of the same model therefore has a different name.
 public final class CorpusKeys {
   private static final String REPAIRS = "Repairs";
 

@@ -128,7 +128,7 @@ public final class FaultyTarget implements Target {
             .toList());
   }
 
-  /// Returns the violations at the end of a schedule.
+  /// Replays `schedule`, a list of step names, and returns the violations at its end.
   public List<Breach> breaches(List<String> schedule) {
     return Breach.at(model, walker.path(schedule));
   }

@@ -56,7 +56,8 @@ final class RepairCauses implements Causes {
     return findings.stream().anyMatch(it -> it.repair() == repair && it.property().equals(name));
   }
 
-  /// Returns the number of leading steps of a schedule that a repair leaves unchanged.
+  /// Counts the steps at the start of `schedule` that have the same result with and without
+  /// `repair`.
   private int agreement(Repair repair, List<String> schedule) {
     var cluster = initial;
     int steps = 0;

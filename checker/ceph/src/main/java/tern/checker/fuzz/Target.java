@@ -17,6 +17,6 @@ public sealed interface Target permits ClusterTarget, FaultyTarget {
   /// Returns the maximum number of states that a search for a shorter trace may visit.
   int searchLimit();
 
-  /// Returns the states and actions of a schedule.
+  /// Replays `schedule`, a list of step names, and returns the resulting states and actions.
   Behaviour behaviour(List<String> schedule);
 }

@@ -24,11 +24,11 @@ public record Trial(String finding, int pinned, List<Run> runs) {
   public static final List<Long> SEEDS = List.of(1L, 2L, 3L);
   public static final long EVENTS = 10_000_000;
 
-  /// A run that rediscovered the finding.
+  /// A run of the fuzzer that rediscovered the known bug.
   ///
-  /// @param walked the length of the walk
-  /// @param reduced the length of the walk after reduction
-  /// @param millis the processor time of the reduction
+  /// @param walked the number of steps in the random walk that hit the bug
+  /// @param reduced the number of steps that remain after that walk is shortened
+  /// @param millis the processor time spent shortening the walk
   public record Run(long seed, long events, int walked, int reduced, long millis) {}
 
   public static Trial of(Path spec, Finding finding, long events, Strategy strategy) {

@@ -6,8 +6,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Formats the [Trial]s of several findings as text and as JSON.
 public record TrialReport(List<Trial> trials) {
-  /// The number of steps by which a reduced trace may exceed the stored trace and still count as
-  /// close.
+  /// The tolerance, in steps, for comparing trace lengths. The fuzzer's reduced trace of a known
+  /// bug counts as nearly as short as the bug's stored trace if it is at most this much longer.
   private static final int NEAR = 3;
 
   private static final String ROW = "%-26s %10s %10s %10s %5s %7s %6s";
@@ -17,7 +17,8 @@ public record TrialReport(List<Trial> trials) {
         "events until found", "fewest", "median", "most", "walk", "reduced", "stored");
   }
 
-  /// Returns the table row of a trial. The trace lengths are those of the median run.
+  /// Returns the table row of a trial. The lengths of the walk and of the reduced trace come from
+  /// the run that needed the median number of events.
   public static String row(Trial trial) {
     IntFunction<String> events =
         run -> run < trial.runs().size() ? "%,d".formatted(trial.runs().get(run).events()) : "-";

@@ -31,18 +31,20 @@ public record Cell(
     return copy;
   }
 
-  /// Whether this combination of crashes can occur: some behaviour reaches both the exporter's and
-  /// the importer's kill point, where one is given.
+  /// Whether this combination of crashes can occur: in some behaviour, every rank that has a kill
+  /// point crashes at that point.
   public boolean isReached() {
     return dead > 0;
   }
 
-  /// Returns the final owners that the protocol allows, such as `A/B`.
+  /// Returns, as text, the ranks that the protocol allows to own the subtree after these crashes.
+  /// For example, `A/B` means the exporter (`A`) or the importer (`B`).
   public String expected() {
     return words(OutcomeMatrix.owners(pair));
   }
 
-  /// Returns the final owners that were found, such as `A/B`.
+  /// Returns, as text, the ranks that own the subtree in the final states found. For example, `A/B`
+  /// means the exporter (`A`) in some states and the importer (`B`) in others.
   public String owners() {
     return words(ends.keySet());
   }

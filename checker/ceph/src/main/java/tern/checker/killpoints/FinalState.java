@@ -12,10 +12,12 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.journal.Replay.Standing;
 
-/// Determines the owner of the exported subtree in a final state, in which no fair step is enabled.
+/// Determines which rank owns the exported subtree in a final state. A state is final if no weakly
+/// fair step is enabled.
 ///
-/// A running rank is judged by its subtree map, and a rank that has not recovered by its durable
-/// journal. An ambiguous claim counts only if no rank has an unambiguous claim.
+/// A running rank claims the subtree if its subtree map says so. For a rank that has crashed and
+/// not recovered, its durable journal decides instead. A claim that is marked as ambiguous counts
+/// only if no rank has an unambiguous claim.
 ///
 /// @param wish the export: its subtree, exporter and importer
 record FinalState(Model model, Wish wish, Cluster cluster) {

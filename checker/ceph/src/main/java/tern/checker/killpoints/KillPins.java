@@ -18,10 +18,11 @@ import tern.checker.model.Manifest.Protocol;
 /// @param unreached the unreachable pairs, or empty if no expectation is recorded
 public record KillPins(
     Optional<SortedSet<Pair>> unreached, SortedMap<Pair, List<String>> complaints) {
-  /// No expectations, for a model that the file does not describe.
+  /// An empty set of expected results, for a model that `spec/killpoints.json` does not describe.
   public static final KillPins NONE = new KillPins(Optional.empty(), new TreeMap<>());
 
-  /// Reads the expectations for a protocol. Throws a [tern.tla.UserError] if the file is invalid.
+  /// Reads the expected results for `protocol` from a file such as `spec/killpoints.json`. Throws a
+  /// [tern.tla.UserError] if the file is invalid.
   public static KillPins read(Path file, String protocol) {
     var fields = LocatedJson.read(file).object("unreached", "complaints");
     var under =

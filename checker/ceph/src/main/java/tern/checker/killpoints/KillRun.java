@@ -19,7 +19,8 @@ import tern.kernel.cluster.Model;
 /// Explores every behaviour in which ranks crash at one pair of kill points, and checks the final
 /// owner of the subtree.
 final class KillRun {
-  /// The problem reported for a final state whose owner contradicts the exporter's durable journal.
+  /// The problem reported if the wrong rank owns the subtree in a final state. The owner must be
+  /// the importer if the exporter's journal entry EExport is durable, and the exporter otherwise.
   static final String AGAINST_JOURNAL = "owner against EExport";
 
   /// The problem reported for a final state in which a rank has not recovered.
@@ -98,8 +99,9 @@ final class KillRun {
     return found[0];
   }
 
-  /// Checks a final state and counts it under the subtree's owner. A state in which an assertion
-  /// has failed is skipped.
+  /// Records which rank owns the subtree in a final state. Also records a problem if that owner
+  /// contradicts the exporter's journal, or if a rank has not recovered. Skips a state in which an
+  /// assertion has failed.
   private void count(FinalState end) {
     if (!end.cluster().isAlive()) {
       return;

@@ -18,8 +18,8 @@ public record MatrixText(
     String name, String protocol, Model model, KillMatrix matrix, KillPins pins) {
   private static final String UNREACHED = "-";
 
-  /// Whether the reachable pairs of kill points, and the problems found at each, are exactly the
-  /// expected ones.
+  /// Whether the matrix matches the expected results in `pins`: the same pairs of kill points are
+  /// unreachable, and each pair has the same problems.
   public boolean isAsExpected() {
     return pins.differences(matrix).isEmpty();
   }

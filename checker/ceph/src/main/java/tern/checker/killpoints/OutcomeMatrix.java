@@ -18,18 +18,20 @@ final class OutcomeMatrix {
 
   private OutcomeMatrix() {}
 
-  /// Returns the final owners that the protocol allows.
+  /// Returns the ranks that may own the subtree after crashes at this pair of kill points.
   static Set<Owner> owners(Pair pair) {
     return pair.exporter() > 0 ? exporterDies(pair.exporter()) : importerDies(pair.importer());
   }
 
-  /// Returns the allowed owners if the exporter crashes, which depend only on its journal.
+  /// Returns the ranks that may own the subtree after the exporter crashes at kill point `point`.
+  /// The result depends only on the exporter's journal.
   private static Set<Owner> exporterDies(int point) {
     return around(point, EXPORT_SUBMITTED);
   }
 
-  /// Returns the allowed owners if only the importer crashes. The exporter completes the export if
-  /// it has received the importer's ack, and otherwise reverts it.
+  /// Returns the ranks that may own the subtree after the importer alone crashes at kill point
+  /// `point`. The exporter completes the export if it has received the importer's ack, and
+  /// otherwise reverts the export.
   private static Set<Owner> importerDies(int point) {
     return around(point, ACK_SENT);
   }

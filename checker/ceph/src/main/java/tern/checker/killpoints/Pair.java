@@ -31,7 +31,7 @@ public record Pair(int exporter, int importer) implements Comparable<Pair> {
     return all;
   }
 
-  /// Returns the kill points that these numbers stand for.
+  /// Converts the numbers in this pair to `KillPoint`s. The number 0 contributes none.
   public TreeSet<KillPoint> points() {
     return KillPoint.at(Role.EXPORTER, exporter).addAll(KillPoint.at(Role.IMPORTER, importer));
   }
@@ -41,7 +41,7 @@ public record Pair(int exporter, int importer) implements Comparable<Pair> {
     return BY_NUMBERS.compare(this, other);
   }
 
-  /// Returns text such as `10 ExportLogged x 8 ImportAckSent`.
+  /// Returns the number and name of each kill point, such as `10 ExportLogged x 8 ImportAckSent`.
   @Override
   public String toString() {
     return points().toVector().map(point -> point.number() + " " + point).mkString(" x ");

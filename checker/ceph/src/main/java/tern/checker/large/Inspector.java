@@ -28,8 +28,13 @@ final class Inspector {
     this.violated = violated;
   }
 
-  /// Checks the properties after a rank has taken some steps. Covers the rank's last step, and the
-  /// directories that have changed at the rank since its earlier state `since`.
+  /// Checks the properties on the part of the cluster that one rank has recently changed. The check
+  /// covers the rank's last step, and every directory whose entry at the rank differs from that in
+  /// `since`.
+  ///
+  /// @param since an earlier state of the rank
+  /// @param before the cluster before the rank's last step
+  /// @param after the cluster after that step
   void changes(Mds since, Cluster before, Cluster after) {
     var tree = model.rules().tree();
     var m = after.mds().get(since.rank()).get();
@@ -75,7 +80,7 @@ final class Inspector {
             || property.holds(model, cluster));
   }
 
-  /// Checks that a cluster with no further steps has no work in progress.
+  /// Checks that no work was left unfinished. Call this when the cluster has no more steps to take.
   void rest(Cluster cluster) {
     check(
         property -> !(property.check() instanceof Check.AtRest) || property.holds(model, cluster));
@@ -94,8 +99,9 @@ final class Inspector {
     }
   }
 
-  /// Runs a test on a [Slice], a small part of the cluster. Returns false if the test looks up a
-  /// directory outside the slice, so that the caller checks the whole cluster.
+  /// Returns whether a test passes on a [Slice], a small part of the cluster. A test that throws
+  /// because it looks up a directory outside the slice counts as failed. After any failure, the
+  /// caller repeats the test on the whole cluster.
   private static boolean passes(BooleanSupplier test) {
     try {
       return test.getAsBoolean();

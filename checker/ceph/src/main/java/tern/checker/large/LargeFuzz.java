@@ -67,7 +67,8 @@ public final class LargeFuzz {
     }
   }
 
-  /// Checks every property of the last state.
+  /// Checks every property on the whole cluster, in the state that the latest walk has reached.
+  /// Does nothing if this fuzzer checks only assertions.
   public void checkWhole() {
     if (checkEvery > 0) {
       inspector.whole(last);

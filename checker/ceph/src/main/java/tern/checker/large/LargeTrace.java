@@ -90,8 +90,10 @@ public final class LargeTrace {
     }
   }
 
-  /// Applies the enabled events, skipping the others, and returns whether they end in the
-  /// violation.
+  /// Returns whether replaying the events in `some` reproduces this trace's violation. Events that
+  /// are not enabled are skipped.
+  ///
+  /// @param taken receives each step that is taken
   private boolean shows(Model rules, List<Event> some, Consumer<Step<Cluster, Event>> taken) {
     var before = initial;
     var cluster = initial;

@@ -25,8 +25,8 @@ import tern.kernel.cluster.Model;
 /// without an enabled event is set aside until its node changes, so no step scans the whole
 /// cluster. Not thread-safe.
 final class Runner {
-  /// A fraction `1 / SLOW` of the step sources is slow for the whole walk: each of them runs `SLOW`
-  /// times less often than the others.
+  /// The factor by which a slow source of steps runs less often than a normal one. One source in
+  /// `SLOW` is slow, and stays so for the whole walk.
   private static final int SLOW = 16;
 
   /// The weight of each [Source] in the random choice of a step. The [Workload], which supplies
@@ -49,8 +49,8 @@ final class Runner {
 
   private Cluster cluster;
 
-  /// Creates a walk at `initial`. A step that fails an assertion is reported to `aborts` and not
-  /// taken.
+  /// Creates a walk that starts in the state `initial`. If a step would fail an assertion, the walk
+  /// reports that step to `aborts` and does not take it.
   Runner(
       Model model,
       Workload workload,
@@ -69,7 +69,7 @@ final class Runner {
     return cluster;
   }
 
-  /// Takes a random step and returns its event, or null if none is found.
+  /// Takes a random step and returns its event. Returns null if no enabled step is found.
   ///
   /// @param load whether the step may be a fault or an external event
   @Nullable Event step(boolean load) {

@@ -23,11 +23,11 @@ final class SmallReproducer {
 
   private SmallReproducer() {}
 
-  /// Fuzzes the small model briefly. Returns a reduced trace that violates the property `name`, if
-  /// one is found.
+  /// Searches briefly for a violation of the property `name`, by fuzzing a small version of the
+  /// model `large`. Returns a reduced trace, or empty if no violation is found.
   ///
-  /// @param nested whether the model's one project subtree may itself migrate, in addition to the
-  ///   directory inside it
+  /// @param nested whether two nested directories may migrate: a project's top directory, and one
+  ///   directory inside it. If false, only the inner directory may migrate.
   static Optional<List<Event>> find(Model large, String name, boolean nested) {
     var target = ClusterTarget.seeking(model(large, nested), name);
     return new Campaign(target.subject(), Plan.of(0, EVENTS, Strategy.GUIDED), null)

@@ -21,7 +21,8 @@ sealed interface Source {
     Rank r();
   }
 
-  /// A rank's local tasks and its pending MDS maps.
+  /// The source of a rank's own steps: running its local tasks, handling the MDS maps sent to it,
+  /// and halting.
   record Own(Rank r) implements AtRank {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {
@@ -34,7 +35,8 @@ sealed interface Source {
     }
   }
 
-  /// The timeouts of a rank's sessions, which are numerous and rarely enabled.
+  /// The source of the steps in which a rank's client sessions time out. There are many such steps,
+  /// and they are rarely enabled.
   record Timeouts(Rank r) implements Source {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {

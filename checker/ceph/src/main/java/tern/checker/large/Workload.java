@@ -34,12 +34,13 @@ final class Workload {
           Kind.TRIMS,
           Kind.TRIMS);
 
-  /// On average, one random event in `RARE` is of an infrequent kind that the budgets allow, such
-  /// as a failure.
+  /// The average number of random events between two attempts to pick an infrequent event, such as
+  /// a failure. Only the kinds of event that the budgets allow are picked.
   private static final int RARE = 1_000;
 
-  /// The size of the hot spot that receives most of the load, as a number of adjacent entries in
-  /// the list of possible exports. On average, the hot spot moves once every `STAY` random events.
+  /// The number of possible exports in the hot spot, the part of the cluster that receives most of
+  /// the load. They are adjacent entries of `wishes`. On average, the hot spot moves once every
+  /// `STAY` random events.
   private static final int HOT = 24;
 
   private static final int STAY = 2_000;

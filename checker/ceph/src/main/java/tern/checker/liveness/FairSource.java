@@ -12,21 +12,23 @@ import tern.kernel.Rank;
 ///
 /// TLA+: the conjuncts of `FairSpec`; the module `Liveness` uses the same names.
 public enum FairSource {
-  /// Each channel between two ranks, including the steps that drop its messages.
+  /// The steps that deliver or drop a message between two ranks. Each channel is one source.
   CHANNELS,
   /// Each rank's queue of contexts (Ceph's callbacks).
   QUEUES,
-  /// Each rank's journal.
+  /// The steps that complete a write to a rank's journal. Each journal is one source.
   JOURNALS,
-  /// Each rank's client traffic: session flushes, messages and timeouts.
+  /// The steps between a rank and its clients: session flushes, messages and timeouts. Each rank is
+  /// one source.
   FLUSHES,
   /// The completion of each rank's requests.
   REQUESTS,
   /// Each rank's pending MDS maps, including the first map of a new incarnation.
   MAPS,
-  /// The monitor.
+  /// The steps in which the monitor publishes a new MDS map. Together they are one source.
   MONITOR,
-  /// The halting of each rank that the monitor's map marks as failed.
+  /// The step in which a rank halts because the monitor's map marks it as failed. Each rank is one
+  /// source.
   HALTS,
   /// The periodic attempts of each stopping rank to advance its shutdown.
   SHUTDOWNS;

@@ -30,8 +30,8 @@ public record LivenessReport(
     Liveness<Cluster, Event> liveness,
     double seconds,
     LivenessStory story) {
-  /// Whether every liveness property holds unconditionally, even in behaviours in which a rank
-  /// aborts.
+  /// Whether every liveness property holds without exception. False if a property is violated in
+  /// any behaviour, even one in which a rank aborts.
   public boolean holds() {
     return liveness.answers().stream().allMatch(Answer.HOLDS::equals);
   }
@@ -63,7 +63,8 @@ public record LivenessReport(
     return answer == Answer.UNLESS_FAILED ? "holds*" : words(answer);
   }
 
-  /// Returns the text that is printed for an answer.
+  /// Returns the words that report the result for one liveness property, such as `holds` or
+  /// `VIOLATED`.
   public static String words(Answer answer) {
     return switch (answer) {
       case HOLDS -> "holds";

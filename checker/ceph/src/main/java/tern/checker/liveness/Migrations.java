@@ -85,7 +85,8 @@ public final class Migrations {
         });
   }
 
-  /// Returns the exports, imports, recoveries and stops that are in progress and must end.
+  /// Returns the tasks in progress that the liveness properties require to end. A task is an
+  /// export, an import, or a rank's recovery or shutdown.
   static List<Task> tasks(Model model, Cluster cluster) {
     var tasks = new ArrayList<Task>();
     cluster.mds().valuesIterator().forEach(m -> addTasks(m, tasks));

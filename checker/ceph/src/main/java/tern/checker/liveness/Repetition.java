@@ -44,9 +44,9 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
     return tasks;
   }
 
-  /// Returns the steps that this cycle unfairly denies. They belong to a weakly fair source, such
-  /// as a channel, that is enabled in every state of the cycle but never takes a step. The list is
-  /// empty if and only if the cycle is weakly fair.
+  /// Returns the steps that weak fairness demands but this cycle never takes. These are the steps
+  /// of each fair source, such as a channel, that is enabled throughout the cycle and never runs.
+  /// The list is empty if and only if the cycle is weakly fair.
   ///
   /// @param without the kinds of sources for which fairness is not assumed
   List<Event> denied(Set<FairSource> without) {

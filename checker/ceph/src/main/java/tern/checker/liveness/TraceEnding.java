@@ -69,7 +69,8 @@ public final class TraceEnding {
     return joined(wrong(behaviour, path), words.stuck(path.last()));
   }
 
-  /// Describes the safety violation at the last step, or else the first one before it.
+  /// Describes the safety violation in a behaviour's last step. If that step violates nothing,
+  /// describes the behaviour's earliest safety violation instead.
   private Ending wrong(Behaviour behaviour, Path<Cluster, Event> path) {
     var last = Endings.of(model, behaviour, repairs, "");
     return last.bad() ? last : words.before(path).orElse(last);

@@ -33,7 +33,8 @@ public record Manifest(List<Entry> models) {
     /// Ceph Nautilus with all repairs.
     SOUND;
 
-    /// Replaces the alias `nautilus` or `repaired` at the start of `text` by the protocol's name.
+    /// Replaces a protocol's alias at the start of `text` with its name: `nautilus` becomes `seed`,
+    /// and `repaired` becomes `sound`.
     public static String withoutAlias(String text) {
       return text.replaceFirst("(?i)^nautilus\\b", "seed")
           .replaceFirst("(?i)^repaired\\b", "sound");
@@ -47,7 +48,7 @@ public record Manifest(List<Entry> models) {
           .orElseThrow(() -> new UserError("no protocol " + word + "; valid names: seed, sound"));
     }
 
-    /// Returns the name used in the manifest and on the command line.
+    /// Returns this protocol's name, as written in `manifest.json` and on the command line.
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -56,9 +57,9 @@ public record Manifest(List<Entry> models) {
 
   /// The size class of a model, which determines when and how it is checked.
   public enum Size {
-    /// Checked by default.
+    /// A model that `tern check` checks by default.
     DEFAULT,
-    /// Checked with `--all`.
+    /// A model that `tern check` checks with `--all`, but not by default.
     ALL,
     /// Checked with `--all`, but too large for TLC: only the Java kernel is explored.
     LARGE;

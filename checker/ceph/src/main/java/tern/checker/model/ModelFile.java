@@ -100,8 +100,8 @@ public record ModelFile(
     return model(changed(List.of(), protocol == Protocol.SOUND ? Repairs.NAMES : List.of()));
   }
 
-  /// Returns the kernel's model for a changed configuration; throws a [UserError] that locates an
-  /// invalid constant.
+  /// Converts `changed`, a modified copy of this file's configuration, to the kernel's model. If a
+  /// constant is invalid, throws a [UserError] that says where the constant was set.
   public Model model(Config changed) {
     try {
       return ModelCodec.decode(changed.constants());

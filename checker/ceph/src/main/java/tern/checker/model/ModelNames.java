@@ -81,9 +81,9 @@ final class ModelNames {
     }
   }
 
-  /// Returns the properties in a configuration that only TLC can check. Throws a [UserError] if the
-  /// configuration names an undefined operator, or a behaviour formula that differs from that of
-  /// Tern's spec.
+  /// Returns the properties that a model file names and that only TLC can check. Throws a
+  /// [UserError] if the file names an undefined operator, or if the behaviours that it specifies
+  /// differ from those of Tern's spec.
   SpecProperties of(ConfigParser file) {
     var behaviours = behaviours(file.single());
     var all = new ArrayList<Named>();
@@ -115,7 +115,8 @@ final class ModelNames {
     }
   }
 
-  /// Resolves a token to the name of an operator, preferring the spec's.
+  /// Resolves a name in the model file to an operator, and returns the operator's name. Looks in
+  /// the spec first, and then in the module next to the model file.
   private String operator(ConfigToken token) {
     var operator = modules().operator(token.text());
     if (operator != null && operator.parameters()) {
@@ -160,8 +161,11 @@ final class ModelNames {
     throw new IllegalStateException("a configuration without behaviours");
   }
 
-  /// Resolves a token to the name of an operator. Throws unless that operator is equivalent to the
-  /// operator of the spec whose name is given in `own`.
+  /// Resolves a name in the model file to an operator, and returns the operator's name. Throws a
+  /// `UserError` unless the operator is equivalent to a given operator of the spec.
+  ///
+  /// @param keyword the keyword that precedes the name in the file
+  /// @param own the name of the spec's operator, such as `Spec`
   private String same(String keyword, String own, ConfigToken token) {
     if (token.is(own)) {
       return own;

@@ -12,7 +12,8 @@ import tern.tla.UserError;
 /// Reads a model file in any encoding that an editor may use. Only its comments can contain
 /// characters outside ASCII.
 final class ModelText {
-  /// The maximum size of a model file: several hundred times that of a model with long comments.
+  /// The maximum size of a model file, in bytes. Even a model with long comments is several hundred
+  /// times smaller.
   static final int MOST_BYTES = 1 << 20;
 
   private ModelText() {}

@@ -49,7 +49,8 @@ public record RootModule(Path file, List<Path> library) {
         file, beside == null ? List.of(spec) : List.of(spec, beside.resolveSibling("")));
   }
 
-  /// Requires a valid and unique module name, because TLC finds modules by name.
+  /// Throws a `UserError` unless the file `beside` has a valid module name that no module of the
+  /// spec or of TLC uses. The name must be unique because TLC finds modules by name.
   private static void requireName(Path spec, Path beside) {
     String name = SpecModules.name(beside);
     if (!ModuleNames.isName(name)) {

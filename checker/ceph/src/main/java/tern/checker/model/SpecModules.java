@@ -102,8 +102,9 @@ public final class SpecModules {
                 || (other != null && operator.body().equals(other.body()))));
   }
 
-  /// Whether the formula `name` allows the same transitions as `Spec`: it is `Spec`, possibly
-  /// conjoined with `WF_` or `SF_` formulas or with conjuncts of `FairSpec`.
+  /// Whether the formula `name` allows the same transitions as `Spec`. That is so if the formula is
+  /// `Spec` plus any number of fairness conditions. A fairness condition is a `WF_` or `SF_`
+  /// formula, or a conjunct of `FairSpec`.
   boolean sameBehaviours(String name) {
     var operator = operators.get(name);
     if (same(name, SPEC) || operator == null || operator.parameters()) {

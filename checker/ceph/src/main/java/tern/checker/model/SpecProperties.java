@@ -15,7 +15,8 @@ import tern.tla.config.Config.Behaviours;
 /// @param all the properties in the order of the file, invariants first
 /// @param module the module beside the `.cfg` file, or null if it defines none of the properties
 public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable Path module) {
-  /// No properties, over the specification `Spec`.
+  /// The value for a model file that names no additional properties and uses the specification
+  /// `Spec`.
   public static final SpecProperties NONE =
       new SpecProperties(new Behaviours.Specification("Spec"), List.of(), null);
 

@@ -6,16 +6,17 @@ import java.util.List;
 
 /// A cell of the coverage matrix: one kind of message arriving while the receiver is in one phase.
 ///
-/// If the message names a dirfrag, the phase is the receiver's phase for that dirfrag. Otherwise
-/// its phase for any dirfrag counts. For a message between a rank and a client, the phase is the
-/// state of their session.
+/// A rank has a separate phase for each dirfrag. A message that names a dirfrag covers the cell of
+/// that dirfrag's phase. A message that names none covers the cells of all the receiver's current
+/// phases. For a message between a rank and a client, the phase is the state of their session.
 public record Cell(Machine machine, String phase, String messageKind) implements Comparable<Cell> {
   private static final Comparator<Cell> ORDER =
       Comparator.comparingInt((Cell cell) -> Machine.all().indexOf(cell.machine))
           .thenComparingInt(cell -> cell.machine.phases().indexOf(cell.phase))
           .thenComparingInt(cell -> cell.machine.messageKinds().indexOf(cell.messageKind));
 
-  /// Checks that the machine has this phase and this kind of message.
+  /// Creates a cell; throws unless `phase` and `messageKind` are a row and a column in the matrix
+  /// of `machine`.
   public Cell {
     if (!machine.phases().contains(phase) || !machine.messageKinds().contains(messageKind)) {
       throw new IllegalArgumentException(

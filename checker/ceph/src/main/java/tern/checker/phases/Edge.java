@@ -2,7 +2,8 @@ package tern.checker.phases;
 
 import java.util.Comparator;
 
-/// A step of a rank that takes one of its migrations from a phase to another.
+/// A transition in a rank's state machine: `action` moves one of the rank's migrations from the
+/// phase `from` to the phase `to`.
 public record Edge(Role role, String from, String to, String action) implements Comparable<Edge> {
   private static final Comparator<Edge> ORDER =
       Comparator.comparing(Edge::role)

@@ -35,7 +35,7 @@ public enum MessageKind {
     this.title = title;
   }
 
-  /// Returns the column headings of all kinds.
+  /// Returns the column headings of the coverage matrix, one for each kind of message.
   static Stream<String> titles() {
     return Arrays.stream(values()).map(MessageKind::toString);
   }
@@ -95,7 +95,7 @@ public enum MessageKind {
   /// dirfrags, and names none.
   public record Named(MessageKind messageKind, Optional<Dir> dir) {}
 
-  /// Returns the heading of this kind's column in the matrix.
+  /// Returns the column heading for this kind of message in the coverage matrix.
   @Override
   public String toString() {
     return title;

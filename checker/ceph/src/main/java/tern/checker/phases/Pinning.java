@@ -28,9 +28,9 @@ public final class Pinning {
   private static final String NACK = "AuthPinAck, refused";
   private static final String NOT_MINE = "AuthPinAck, not mine";
 
-  /// The state machine of a rank that is asked to take auth pins on inodes. For a request, its
-  /// phase is the state of the inode that determines the reply. For a release, its phase is the
-  /// least favourable state among the pinned inodes.
+  /// The state machine of a rank that is asked to take or release auth pins on inodes. A message
+  /// may name several inodes. For a request, the phase is the state of whichever inode decides the
+  /// reply. For a release, it is the state of the pinned inode that comes last in `STANDINGS`.
   static final Machine GIVER =
       new Machine(
           "giver",
@@ -47,7 +47,8 @@ public final class Pinning {
           Stream.of(WAITS, REFUSED, OUTLIVES, EXPORTED_ANEW),
           Stream.of(ACK, NACK, NOT_MINE));
 
-  /// The states of an inode, from the most to the least favourable for pinning.
+  /// The states of an inode at a rank, ordered by how far the rank is from being able to take an
+  /// auth pin on it. The first state allows a pin at once.
   private static final List<String> STANDINGS =
       List.of(Holding.OWNER, Holding.FREEZING, Holding.FROZEN, Holding.REPLICA, Machine.NONE);
 
@@ -91,8 +92,8 @@ public final class Pinning {
     return m.readonly() ? READONLY : standing(rules, m, has);
   }
 
-  /// Returns the state, among those of the given inodes at rank `m`, that is least favourable for
-  /// taking an auth pin.
+  /// Returns the state at rank `m` of whichever of `inodes` is hardest to pin, by the order of
+  /// `STANDINGS`.
   private static String standing(Rules rules, Mds m, TreeSet<Dir> inodes) {
     return inodes.toVector().map(x -> standing(rules, m, x)).maxBy(STANDINGS::indexOf).get();
   }

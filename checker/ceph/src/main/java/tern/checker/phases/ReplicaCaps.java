@@ -15,7 +15,8 @@ public final class ReplicaCaps {
   private static final String CAPPED = "replica, cap";
   private static final String AMBIGUOUS = "replica, cap, ambiguous owner";
 
-  /// The state machine of a file, as one rank sees it. The model has one such file in a dirfrag.
+  /// The state machine of a file on which clients can hold caps, as one rank sees it. The model
+  /// represents only one file for each dirfrag.
   static final Machine FILE =
       new Machine(
           "file",

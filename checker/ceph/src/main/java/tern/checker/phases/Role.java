@@ -58,8 +58,9 @@ public enum Role {
     this.machine = new Machine(toString(), title, phases, MessageKind.titles());
   }
 
-  /// Returns the machine of this role. Its phases are in the order of a successful run, followed by
-  /// the phase that a failure leads to, if there is one.
+  /// Returns the state machine of this role. It lists the phases in the order in which a successful
+  /// migration or recovery passes through them. If the role has a phase for failure, that phase
+  /// comes last.
   public Machine machine() {
     return machine;
   }
@@ -104,8 +105,9 @@ public enum Role {
             .exists(old -> is.exports().get(dir).exists(now -> now.tid() != old.tid()));
   }
 
-  /// Returns the rank's phases in this role over all dirfrags, or only [Machine#NONE] if there are
-  /// none.
+  /// Returns every phase that the rank is currently in for this role. An exporter or importer has
+  /// one phase for each dirfrag that it is migrating. Returns only [Machine#NONE] if the rank is
+  /// not acting in this role.
   public Set<String> allPhases(Mds mds) {
     var all =
         switch (this) {

@@ -41,8 +41,8 @@ final class Chaos {
   }
 
   /// Runs a short training workload for the JVM's ahead-of-time cache (see [WarmStart]). Restarts
-  /// each rank in turn, with exports in between. As a result, one process of rank 0 executes the
-  /// code for its own recovery, for migration, and for a peer's recovery.
+  /// each rank in turn, with exports in between. The process that replaces rank 0 thus runs all the
+  /// code worth caching: it recovers, migrates subtrees, and takes part in another rank's recovery.
   void warmUp() {
     for (var r : poller.ranks()) {
       startExports();
@@ -55,7 +55,7 @@ final class Chaos {
     poller.awaitIdle();
   }
 
-  /// Migrates the plan's first directory from rank to rank, without faults.
+  /// Migrates one directory, `plan.first()`, from rank to rank repeatedly, without faults.
   private void handovers() {
     int done = 0;
     for (int i = 0; i < plan.handovers(); i++) {
@@ -110,8 +110,8 @@ final class Chaos {
   }
 
   /// Starts several exports together, waits for a random time, and returns a description for the
-  /// log. A process that has just started is ten times slower than a warm one, so the wait ranges
-  /// from 1 to 300 ms.
+  /// log. The wait varies widely, from 1 to 300 ms, because an export takes ten times longer in a
+  /// newly started process than in a warm one.
   private String startExports() {
     var exports =
         plan.watched()
@@ -136,10 +136,10 @@ final class Chaos {
     fleet.start(name);
   }
 
-  /// Kills and restarts a rank. Most kills happen during a migration, when the subtree may be
-  /// frozen and no write can be lost. So every fourth kill instead targets the subtree's owner
-  /// while it is serving writes. Some of the other kills interrupt the recovery from the previous
-  /// kill.
+  /// Kills and restarts a rank. Most kills happen during a migration, and some interrupt the
+  /// recovery from the previous kill. A migrating subtree may be frozen, so such a kill may find no
+  /// write in progress. To test for lost writes, every fourth kill therefore hits the subtree's
+  /// owner while it is serving writes.
   private void kill() {
     if (kills == plan.kills()) {
       return;

@@ -12,8 +12,9 @@ import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;
 import tern.runtime.Access;
 
-/// Statistics from the replayed steps: how long a directory was unwritable in each migration before
-/// the first crash, and the phases in which ranks crashed.
+/// Statistics about a run of real processes, gathered while its logged steps are replayed. They
+/// record how long each migration before the first crash kept a directory unwritable. They also
+/// count the crashes by the phase that the crashed rank was in.
 final class FreezeStats {
   private final Dir dir;
   private final int handovers;

@@ -192,8 +192,9 @@ public final class Lead {
     fleet.ask(rank, new Order.Save(entries).operation());
   }
 
-  /// Kills and restarts a rank, after syncing as many journal entries as survive this crash in the
-  /// trace.
+  /// Kills and restarts rank `r`, for the `Halt` event at `index` in the trace. The trace
+  /// determines how many pending journal entries survive the crash, so that many are first synced
+  /// to disk.
   private void halt(Rank r, int index) {
     var name = Names.of(r);
     save(

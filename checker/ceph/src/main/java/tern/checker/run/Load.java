@@ -26,8 +26,8 @@ import tern.runtime.wire.Bytes;
 final class Load {
   static final int WRITERS = 8;
 
-  /// The number of files in each directory that the load writes to. The main migrating directory is
-  /// the exception: the plan sets its number of files.
+  /// The number of files that the load creates in each of its directories, except `plan.first()`.
+  /// That directory gets `plan.files()` files.
   private static final int FEW = 20;
 
   private static final long RETRY_NANOS = 10_000_000;
@@ -60,7 +60,8 @@ final class Load {
   private int busy;
   private long writes;
 
-  /// Creates the files, each containing 0.
+  /// Creates the load and the files that it will write to. Each file initially contains the number
+  /// 0.
   Load(Plan plan, Path home, Caller caller) throws IOException {
     this.caller = caller;
     root = Setup.files(home);
@@ -105,7 +106,7 @@ final class Load {
   }
 
   /// Retries failed requests, and assigns a file to each idle writer. Three in four writes go to
-  /// the plan's first directory.
+  /// `plan.first()`, the directory that migrates most often.
   void proceed() {
     while (!retries.isEmpty() && System.nanoTime() - retries.element().since() > RETRY_NANOS) {
       retries.remove().again().run();

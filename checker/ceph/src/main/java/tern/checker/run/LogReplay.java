@@ -137,8 +137,9 @@ final class LogReplay {
     }
   }
 
-  /// Whether the logged `epoch` differs from the epoch of the rank's current MDS map, and so
-  /// identifies a new map. A rank that aborts while handling a new map logs its old epoch instead.
+  /// Whether a logged `epoch` identifies the new MDS map that the rank handled in `event`. It does
+  /// if it differs from the epoch of the rank's current map. It does not if the rank aborted while
+  /// handling the new map, because the rank then logs its old epoch.
   private boolean hasSeen(Event.AtRank event, int epoch) {
     return mds(event.r()).map().epoch() != epoch;
   }

@@ -36,8 +36,8 @@ public record Plan(
   private static final int FAN_OUT = 16;
 
   /// Returns the default topology: a subtree `/a` with the given number of dirfrags, and the
-  /// directories `/b`, `/b/n` and `/c`. Each of these four can migrate to any rank, and each client
-  /// has a cap in each of them.
+  /// directories `/b`, `/b/n` and `/c`. These four directories can migrate to any rank, and every
+  /// client has a cap in all four.
   public static Shape shape(int ranks, int dirfrags, int clients) {
     var tree = new ArrayList<>(List.of(new Dir("/a")));
     var parent =
@@ -72,8 +72,8 @@ public record Plan(
                 Vector.rangeClosed(1, clients).map(i -> Tuple.of(new Client("c" + i), holding))));
   }
 
-  /// Returns the directories that are monitored and written to: the root, and every directory that
-  /// can migrate.
+  /// Returns the root and every directory that can migrate. A run writes to these directories, and
+  /// polls which rank serves them.
   TreeSet<Dir> watched() {
     return setup.shape().exports().map(Rules.Wish::dir).add(Dir.ROOT);
   }

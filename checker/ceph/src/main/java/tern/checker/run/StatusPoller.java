@@ -21,8 +21,8 @@ import tern.runtime.daemon.Status;
 final class StatusPoller {
   private static final long INTERVAL_NANOS = 20_000_000;
 
-  /// The interval between two comparisons of the ranks' states with the model, if the directory
-  /// tree is large. It is counted in the times that the cluster becomes idle.
+  /// The number of calls to `awaitIdle` for each call to `audit`, which has the ranks' states
+  /// compared with the model. This applies only if the directory tree is large.
   private static final int AUDITED = 10;
 
   private record Seen(long asked, Status status) {}
@@ -75,7 +75,7 @@ final class StatusPoller {
     return plan.setup().shape().allRanks().toVector();
   }
 
-  /// Whether the monitor's map has a rank in this state.
+  /// Whether the monitor last reported that rank `r` has the state `state` in its MDS map.
   boolean isPublished(Rank r, State state) {
     return status(Names.MONITOR).filter(it -> it.states().get(r).contains(state)).isPresent();
   }

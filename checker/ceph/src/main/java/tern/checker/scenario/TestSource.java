@@ -166,8 +166,9 @@ public final class TestSource {
   }
 
   /// Declares a constant in the generated class, unless it is already declared, and returns the
-  /// constant's name. The name is derived from the parameter `like`: for example, `/a/b` gives
-  /// `A_B`.
+  /// constant's name.
+  ///
+  /// @param like the text from which the name is derived; for example, `/a/b` gives `A_B`
   private String constant(String like, String type, String argument) {
     var constant = new Constant(type, "new %s(%s)".formatted(type, argument));
     var word = like.replaceFirst("^/", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);

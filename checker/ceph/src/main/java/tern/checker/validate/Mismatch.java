@@ -5,9 +5,9 @@ import tern.checker.value.Difference;
 
 /// The first line of a trace that matches no step of the kernel or the spec.
 ///
-/// @param step the number of the step; 0 is the initial state
-/// @param allowed the steps that were enabled at that point
-/// @param differences the differences between the line's state (left) and the closest possible
-///   state (right)
+/// @param step the position of the line's step in the trace; 0 is the initial state
+/// @param allowed the steps that the model allowed instead
+/// @param differences the differences between the state in the line (left) and the most similar
+///   state that the model allows there (right)
 public record Mismatch(
     int line, int step, String what, List<String> allowed, List<Difference> differences) {}

@@ -37,7 +37,7 @@ abstract class BindingCommand extends Subcommand {
       Pattern.compile(
           "--(protocol|repair|all|shard|scale|without|waiting|at|reduce|fewest-faults|as-test|checkpoint.*|resume)");
 
-  /// Finds the model in the header of a JSON trace.
+  /// A pattern that extracts the model's name from the header of a JSON trace.
   private static final Pattern MODEL =
       Pattern.compile("(?s).{0,10000}?\"model\"\\s*:\\s*\"([^\"]++)\"");
 
@@ -58,7 +58,9 @@ abstract class BindingCommand extends Subcommand {
 
   private String loaded = "";
 
-  /// A trace file and its protocol, which is null if neither the file nor the user names one.
+  /// A trace that was read from a file, with the model or class that it belongs to.
+  ///
+  /// @param binding the model or class; null if neither the file nor the user names one
   record OpenTrace(Trace trace, @Nullable Binding<?, ?, ?> binding) {}
 
   @Override
@@ -100,8 +102,9 @@ abstract class BindingCommand extends Subcommand {
     return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace));
   }
 
-  /// Loads a user's class. First rejects every option that applies only to Ceph's models. So if a
-  /// command was given such an option, its binding is always a [CephBinding], and a cast is safe.
+  /// Loads a protocol that the user has written as a Java class. Throws a `UserError` if the
+  /// command line has an option that applies only to Ceph's models. Code that handles such an
+  /// option can therefore safely cast its binding to [CephBinding].
   ClassBinding load(String name, SortedMap<String, String> components) {
     var refusal = " applies only to models of Ceph's protocol, but " + name + " is a class";
     refuse(ONLY_FOR_CEPH.asMatchPredicate(), "%s" + refusal);
@@ -144,7 +147,8 @@ abstract class BindingCommand extends Subcommand {
     return result.holds().getAsBoolean();
   }
 
-  /// Throws a [UserError] if `names` has several entries and one of them is a class.
+  /// Rejects a command line that names a Java class together with other classes or models, by
+  /// throwing a [UserError].
   void requireSingleClass(List<String> names) {
     if (names.size() > 1 && names.stream().anyMatch(this::isClass)) {
       throw new UserError(

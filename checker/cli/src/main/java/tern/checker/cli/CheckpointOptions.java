@@ -103,8 +103,9 @@ final class CheckpointOptions {
     return model.chosen();
   }
 
-  /// Prepares to explore: creates the checkpoint file if a new one is needed, and arranges a final
-  /// save on interruption. Prints a note to `err` if an outdated checkpoint could not be resumed.
+  /// Sets up checkpointing before an exploration starts. Creates a new checkpoint file if one is
+  /// needed, and arranges for the exploration to be saved if the process is interrupted. Prints a
+  /// note to `err` if an outdated checkpoint could not be resumed.
   void begin(Binding<?, ?, ?> binding, PrintWriter err) {
     if (!note.isEmpty()) {
       err.println("tern: " + note);
@@ -138,8 +139,8 @@ final class CheckpointOptions {
     return (Checkpoints<N, M, E>) checkpoints;
   }
 
-  /// Returns a sentence with the command that resumes the exploration. Returns empty if nothing was
-  /// saved, and deletes the checkpoint file if it is empty.
+  /// Returns a message that tells the user how to resume the exploration, or empty if nothing was
+  /// saved. As a side effect, deletes the checkpoint file if that file is empty.
   Optional<String> resumeHint() {
     if (file != null && file.isEmpty()) {
       file.delete();
