@@ -145,7 +145,8 @@ final class ExplainCommand extends BindingCommand {
     return !formats.format().isForAnyModel() || reduce || fewestFaults || waiting.wanted();
   }
 
-  /// Explains a trace using the options that apply only to Ceph's models, such as `--reduce`.
+  /// Explains a trace when the user has given an option that only Ceph's models support, such as
+  /// `--reduce`.
   private void analyse(CephBinding ceph, Behaviour replayed) {
     var behaviour = replayed;
     var notes = new ArrayList<String>();

@@ -26,8 +26,9 @@ record FindingsRun(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
     return name.equals("all") ? findings.all() : List.of(findings.named(name));
   }
 
-  /// Runs the trace of each finding, and prints its outcome. Returns whether the processes always
-  /// matched the model, and each finding was reproduced if and only if its repair was off.
+  /// Makes real processes follow the trace of each finding (a known bug), and prints the outcome.
+  /// Returns whether every run went as expected: the processes must behave as the model does, and
+  /// the bug must occur if and only if its repair is switched off.
   boolean run(List<Finding> findings, Path home) throws IOException {
     var jvm = WarmStart.of(Jvm.of(true), 4 * findings.size());
     var spec = ModelOptions.spec();

@@ -96,7 +96,8 @@ final class FormatOptions {
     }
   }
 
-  /// Rejects `--format` when `option` selects a report that exists only as text.
+  /// Throws a `UserError` if `--format` asks for anything but text. Call this for a report that
+  /// exists only as text; `option` is the option that requested the report.
   void checkText(String option) {
     if (format != TraceFormat.TERMINAL) {
       throw new UserError(

@@ -106,8 +106,9 @@ final class FuzzCommand extends BindingCommand {
     }
   }
 
-  /// Measures how quickly the fuzzer rediscovers the known bugs named on the command line, or all
-  /// known bugs if none is named. Returns whether each bug was found with most of the random seeds.
+  /// Measures how quickly the fuzzer rediscovers known bugs: those named on the command line, or
+  /// else all of them. Each bug is searched for with several random seeds. Returns true if, for
+  /// every bug, most of these searches found it.
   private boolean benchmark() {
     var strategy = options.plan(1, Plan.STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
@@ -175,8 +176,9 @@ final class FuzzCommand extends BindingCommand {
     return found;
   }
 
-  /// Returns the arguments that name models. They may be followed by a predicate to search for,
-  /// which is recognised by containing a space or a comparison operator.
+  /// Returns the model names among the command-line arguments. The names may be followed by a
+  /// predicate on states, which is left out. The trailing arguments count as a predicate if, joined
+  /// together, they contain a space, `=`, `<` or `>`.
   private List<String> names() {
     if (words.isEmpty()) {
       throw new UserError(

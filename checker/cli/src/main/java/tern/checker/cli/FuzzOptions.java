@@ -145,10 +145,12 @@ final class FuzzOptions {
     return faults.stream().distinct().sorted().toList();
   }
 
-  /// Returns the model's subdirectory of the corpus, which is named after a hash of its settings.
+  /// Returns the subdirectory of `--corpus` that holds a model's corpus, or empty without that
+  /// option. The directory's name includes a hash of the model's settings.
   ///
-  /// @param keys the settings in the format of each release, latest first. The first key whose
-  ///   directory exists is used; if none exists, the directory of the first key is created.
+  /// @param keys the model's settings, once in the format of each release of Tern, latest first, so
+  ///   that older corpora are still found. The first key whose directory exists is used; if none
+  ///   exists, the directory of the first key is created.
   Optional<Path> corpus(String model, List<?> keys) {
     if (corpus == null) {
       return Optional.empty();

@@ -18,8 +18,8 @@ import tern.tla.Progress;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The report of one run of the fuzzer, as text or JSON. Lines that depend on the clock go to the
-/// standard error, so that the standard output of a run can be repeated.
+/// The report of one run of the fuzzer, as text or JSON. Timings go to standard error, so that
+/// repeating a run gives the same standard output.
 final class FuzzReport {
   /// The report as JSON. Callers add the fields that are specific to their kind of run.
   final ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -65,8 +65,9 @@ final class FuzzReport {
     return "%s, %,.0f events/s".formatted(Units.time(seconds), events.getAsLong() / seconds);
   }
 
-  /// Prints the diagram of a violation. With `--output`, writes the diagram and the trace instead,
-  /// and returns the file of the trace.
+  /// Prints the sequence diagram of a violation, and returns empty. If `--output` is given, writes
+  /// the diagram and the trace to files in that directory instead, and returns the path of the
+  /// trace file.
   Optional<Path> publish(
       String name, Function<Paper, String> diagram, String suffix, Supplier<String> trace) {
     progress.clear();
@@ -80,10 +81,13 @@ final class FuzzReport {
     return directory.map(it -> it.resolve(name + suffix));
   }
 
-  /// Adds a violation to the summary, and returns its JSON object.
+  /// Adds a violation to the final summary. Returns the violation's JSON object, to which the
+  /// caller may add fields.
   ///
-  /// @param repair the repair that removes the violation; empty if none is known
-  /// @param details the text after the number of steps
+  /// @param repair the name of the protocol repair that prevents the violation; empty if none is
+  ///   known
+  /// @param details extra text for the violation's line in the summary, printed after the trace's
+  ///   length
   ObjectNode add(
       String name,
       String repair,
@@ -108,7 +112,7 @@ final class FuzzReport {
 
   /// Prints the summary of the run, and returns whether a violation was found.
   ///
-  /// @param more the text to print after the number of walks
+  /// @param more extra text for the line of totals, printed after the number of random walks
   /// @param notes the lines to print at the end
   boolean finish(long walks, String more, List<String> notes) {
     json.put("events", events.getAsLong())

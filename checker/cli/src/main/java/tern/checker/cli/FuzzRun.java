@@ -36,10 +36,11 @@ final class FuzzRun {
   private final Map<Found, TraceView> traces = new LinkedHashMap<>();
   private final Map<Found, Path> files = new HashMap<>();
 
-  /// Prepares the run.
+  /// Prepares to fuzz one model or class.
   ///
-  /// @param situation the predicate to look for instead of violations; empty for none
-  /// @param scale the number of network faults that a trace may have
+  /// @param situation a predicate on states; the fuzzer then searches for a state that satisfies
+  ///   it, instead of for violations. Empty for none.
+  /// @param scale the maximum number of network faults in a trace
   FuzzRun(Binding<?, ?, ?> binding, String situation, int scale, FuzzCommand command) {
     this.binding = binding;
     this.situation = situation;
@@ -80,8 +81,9 @@ final class FuzzRun {
     return found;
   }
 
-  /// Whether a trace that the fuzzer has just found should be shrunk and reported. After the time
-  /// limit, a trace qualifies only if its property has not been reported yet.
+  /// Whether a trace that the fuzzer has just found should be shrunk and reported. If the user gave
+  /// a predicate to search for, only traces that reach it qualify. Otherwise every violation
+  /// qualifies until time runs out, and after that only the first violation of each property.
   ///
   /// @param name the violated property, or the predicate that was searched for
   private boolean isWanted(String name, BooleanSupplier outOfTime) {

@@ -12,13 +12,14 @@ import tern.kernel.cluster.Cluster;
 import tern.tla.OutputFile;
 import tern.tla.trace.NdjsonTrace;
 
-/// A run of `fuzz` on a generated cluster.
+/// A run of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.
 ///
-/// @param checkEvery the number of steps of a rank between two checks of the invariants
+/// @param checkEvery the number of steps that a rank (a metadata server) takes between two checks
+///   of the invariants
 record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command) {
   /// Runs the fuzzer and prints its report. Returns whether a violation was found.
   ///
-  /// @param log the file for the longest walk, or null
+  /// @param log the file to which the steps of the longest random walk are written, or null
   boolean run(@Nullable Path log) {
     var plan = command.options.plan(1, LargeFuzz.STEPS);
     var initial = Cluster.initial(ceph.model());

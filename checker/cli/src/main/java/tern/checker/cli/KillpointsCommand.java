@@ -15,8 +15,9 @@ import tern.kernel.cluster.Model;
 import tern.tla.Progress;
 import tern.tla.UserError;
 
-/// The command `tern killpoints`, which shows who owns a subtree after its exporter or importer
-/// crashes in the middle of a step.
+/// The command `tern killpoints`, which shows which server owns a subtree after crashes during its
+/// migration. A kill point is a place in Ceph's migration code where a test can crash the exporting
+/// or the importing server.
 @Command(
     name = "killpoints",
     description = {
@@ -91,8 +92,9 @@ final class KillpointsCommand extends Subcommand {
     return pairs;
   }
 
-  /// Rejects a model unless it has exactly one export and no other failures or stops. Every crash
-  /// must happen at a kill point, and the subtree to report on must be unambiguous.
+  /// Throws a `UserError` unless the model requests exactly one export (subtree migration), so that
+  /// the subtree to report on is unambiguous. The model must also allow no failures or stops of its
+  /// own, because every crash must happen at a kill point.
   private static void requireSuitableModel(CephBinding chosen) {
     Model model = chosen.model();
     var bounds = model.bounds();
@@ -123,9 +125,9 @@ final class KillpointsCommand extends Subcommand {
     }
   }
 
-  /// Returns the expected results from `spec/killpoints.json`. They exist only for the unmodified
-  /// default model, with no repairs (`seed`) or all repairs (`sound`). For any other model, returns
-  /// [KillPins#NONE].
+  /// Reads the results that this command is expected to produce from `spec/killpoints.json`. That
+  /// file covers only the unmodified default model, with no repairs (`seed`) or all repairs
+  /// (`sound`). For any other model, returns [KillPins#NONE].
   private KillPins pins(CephBinding chosen) {
     boolean changed = !chosen.head().set().isEmpty() || !chosen.head().repairs().isEmpty();
     return changed || !name.equals(MODEL)

@@ -197,8 +197,9 @@ public final class ModelOptions {
     return new CephBinding(file, config, file.model(config), head);
   }
 
-  /// Returns a generated cluster of the given size. A generated cluster has no `.cfg` file, so the
-  /// file of the built-in model `handover` is borrowed to parse the command-line options.
+  /// Generates a model of a cluster of the given size, with the command-line options applied. The
+  /// options can only be parsed against a `.cfg` file, and a generated cluster has none, so the
+  /// file of the built-in model `handover` is used.
   CephBinding generate(Size size, TraceHead trace) {
     var small = chooseForSpec("handover", trace);
     var head = small.head();

@@ -51,8 +51,8 @@ record ModuleFile(Path module, String name) {
     return module.resolveSibling(name + ".cfg");
   }
 
-  /// Reserves both files as outputs and checks that they can be written, before any slow work
-  /// begins.
+  /// Checks that the `.tla` and `.cfg` files can be written, and registers them as outputs of the
+  /// command. Call this before any slow work begins.
   void check() {
     OutputFile.check(module);
     OutputFile.check(configuration());

@@ -59,7 +59,8 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
                 text, name.isEmpty() ? "\"\"" : name, Nearest.suggestion(name, known), GRAMMAR));
   }
 
-  /// Returns a trace header for this protocol, with the constants in `set` and no model name.
+  /// Returns a trace header that selects this protocol variant and names no model. `set` holds the
+  /// model constants that the header overrides.
   TraceHead head(SortedMap<String, String> set) {
     boolean all = repairs.size() == Repair.values().length;
     var protocol = all ? Protocol.SOUND : Protocol.SEED;

@@ -108,8 +108,9 @@ final class ReplayCommand extends BindingCommand {
     return outcome instanceof Replay.Agreement;
   }
 
-  /// Rejects a liveness counterexample for `--as-test`, unless it also ends in a safety violation.
-  /// A generated test can check a final state, but not an infinite behaviour.
+  /// Throws a `UserError` if `--as-test` cannot turn a trace into a JUnit test. Such a test can
+  /// check a final state, but not an infinite behaviour. So a liveness counterexample is rejected,
+  /// unless it also ends in a safety violation.
   static void requireEnd(Path file, CephBinding chosen, Behaviour behaviour) {
     var path = KernelMachine.path(behaviour.withoutStuttering());
     if (behaviour.repeated().isPresent() && Breach.at(chosen.model(), path).isEmpty()) {

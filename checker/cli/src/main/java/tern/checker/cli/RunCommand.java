@@ -31,7 +31,8 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// The command `tern run`, which runs the kernel in real processes under load and failures.
+/// The command `tern run`, which runs the kernel (Tern's Java version of the protocol) in real
+/// processes, with client load and injected failures.
 @Command(
     name = "run",
     description = {

@@ -19,8 +19,8 @@ final class SetOption {
               + "(default: no changes).")
   List<String> changes = new ArrayList<>();
 
-  /// Returns a copy of the map `others`, in which the assignments from `--set` are added or replace
-  /// existing entries.
+  /// Applies the assignments from `--set` to a copy of `others`, and returns the copy. An
+  /// assignment replaces any entry with the same name.
   SortedMap<String, String> over(Map<String, String> others) {
     var all = new TreeMap<>(others);
     changes.forEach(change -> TraceHead.addChange(all, change));

@@ -48,7 +48,8 @@ abstract class Subcommand implements Callable<Integer> {
     out().flush();
   }
 
-  /// Returns the options on the command line, each by its first name, without `--debug`.
+  /// Returns the names of the options that the user gave, except `--debug`. An option that has
+  /// several names is listed under the one declared first.
   List<String> givenOptions() {
     return spec.commandLine().getParseResult().matchedOptions().stream()
         .map(option -> option.names()[0])

@@ -28,8 +28,9 @@ import tern.words.format.TraceFile;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The command `tern validate`, which checks a partial log of another implementation against kernel
-/// and spec.
+/// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
+/// step in a log from another implementation of the protocol. A line of the log may omit its
+/// action, its parameters or parts of the state.
 @Command(
     name = "validate",
     description = {

@@ -10,7 +10,8 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Locates the built browser page. In a clone, the launcher builds the page on first use.
+/// Locates the built files of Tern's browser page. In a Git clone of Tern, the launcher script
+/// `checker/tern` builds them on first use.
 public final class BuiltPage {
   /// The name of the self-contained HTML file.
   public static final String FILE = "tern.html";

@@ -29,9 +29,9 @@ public final class ClassCheck {
   private final String skipped;
   private final double seconds;
 
-  /// Runs the check.
+  /// Checks the class's properties, and compares the class with its TLA+ spec if it has one.
   ///
-  /// @param tlc the TLC to run, or null to skip the comparison with the spec
+  /// @param tlc the jar of the TLC model checker, or null to skip the comparison with the spec
   /// @param module the TLA+ file, or null to search the default locations
   public ClassCheck(
       ClassBinding binding, Limits limits, @Nullable TlcJar tlc, @Nullable Path module) {
@@ -53,7 +53,8 @@ public final class ClassCheck {
     this.seconds = (System.nanoTime() - begin) / 1e9;
   }
 
-  /// Returns the combined result of both checks. Counterexamples appear only in its text and JSON.
+  /// Returns one result for both the property check and the comparison with the spec.
+  /// Counterexamples are included in the result's text and JSON, but not as a separate trace.
   public CommandResult result() {
     return new CommandResult(
         () -> explored.holds().getAsBoolean() && !differs(),
@@ -96,8 +97,9 @@ public final class ClassCheck {
         : json.put("equal", !differs()).set("comparison", compared.json().get());
   }
 
-  /// Returns a JUnit XML report with a test case for each property, one for each other failure of
-  /// the protocol, and one for the comparison with the spec.
+  /// Returns the results as a JUnit XML report. Each property is a test case, and so is the
+  /// comparison with the spec. A violation that belongs to no property, such as a node's fatal
+  /// failure, adds another test case.
   public String junitXml() {
     var json = explored.json().get();
     var unviolated = json.get("complete").asBoolean() ? Outcome.PASSED : Outcome.SKIPPED;

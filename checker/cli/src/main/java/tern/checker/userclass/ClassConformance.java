@@ -29,8 +29,9 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// @param properties the names of the properties that both the class and the module define
 record ClassConformance(ClassBinding binding, SpecFile module, List<String> properties) {
-  /// Runs the comparison. Throws a [UserError] if the time runs out, or if the module's variables
-  /// or actions do not match the class.
+  /// Compares the state graph of a user's class with that of a TLA+ module, using TLC. Throws a
+  /// [UserError] if the time runs out, or if the module's variables or actions do not match the
+  /// class.
   static CommandResult run(ClassBinding binding, SpecFile module, TlcJar tlc, Duration time) {
     var deadline = Deadline.in(time);
     var shared = binding.questions().stream().filter(it -> module.defines(it.name())).toList();

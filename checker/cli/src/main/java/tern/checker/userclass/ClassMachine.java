@@ -12,8 +12,9 @@ import tern.harness.Walk;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Machine;
 
-/// Adapts a user's class to the [Machine] on which traces are replayed. The adapter is stateful:
-/// each state passed to [#moves] must be the state of the previous call or one of its successors.
+/// Adapts a user's class to the [Machine] interface, so that traces can be replayed on it. The
+/// adapter only moves forwards: each call of [#moves] must pass either the same state as the
+/// previous call, or a successor of that state.
 final class ClassMachine implements Machine {
   private final Walk<Object, Object, Object, Object> walk;
   private final Value initial;

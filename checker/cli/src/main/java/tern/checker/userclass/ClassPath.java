@@ -53,7 +53,8 @@ public record ClassPath(String text, List<Path> entries) {
 
   /// Whether a command-line argument names a class, rather than a model or a file.
   ///
-  /// @param expected whether a class is required here, in which case the name needs no package
+  /// @param expected true if the command expects a class at this position. A name without a package
+  ///   then counts as a class name too.
   public static boolean isClassName(String word, boolean expected) {
     return (expected ? NAME : CLASS).matcher(word).matches() && !Files.exists(Path.of(word));
   }
@@ -92,8 +93,8 @@ public record ClassPath(String text, List<Path> entries) {
         : UserCodeErrors.toUserError(name, e);
   }
 
-  /// Returns the name as that of a nested class, with its last dot replaced by `$`. Returns an
-  /// empty string if the part before that dot does not look like a class name.
+  /// Converts a name such as `a.Outer.Inner` to `a.Outer$Inner`, by replacing its last dot. Returns
+  /// an empty string if the part before that dot does not look like a class name.
   private static String nested(String name) {
     int dot = name.lastIndexOf('.');
     int before = name.lastIndexOf('.', dot - 1);

@@ -60,8 +60,8 @@ final class ClassSteps {
     return json;
   }
 
-  /// Translates a state to a TLA+ record. A state that is not a Java record has no variables, and
-  /// becomes a string.
+  /// Translates a state of a user's class to a TLA+ value. A Java record becomes a TLA+ record, and
+  /// any other Java object becomes the string that its `toString` returns.
   static Value state(Object state) {
     return switch (state) {
       case Value translated -> translated;

@@ -21,11 +21,11 @@ import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A trace of a user's class with its explanation.
+/// A trace of the protocol in a user's class, with the text that explains how the trace ends.
 ///
-/// @param repeated the number of final steps that repeat forever; 0 if the last state lasts
-///   forever, and negative if the trace is finite
-/// @param conclusion the lines printed under the diagram
+/// @param repeated the length of the cycle at the end of an infinite trace; 0 if the trace stays in
+///   its last state forever, and negative if the trace is finite
+/// @param conclusion the lines printed under the trace's sequence diagram
 record ClassTrace(
     ClassBinding binding,
     Path<Object, Object> path,
@@ -102,8 +102,8 @@ record ClassTrace(
         : new Behaviour(steps.initial(), steps.moves(), OptionalInt.of(repeated));
   }
 
-  /// Returns the trace as NDJSON. States are included only if there are several initial states or
-  /// no steps.
+  /// Returns the trace as NDJSON. The text normally lists only the steps. It also has the states if
+  /// the protocol has several initial states, or if the trace has no steps.
   @Override
   public String ndjson() {
     return NdjsonTrace.write(

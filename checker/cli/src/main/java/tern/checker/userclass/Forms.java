@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import tern.tla.trace.Form;
 
-/// Derives the shape ([Form]) of the TLA+ values to which [tern.checker.conform.ByName] translates
-/// a Java type. A recursive record is expanded only once.
+/// Describes the structure ([Form]) that the values of a Java type have in TLA+, as translated by
+/// [tern.checker.conform.ByName]. Where a record type contains itself, the inner occurrence is
+/// described without fields.
 final class Forms {
   private static final String TAG = "type";
 

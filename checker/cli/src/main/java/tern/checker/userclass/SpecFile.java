@@ -16,8 +16,8 @@ record SpecFile(Path path) {
   private static final List<String> SOURCES = List.of("src/main", "src/test");
   private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
-  /// Returns the given module, or else the one that [#find] finds; throws a [UserError] if there is
-  /// none.
+  /// Returns the TLA+ module of a user's class: the file `given`, or the result of [#find] if
+  /// `given` is null. Throws a [UserError] if no module is found.
   static SpecFile of(ClassBinding protocol, @Nullable Path given) {
     return given != null
         ? new SpecFile(given)

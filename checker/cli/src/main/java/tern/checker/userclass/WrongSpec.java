@@ -16,10 +16,10 @@ import tern.tla.config.Nearest;
 final class WrongSpec {
   private WrongSpec() {}
 
-  /// Throws a [UserError] with the location in the module if `mismatch` is caused by different
-  /// names of variables or actions.
+  /// Throws a [UserError] if `mismatch` arises because the user's class and its TLA+ module name
+  /// their variables or actions differently. The error gives the relevant location in the module.
   ///
-  /// @param actions the names of the protocol's events
+  /// @param actions the names of the actions that the class has
   static void rejectIfNamesDiffer(
       Mismatch mismatch, ClassBinding protocol, Set<String> actions, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {

@@ -39,9 +39,10 @@ final class Chunk {
     return states;
   }
 
-  /// Counts one step with the given event.
+  /// Counts one step of the state being expanded. `event` is the id of the step's event.
   ///
-  /// @param follow whether the step's successor is collected; false if a sleep set skips it
+  /// @param follow true if the worker collects the step's successor; false if it skips the
+  ///   successor as already known (see `SleepSets`)
   void countStep(int event, boolean follow) {
     if (event >= events.length) {
       events = Arrays.copyOf(events, Math.max(2 * events.length, event + 1));
@@ -50,9 +51,9 @@ final class Chunk {
     followed += follow ? 1 : 0;
   }
 
-  /// Copies the successor states that a worker has collected into this chunk. Omits each state that
-  /// the worker saw recently, because it is already in this chunk or in a chunk that is merged
-  /// earlier.
+  /// Copies a worker's newly computed successor states into this chunk, omitting those in `recent`.
+  /// The worker has seen those before, so they are already in this chunk or in one that is merged
+  /// into the graph earlier.
   void addSuccessors(Successors successors, RecentRoots recent) {
     unknown = new long[followed];
     asleep = new long[followed];
@@ -104,7 +105,8 @@ final class Chunk {
     ends[states++] = followed;
   }
 
-  /// Returns the index of a state's first new successor. `state` counts from 0 within the chunk.
+  /// Returns the index at which a state's successors begin in this chunk's list of new successors.
+  /// `state` counts from 0 within the chunk.
   int begin(int state) {
     return state == 0 ? 0 : ends[state - 1];
   }

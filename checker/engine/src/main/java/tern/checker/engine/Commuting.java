@@ -10,12 +10,13 @@ import tern.checker.engine.PackedMoves.PackedMove;
 final class Commuting {
   private Commuting() {}
 
-  /// Returns the subset of `classes` that is known to commute with one given move. The given move
-  /// must be local: it only changes its own node, sends messages and uses budget.
+  /// Selects from `classes` the transition classes that are known to commute with the move at
+  /// offset `at` in `packed`. That move must be local: it only changes its own node, sends messages
+  /// and uses budget.
   ///
-  /// @param classes a bit set of [TransitionClasses], each for a move of the same node that
-  ///   receives no message
-  /// @param at the offset of the given move in `packed`
+  /// @param classes a bit set of [TransitionClasses]. Each must stand for a move that the same node
+  ///   takes without receiving a message.
+  /// @param at the index in `packed` at which the move begins
   static long among(long classes, Trigger trigger, int[] packed, int at) {
     for (long rest = classes & ~PackedMoves.decided(packed, at); rest != 0; rest &= rest - 1) {
       decide(Long.numberOfTrailingZeros(rest), trigger, new PackedMove(packed, at));
@@ -38,13 +39,13 @@ final class Commuting {
     }
   }
 
-  /// Checks that another move of the node does not add a new way to handle the trigger's message.
-  /// True if the trigger has no message.
+  /// Whether a node's ways to handle a message stay the same when the node takes another move
+  /// first. Always true if `trigger` has no message.
   ///
-  /// `now` and `later` are the moves that handle the message before and after the other move. Both
-  /// must have the same number of local moves, and `now` must have exactly one move with the given
-  /// event. If this holds for every move, and every move still exists in `later`, then `later` has
-  /// no new move.
+  /// `now` holds the moves that handle the message before the other move, and `later` those after
+  /// it. This method only tests that both have equally many local moves, and that `now` has exactly
+  /// one move with `event`. That is enough to exclude a new move in `later`, provided that every
+  /// move of `now` passes this test and also exists in `later`.
   private static boolean isOfferedTheSame(
       Trigger trigger, PackedMoves now, PackedMoves later, int event) {
     return !trigger.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);

@@ -28,8 +28,9 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private @Nullable String failure;
   private long affordable;
 
-  /// The node that takes the current step, and the message that it receives, if any. The fields
-  /// below hold the step's move, and the messages that remain in the channel afterwards.
+  /// The node that takes the current step, and the message that it receives, if any. The next three
+  /// fields also describe this step: `rest` is the id of the messages left in the channel, and the
+  /// move is at `offset` in `packed`.
   private final Trigger trigger;
 
   private int rest;
@@ -47,10 +48,10 @@ final class Expander<S, N, M, E> implements StateView<S> {
     /// @param changed the inner cells of the [VectorTree] that must be recomputed, as a bit set
     void step(int event, boolean owed, int[] next, long changed);
 
-    /// Visits a step that is skipped because its successor is known to have been found already; see
-    /// [SleepSets].
+    /// Visits a step without computing its whole successor, because the exploration has already
+    /// found that successor; see [SleepSets].
     ///
-    /// @param next the successor's vector, in which only the node values are valid
+    /// @param next the successor's state vector, in which only the node values are valid
     default void asleep(int event, int[] next) {
       throw new IllegalStateException("a step is asleep, but this visitor expects no sleep set");
     }
@@ -191,7 +192,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return owed;
   }
 
-  /// Visits each move in `all` that the budget allows. Returns whether there was at least one.
+  /// Passes to `visitor` each move for which enough budget is left, and returns whether there was
+  /// such a move. `all` holds the moves in the encoding of `PackedMoves`.
   private boolean takeAll(int[] all, boolean owed, Visitor visitor) {
     boolean some = false;
     packed = all;

@@ -160,7 +160,8 @@ final class Exploration<S, N, M, E> {
     return done[nextToAdd % done.length];
   }
 
-  /// Merges a chunk into the graph. Returns whether the run must stop, at a limit or at its goal.
+  /// Adds the results of an expanded chunk to the state graph. Returns true if the exploration must
+  /// stop, because it has reached a limit or found the state that it searches for.
   private boolean add(Chunk chunk) {
     for (int state = 0; state < chunk.states(); state++) {
       graph.addSteps(chunk, state);

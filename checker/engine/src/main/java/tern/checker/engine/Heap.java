@@ -10,8 +10,8 @@ final class Heap {
   /// The usable fraction of the heap. The rest is reserved for young objects and growing tables.
   private static final double MAX = 0.92;
 
-  /// The fraction of the heap limit that a garbage collection must leave free. With less free
-  /// memory, the exploration stops.
+  /// The fraction of the heap limit that must be free after a garbage collection for the
+  /// exploration to continue.
   private static final double WORTHWHILE = 0.03;
 
   private static final Optional<MemoryPoolMXBean> OLD =
@@ -21,7 +21,10 @@ final class Heap {
 
   private final long enough;
 
-  /// @param limit the limit in bytes, which is capped at the usable part of the heap
+  /// Creates a check against a memory limit.
+  ///
+  /// @param limit the limit in bytes; if it exceeds the usable part of the heap, that size is used
+  ///   instead
   Heap(long limit) {
     this.enough = Math.min(limit, (long) (MAX * capacity()));
   }

@@ -6,7 +6,8 @@ import java.util.Arrays;
 /// One thread at a time may add. Other threads may read elements that were safely published to
 /// them.
 final class Longs {
-  /// Pages are large, so that there are few of them and their headers stay in the CPU cache.
+  /// The base-2 logarithm of the page size. Pages are large, so that there are few of them and
+  /// their array headers stay in the CPU cache.
   private static final int PAGE_BITS = 16;
 
   private static final int PAGE = 1 << PAGE_BITS;

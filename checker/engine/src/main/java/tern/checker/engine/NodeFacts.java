@@ -7,7 +7,8 @@ package tern.checker.engine;
 /// @param down the result of [NodeSystem#isDown]
 /// @param settled the result of [NodeSystem#isSettled]
 /// @param heldUp the result of [NodeSystem#isHeldUp]
-/// @param views for each [ViewAnswers], the id of its projection of the value
+/// @param views for each question that reads only a projection of the value, the id of that
+///   projection; see [ViewAnswers]
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record NodeFacts(
     long truths, boolean quiet, boolean down, boolean settled, boolean heldUp, int[] views) {}

@@ -36,10 +36,11 @@ public interface NodeSystem<S, N, M, E> {
   List<Move<N, M, E>> moves(int node, N value);
 
   /// Returns the moves by which a channel's receiver can handle a message. Each move removes the
-  /// message from the channel. An empty list leaves the message waiting.
+  /// message from the channel. If the list is empty, the message stays in the channel.
   ///
-  /// @param place the message's position in the channel, where 1 is the head. It is higher only if
-  ///   the link [skips][Link#skips]; the earlier messages are then discarded.
+  /// @param place the message's position in the channel, counted from 1 at the head. It exceeds 1
+  ///   only if the channel lets its receiver [skip][Link#skips] messages; the messages ahead of
+  ///   this one are then discarded.
   List<Move<N, M, E>> receive(int link, N value, M message, int place);
 
   /// Applies a notification to a node, and returns the node's new value. The notification comes

@@ -43,8 +43,8 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
       return isLocal(packed, at);
     }
 
-    /// Whether this move and `other` use the same budget counter, have the same effects, and are
-    /// both local or both not. The node values that they lead to may differ.
+    /// Whether this move and `other` are alike in three respects: the budget counter that they use,
+    /// their effects, and whether they are local. The node values that they lead to may differ.
     boolean doesTheSame(PackedMove other) {
       return packed[at + COST] == other.packed[other.at + COST]
           && local() == other.local()
@@ -110,8 +110,8 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
   // Any thread may write the commutation bits without locking. A write that another thread misses,
   // or sees only in part, reads as "not known to commute", which is safe.
 
-  /// Returns a bit set of the [TransitionClasses] that have already been tested for whether they
-  /// commute with the move at `offset`.
+  /// Returns the transition classes for which it has been decided whether they commute with the
+  /// move at `offset`, as a bit set; see [TransitionClasses].
   static long decided(int[] packed, int offset) {
     return PairTable.pair(packed[offset + DECIDED], packed[offset + DECIDED + 1]);
   }
@@ -139,7 +139,8 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
     return only;
   }
 
-  /// Returns the only move with this event, or null if there is none or more than one.
+  /// Returns the move whose event has the id `event`, or null unless there is exactly one such
+  /// move.
   @Nullable PackedMove ofEvent(int event) {
     return only(EVENT, event);
   }

@@ -5,7 +5,7 @@ package tern.checker.engine;
 final class PairCache {
   private static final int BITS = 12;
 
-  /// Each entry takes two elements: a pair, then its id.
+  /// The cache entries. Each takes two array elements: a pair, then its id.
   private final long[] entries = new long[2 << BITS];
 
   /// Returns the id of a pair, or [PairTable#ABSENT] on a cache miss.

@@ -88,9 +88,10 @@ final class PairTable {
     }
   }
 
-  /// Returns the id in the first index entry that matches this hash, or [#ABSENT].
+  /// Probes the hash index `table` for a pair with the given hash, without reading any stored pair.
+  /// Returns the id of the first pair that may match, or [#ABSENT].
   ///
-  /// @param entry the index entry at which the probe starts
+  /// @param entry the content of the first slot to probe, which the caller has already read
   private static int candidate(int[] table, long hash, int entry) {
     int mask = table.length - 1;
     int tag = tag(hash, mask);
@@ -171,8 +172,9 @@ final class PairTable {
     return hash ^ (hash >>> 32);
   }
 
-  /// Returns the bytes that the index would allocate if `more` pairs were added. The old index
-  /// stays live during a resize.
+  /// Returns the number of bytes that a resize of the hash index would allocate if `more` pairs
+  /// were added, or 0 if they fit. This is the full size of the new index, because the old one
+  /// stays in memory during the resize.
   synchronized long growth(int more) {
     long filled = (long) pairs.size() + more;
     return filled > index.length - (index.length >> 2)

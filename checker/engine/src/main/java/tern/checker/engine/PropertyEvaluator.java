@@ -17,9 +17,9 @@ final class PropertyEvaluator<S, N> {
   private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
   private final List<ViewAnswers<N>> viewed = new ArrayList<>();
 
-  /// A cache that detects quickly when a step changes nothing that a property of steps reads. It is
-  /// indexed by node and by the id of the node's value. Two values have the same entry if all those
-  /// properties project them to the same views. 0 means not computed yet.
+  /// A cache for detecting quickly that a step changes nothing that the questions of kind `STEP`
+  /// read. It maps a node and the id of its value to a number. Two values get the same number if
+  /// none of those questions can tell them apart. 0 means not computed yet.
   private final List<Ints> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
@@ -38,10 +38,10 @@ final class PropertyEvaluator<S, N> {
   private long ofState;
   private final long allAllowed;
 
-  /// A [Question] that reads projections of node values.
+  /// A reference to a [Question] that reads only a projection of each node's value.
   ///
-  /// @param bit the question's bit in a result
-  /// @param views the index of the question's cache in `viewed`
+  /// @param bit a mask for the question's bit in the bit set of results
+  /// @param views the index in `viewed` of the question's cached results
   private record Asked(long bit, int views) {}
 
   PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
@@ -170,9 +170,9 @@ final class PropertyEvaluator<S, N> {
     return true;
   }
 
-  /// Whether the unfinished work in a state is allowed to wait forever. This is so if some node is
-  /// permanently down and all work waits for that node, or if [NodeSystem#isHeldUp] is true of some
-  /// node.
+  /// Whether the unfinished work in a state may wait forever without the system counting as stuck.
+  /// There are two such cases. Either a node is permanently down and all work waits for that node,
+  /// or [NodeSystem#isHeldUp] is true of some node.
   boolean isSettled(StateView<S> at) {
     boolean down = false;
     boolean settled = true;

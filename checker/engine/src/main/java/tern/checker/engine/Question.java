@@ -7,15 +7,16 @@ import java.util.function.Predicate;
 /// A named property that the engine evaluates on states or steps. Its predicates must be pure and
 /// thread-safe.
 ///
-/// @param scope the part of the state that the property reads; the engine evaluates it once for
-///   each distinct value of that part
+/// @param scope the property's test, with the part of the state that the test reads. The engine
+///   runs the test once for each distinct value of that part.
 public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
 
-  /// The condition under which a question holds.
+  /// The kind of a property, which says where its test must be true for the property to hold.
   public enum Kind {
     /// An invariant: true in every reachable state.
     INVARIANT,
-    /// An action property: true of every step, with a separate condition on the initial state.
+    /// An action property: every step must pass its test. It also has a separate test for the
+    /// initial state.
     STEP,
     /// A reachability goal: true in at least one reachable state.
     REACH
@@ -38,9 +39,9 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// message is in flight.
   public record WhenQuiet<S, N>(View<N, Boolean> view) implements Scope<S, N> {}
 
-  /// Checks that the system is not stuck. When no weakly fair move is enabled and no node has
-  /// failed, the state must be quiescent, or its work in progress must be allowed to wait forever
-  /// (see [NodeSystem#isSettled] and [NodeSystem#isHeldUp]).
+  /// The test that the system is not stuck. It applies to states in which no weakly fair move is
+  /// enabled and no node has failed. Such a state must be quiescent, unless its unfinished work is
+  /// allowed to wait forever (see [NodeSystem#isSettled] and [NodeSystem#isHeldUp]).
   public record AtRest<S, N>() implements Scope<S, N> {}
 
   /// A test on each node that applies only once the system has come to a stop: the state is
@@ -51,7 +52,8 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// A test on steps. It compares a projection ([View]) of each node's value before and after the
   /// step. A step that changes no projection is always allowed.
   ///
-  /// @param start defines the projection, and the test for an initial state
+  /// @param start the projection of a node's value, paired with the test that an initial state must
+  ///   pass
   public record OfSteps<S, N>(View<N, Boolean> start, Allows allows) implements Scope<S, N> {}
 
   /// A predicate on a step, which is true if the step is allowed. It receives the projections
@@ -64,7 +66,8 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// Tests the global state. This is the slowest scope, because no result is reused between states.
   public record OfState<S, N>(Predicate<S> test) implements Scope<S, N> {}
 
-  /// A projection of each node's value, and a function of all the projections.
+  /// A function of all node values that reads only a projection of each value. It is computed in
+  /// two stages, `of` and `then`.
   ///
   /// @param of projects a node's value to the part that matters
   /// @param then computes the result from the projections of all nodes, in node order

@@ -2,17 +2,20 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Stores the sleep set of each unexpanded state: the steps whose successors need not be looked up,
-/// because they are known to have been found (Godefroid, "Partial-Order Methods for the
-/// Verification of Concurrent Systems", 1996). A sleep set is a bit set of [TransitionClasses]. A
+/// Stores the sleep set of each unexpanded state. A sleep set holds the steps whose successors the
+/// exploration has already found, and so need not look up (Godefroid, "Partial-Order Methods for
+/// the Verification of Concurrent Systems", 1996). It is a bit set of [TransitionClasses]. A
 /// missing set counts as empty, which only costs time.
 ///
-/// Why this is exact: let a state be found by a step `e`, and let `f` be an independent step from
-/// the same parent that was taken or skipped before `e`. Then `e, f` and `f, e` lead to the same
-/// state. The state after `f` is expanded first, since it was found earlier, even if `f` was
-/// skipped. Budgets never grow, so a step that lacks budget cannot become affordable. Hence the
-/// first step to each state is never skipped, and states, numbers, parents and counts are the same
-/// as without sleep sets. Skipped steps are still counted and checked against the properties.
+/// Skipping these steps loses nothing. Let `e` and `f` be independent steps from one state, where
+/// `f` is taken or skipped first. Then `f` goes into the sleep set of the state that `e` discovers.
+/// The sequences `e, f` and `f, e` lead to the same state, and the search reaches it by `f, e`
+/// first: the state after `f` was found earlier, even if `f` was skipped, and so is expanded
+/// earlier. Budgets never grow, so a step that lacks budget cannot become affordable.
+///
+/// Hence the first step to each state is never skipped, and the states, their numbers, their
+/// parents and all counts are the same as without sleep sets. Skipped steps are still counted and
+/// checked against the properties.
 final class SleepSets {
   private static final int PAGE_BITS = 12;
   private static final int PAGE = 1 << PAGE_BITS;
@@ -42,8 +45,9 @@ final class SleepSets {
     pages[page][state & (PAGE - 1)] = set;
   }
 
-  /// Frees the sleep sets of the states whose numbers are less than `before`. Memory is freed in
-  /// whole pages. Must be called after each state is expanded.
+  /// Frees the sleep sets of the states whose numbers are less than `before`. Call this each time a
+  /// state has been expanded: memory is freed in whole pages, and only when `before` is exactly at
+  /// the end of a page.
   synchronized void forget(int before) {
     int page = (before >>> PAGE_BITS) - 1;
     if ((before & (PAGE - 1)) == 0 && page >= 0 && page < pages.length && pages[page] != null) {

@@ -1,23 +1,24 @@
 package tern.checker.engine;
 
-/// Applies the current state's sleep set, and computes the sleep sets of its successors; see
-/// [SleepSets]. Not thread-safe.
+/// Decides which steps of the current state to skip, and computes the steps to skip (the sleep set)
+/// in each successor; see [SleepSets]. Not thread-safe.
 ///
-/// A step is local if it only changes its own node, sends from that node and uses budget. These
-/// steps are independent:
+/// A step enters a successor's sleep set only if it is independent of the step to that successor.
+/// Call a step local if it only changes its own node, sends from that node and uses budget. Two
+/// steps are independent in these cases:
 ///
-/// - local steps of two different nodes, provided that either could be taken first;
-/// - a spontaneous step and another local step of the same node, if they commute and neither
-///   receives from a channel that skips;
-/// - a step that is not local and a local step of another node, if they touch no common node or
+/// - they are local steps of different nodes, and either could be taken first;
+/// - they are local steps of the same node that commute, at least one receives no message, and
+///   neither receives from a channel whose messages may be skipped;
+/// - one is not local, the other is a local step of another node, and they touch no common node or
 ///   channel.
 final class SleepTracker {
   private final TransitionCache<?, ?, ?, ?> cache;
   private final TransitionClasses classes;
   private final ThreadCache threadCache;
 
-  /// A reusable [Trigger], for testing whether the current move commutes with receiving the first
-  /// message of a channel.
+  /// A scratch [Trigger] that describes the delivery of a channel's first message. It is used to
+  /// test whether that delivery commutes with the current move.
   private final Trigger other;
 
   /// The steps to skip in the current state (its sleep set), as a bit set of [TransitionClasses].
@@ -27,7 +28,8 @@ final class SleepTracker {
   /// current state.
   private long done;
 
-  /// For each class in `done`, the nodes and channels that its steps touch, as a bit set.
+  /// The nodes and channels that the steps from the current state read or change, as one bit set
+  /// for each transition class. Only the entries of the transition classes in `done` are valid.
   private final long[] places = new long[Long.SIZE];
 
   SleepTracker(TransitionCache<?, ?, ?, ?> cache, ThreadCache threadCache) {
@@ -37,7 +39,8 @@ final class SleepTracker {
     this.other = new Trigger(cache);
   }
 
-  /// Starts on a new state with the given sleep set.
+  /// Prepares for the steps of the next state to be expanded. `asleep` is that state's sleep set:
+  /// the steps to skip.
   void begin(long asleep) {
     this.asleep = asleep;
     done = 0;
@@ -48,7 +51,8 @@ final class SleepTracker {
     return (asleep >>> packed[offset + PackedMoves.CLASS] & 1) != 0;
   }
 
-  /// Records that the move at `offset` was taken or skipped.
+  /// Records that the exploration has taken or skipped a move from the current state, so that the
+  /// move can enter the sleep sets of later successors. The move is at `offset` in `packed`.
   void note(Trigger trigger, int[] packed, int offset) {
     int transitionClass = packed[offset + PackedMoves.CLASS];
     if (transitionClass != TransitionClasses.NONE) {
@@ -81,9 +85,9 @@ final class SleepTracker {
         : apart(places(trigger, packed, offset));
   }
 
-  /// Finds the steps that are independent of a move. `touched` is a bit set of the nodes and
-  /// channels that the move reads or changes. Returns the transition classes in `done` that use
-  /// none of them.
+  /// Returns the steps already taken or skipped in the current state that use none of the nodes and
+  /// channels in the bit set `touched`. These steps are independent of a move that reads or changes
+  /// only `touched`. The result is a bit set of transition classes.
   private long apart(long touched) {
     long next = 0;
     for (long rest = done; rest != 0; rest &= rest - 1) {
@@ -107,9 +111,9 @@ final class SleepTracker {
     return next | Commuting.among(mine & ~links, trigger, packed, offset);
   }
 
-  /// Finds the channels whose next delivery commutes with a given move of the receiver. That move
-  /// receives no message, and belongs to `transitionClass`. A channel qualifies if every local move
-  /// that handles its first message commutes with the given move.
+  /// Returns the channels whose next delivery commutes with one spontaneous move of their receiver,
+  /// as a bit set. `transitionClass` identifies the spontaneous move. A channel qualifies if the
+  /// spontaneous move commutes with every local move that handles the channel's first message.
   ///
   /// @param links the channels to test, as a bit set; the result is a subset of it
   private long commuting(long links, int[] cells, Trigger trigger, int transitionClass) {

@@ -10,9 +10,9 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // compared by isSame
 record Snapshot(int[] sizes, byte[] totals) {
 
-  /// Takes a snapshot, which must happen while no [Chunk] is being merged. Entries of one table can
-  /// refer to entries of another. The referring table's size is read first, so the snapshot
-  /// includes every entry that is referred to.
+  /// Records the current size of each table, and the totals. Call this only while no [Chunk] is
+  /// being merged into the state graph. Entries may refer only to tables later in the list. The
+  /// sizes are read in list order, so the snapshot includes every entry that is referred to.
   static Snapshot of(List<AppendOnlyTable> tables, Totals totals) {
     return new Snapshot(
         tables.stream().mapToInt(AppendOnlyTable::size).toArray(), totals.toBytes());

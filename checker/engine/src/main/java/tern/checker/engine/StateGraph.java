@@ -50,9 +50,10 @@ public final class StateGraph<S, E> {
 
   // Methods that the exploration calls.
 
-  /// Adds the newly found successors of the next unexpanded state to the graph.
+  /// Adds the new successors of one state to the graph, and counts that state as expanded. States
+  /// must be passed in the order of their numbers.
   ///
-  /// @param state that state's index within `chunk`
+  /// @param state the state's index within `chunk`, which holds its successors
   void addSteps(Chunk chunk, int state) {
     if (totals.expanded == totals.levelEnd) {
       totals.levels++;
@@ -171,7 +172,8 @@ public final class StateGraph<S, E> {
     return counts;
   }
 
-  /// Returns the heap usage of each data structure. The first three grow with every state.
+  /// Returns the heap usage of each data structure of the exploration. The first three in the list
+  /// grow with every state found.
   public List<Footprint> footprints() {
     var footprints = new ArrayList<Footprint>();
     footprints.add(new Footprint("visited set", size, roots.pairBytes()));

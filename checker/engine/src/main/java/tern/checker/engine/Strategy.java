@@ -4,12 +4,13 @@ import java.util.Locale;
 
 /// The strategy by which the fuzzer chooses its random walks.
 public enum Strategy {
-  /// Schedules steps by random priorities. Most walks start from a saved state that gave new
-  /// coverage. If a step causes a fatal failure, the fuzzer undoes it and tries another.
+  /// The strategy that starts most walks from a saved state that gave new coverage. It schedules
+  /// steps by random priorities. If a step causes a fatal failure, the fuzzer undoes it and tries
+  /// another.
   GUIDED,
-  /// Schedules steps by random priorities, and never copies a state. To return to a state that gave
-  /// new coverage, the fuzzer replays the steps that led there. Half of the replays are mutated:
-  /// one step is removed and another is inserted.
+  /// The strategy that returns to a state that gave new coverage by replaying the steps that led
+  /// there, and so need not copy states. It schedules steps by random priorities. In half of the
+  /// replays, one step is removed and another is inserted.
   REPLAY,
   /// Chooses uniformly among the enabled steps, and starts every walk in the initial state.
   UNIFORM;

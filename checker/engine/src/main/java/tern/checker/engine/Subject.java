@@ -38,8 +38,8 @@ public interface Subject {
   /// must be the same in every JVM run.
   long outline();
 
-  /// Returns a second coverage signal for the fuzzer: a hash of a detailed summary of one node, and
-  /// of the remaining budget.
+  /// Returns a hash of one node's state, summarised in more detail than by `outline`, and of the
+  /// remaining budget. The fuzzer uses it as a second measure of coverage.
   default long detail(int node) {
     return 0;
   }
@@ -68,8 +68,7 @@ public interface Subject {
     return -1;
   }
 
-  /// Looks up the step name `schedule.get(index)` among the enabled steps, and returns its index
-  /// there.
+  /// Returns the index of the enabled step whose name is `schedule.get(index)`.
   ///
   /// @throws IllegalArgumentException if that step is not enabled
   default int require(List<String> schedule, int index) {
@@ -90,8 +89,10 @@ public interface Subject {
   /// @param name the event with its parameters, unique among the enabled steps
   /// @param action the event without its parameters
   /// @param key a small integer that identifies the name
-  /// @param strand a small integer that all deliveries from one channel share
-  /// @param node the node that takes the step; steps of the same node race with each other
+  /// @param strand a small integer that groups steps for scheduling; all deliveries from one
+  ///   channel share it
+  /// @param node the node that takes the step; the scheduler assumes that the order of one node's
+  ///   steps matters
   /// @param cost the budget counter that the step decrements, or [Move#FREE]
   /// @param owed whether the step is weakly fair
   record Choice(

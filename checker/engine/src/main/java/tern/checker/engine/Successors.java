@@ -2,9 +2,10 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Compresses the state vectors of the successors found in a [Chunk]; see [VectorTree]. It
-/// processes many vectors together, one tree cell at a time. Each cell has a cache of recent
-/// lookups, because neighbouring states share most of their parts. Not thread-safe.
+/// Collects the successor states that a worker computes for a [Chunk], and compresses their state
+/// vectors with a [VectorTree]. It processes many vectors together, one cell of the tree at a time.
+/// It caches recent lookups for each cell, because neighbouring states share most of their parts.
+/// Not thread-safe.
 final class Successors {
   private final VectorTree tree;
   private final PairCache[] pairCaches;
@@ -18,8 +19,9 @@ final class Successors {
 
   private int waiting;
 
-  /// The lookups for one [VectorTree] cell that missed the cache, collected to be done together.
-  /// For each lookup, `owners` holds the index of the vector that needs it.
+  /// The pairs of ids that were not in the cache of the current [VectorTree] cell, and are looked
+  /// up together in that cell's table. For each pair, `owners` holds the index of the state vector
+  /// that needs the result.
   private final PairBatch batch = new PairBatch();
 
   private final int[] owners = new int[PairBatch.MAX];

@@ -76,7 +76,7 @@ final class Tally {
     }
   }
 
-  /// Returns the verdict of each question over the counted states.
+  /// Returns a verdict for each property in `questions`, based on the states counted so far.
   List<Verdict> verdicts(List<? extends Question<?, ?>> questions) {
     var verdicts = new ArrayList<Verdict>();
     for (int place = 0; place < questions.size(); place++) {

@@ -17,7 +17,8 @@ final class ThreadCache {
     cache.links().forEach(_ -> receipts.add(new ResultCache<>()));
   }
 
-  /// Returns the moves that handle a message, as [TransitionCache#receive] does.
+  /// Returns the moves by which a channel's receiver can handle a message. This is a cached form of
+  /// [TransitionCache#receive].
   PackedMoves receive(int link, int number, int offer) {
     var latest = receipts.get(link);
     long pair = PairTable.pair(number, offer);

@@ -20,7 +20,8 @@ final class Totals {
   int levels;
   int levelEnd;
 
-  /// Adds the counts of a chunk.
+  /// Adds the transition counts, failures and property results of a chunk of expanded states to
+  /// these totals.
   void add(Chunk chunk) {
     tally.addAll(chunk.tally);
     chunk.failures.forEach((name, state) -> failures.merge(name, state, Math::min));

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// A state is a vector of ids. Its elements are called places: one for each node, one for each
 /// channel, and a last one for the remaining budget.
 final class TransitionCache<S, N, M, E> {
-  /// The message id that marks an effect which empties a channel.
+  /// The value that replaces the message id when an effect empties a channel instead of sending on
+  /// it.
   private static final int NO_MESSAGE = -1;
 
   final NodeSystem<S, N, M, E> system;
@@ -227,9 +228,9 @@ final class TransitionCache<S, N, M, E> {
         && move.effects().stream().allMatch(effect -> isSentFrom(node, effect));
   }
 
-  /// Whether the effect sends a message on one of the node's own outgoing channels. False for a
-  /// channel whose receiver may skip messages ([Link#skips]), because a send there can give the
-  /// receiver a new choice.
+  /// Whether `effect` sends a message on one of the outgoing channels of `node`. Channels whose
+  /// receiver may skip messages ([Link#skips]) are excluded, because a message sent there can
+  /// enable a new move of the receiver even if earlier messages are waiting.
   private boolean isSentFrom(int node, Effect<M> effect) {
     return effect instanceof Effect.Send<M>(int link, _)
         && links.get(link).from() == node
@@ -249,7 +250,8 @@ final class TransitionCache<S, N, M, E> {
   ///
   /// @param place the element's index, which selects a node or a channel
   /// @param number the element's old id
-  /// @param given the id of the notification for a node, or of the message for a channel
+  /// @param given for a node, the id of the notification that it gets; for a channel, the id of the
+  ///   message to append, or `NO_MESSAGE` to empty the channel
   int after(int place, int number, int given) {
     if (place < nodeCount) {
       return told(place, number, given);
@@ -310,8 +312,9 @@ final class TransitionCache<S, N, M, E> {
     return events.find(event);
   }
 
-  /// Returns the tables that a checkpoint saves, ordered so that entries refer only to later
-  /// tables. Cached moves are not saved; they are recomputed on demand.
+  /// Returns the id tables that a checkpoint must save. An entry in one table may refer only to
+  /// entries of tables later in the list. Cached moves are not saved; they are recomputed on
+  /// demand.
   List<AppendOnlyTable> savedTables(Encoding<N, M, E> encoding) {
     var savedTables = new ArrayList<AppendOnlyTable>();
     for (int cell = 1; cell < tree.places - 1; cell++) {

@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// without receiving a message gets its own class when it is first seen, until all 63 classes are
 /// used. Thread-safe.
 final class TransitionClasses {
-  /// The class number for moves that have no class of their own, and so are never skipped. It
-  /// cannot collide with a channel's class, because [VectorTree] limits the number of channels.
+  /// The number for moves that belong to no transition class. Sleep sets never skip such moves.
+  /// Each channel uses its index as its class number, but [VectorTree] allows too few channels for
+  /// an index to reach this value.
   static final int NONE = 63;
 
   private final List<Link> links;
@@ -28,8 +29,8 @@ final class TransitionClasses {
     ofNodes.getAndUpdate(node, classes -> classes | 1L << transitionClass);
   }
 
-  /// Returns the class number for an event that a node takes without receiving a message. Returns
-  /// [#NONE] if all class numbers are used.
+  /// Returns the transition class of an event that a node takes without receiving a message, and
+  /// assigns a class on first use. Returns [#NONE] if no class number is left.
   int ofOwn(int node, int event) {
     int transitionClass = links.size() + events.number(node, event) - 1;
     if (transitionClass >= NONE) {
@@ -39,7 +40,7 @@ final class TransitionClasses {
     return transitionClass;
   }
 
-  /// Returns a bit set of the transition classes that a node's moves have been assigned so far.
+  /// Returns the transition classes assigned so far to the moves of `node`, as a bit set.
   long of(int node) {
     return ofNodes.get(node);
   }

@@ -2,15 +2,17 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/// The trigger of the moves being enumerated: a node that acts spontaneously, or a message that the
-/// node receives. An [Expander] reuses one mutable instance. Not thread-safe.
+/// The cause of a group of moves: either a node acts spontaneously, or it receives a particular
+/// message. An [Expander] reuses one mutable instance as it enumerates a state's moves. Not
+/// thread-safe.
 final class Trigger {
   /// The value of `link` for a spontaneous move, which receives no message.
   static final int NO_LINK = -1;
 
   private final TransitionCache<?, ?, ?, ?> cache;
 
-  /// The node that moves, and the id of its value.
+  /// The index of the node that moves. The next field, `value`, is the id of that node's local
+  /// state.
   int node;
 
   int value;
@@ -29,7 +31,7 @@ final class Trigger {
     return link != NO_LINK;
   }
 
-  /// Returns the channel's index in the state vector.
+  /// Returns the index, in the state vector, of the channel that the message comes from.
   int place() {
     return cache.nodeCount() + link;
   }

@@ -2,13 +2,17 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 
-/// Stores state vectors with the tree compression of LTSmin. The elements of a vector, called
-/// places, are the leaves of a binary tree. Each inner cell has a [PairTable] that maps its
-/// children's ids to one id. A whole vector thus becomes one root pair, and shared parts are stored
-/// once. The root's left subtree covers the nodes, so its id identifies the combination of all node
-/// values.
+/// Stores state vectors with the tree compression of the model checker LTSmin. The elements of a
+/// vector, called places, are the leaves of a binary tree, whose vertices are called cells. Each
+/// inner cell has a [PairTable] that maps its two children's ids to one id. A whole vector is thus
+/// represented by the two ids below the root, called its root pair, and shared parts are stored
+/// once.
 ///
-/// A cell array holds the places first, then the inner cells in pre-order, starting with the root.
+/// The root's left subtree covers the values of the system's nodes, so its id identifies their
+/// combination.
+///
+/// An array `cells` holds one id for each cell: first the places, then the inner cells in
+/// pre-order, starting with the root.
 final class VectorTree {
   /// The index of the root among the inner cells.
   static final int ROOT = 0;
@@ -22,6 +26,8 @@ final class VectorTree {
   private final long[] above;
   private int inner;
 
+  /// Creates an empty store for state vectors of one length.
+  ///
   /// @param nodes the number of vector elements that hold node values
   /// @param places the length of the vector, at least `nodes + 1`
   VectorTree(int nodes, int places) {
@@ -33,8 +39,8 @@ final class VectorTree {
     build(0, nodes, places);
   }
 
-  /// Checks that the tree is small enough for a set of its inner cells to be stored as the bits of
-  /// one `long`. Compression relies on this.
+  /// Throws an `IllegalArgumentException` if state vectors have more than 64 elements. Compression
+  /// needs this limit, because it stores a set of the tree's inner cells as the bits of one `long`.
   void requireSmall() {
     if (places > MAX_PLACES) {
       throw new IllegalArgumentException(
@@ -63,18 +69,20 @@ final class VectorTree {
     return 2 * places - 1;
   }
 
-  /// Returns the root's table, which has one pair for each stored vector.
+  /// Returns the table of the tree's root. It has one entry for each stored state vector: the
+  /// vector's compressed form.
   PairTable root() {
     return tables[ROOT];
   }
 
-  /// Returns the index of the root's left child, whose id identifies the combination of all node
-  /// values.
+  /// Returns the index of the root's left child in an array of cells. The id at that index
+  /// identifies the combination of all node values.
   int left() {
     return left[ROOT];
   }
 
-  /// Returns the inner cells on the path from a leaf to the root, as a bit set.
+  /// Returns the tree cells whose ids depend on the vector element at index `place`, as a bit set.
+  /// They are the inner cells on the path from that leaf to the root.
   long above(int place) {
     return above[place];
   }
@@ -100,8 +108,8 @@ final class VectorTree {
     }
   }
 
-  /// Unpacks `pair` into two ids, and stores them in `cells` as the two children of the given inner
-  /// cell.
+  /// Decompresses one level of the tree: writes the two ids in `pair` to `cells`, at the positions
+  /// of the two children of `cell`.
   void put(int cell, long pair, int[] cells) {
     cells[left[cell]] = PairTable.first(pair);
     cells[right[cell]] = PairTable.second(pair);
@@ -112,7 +120,8 @@ final class VectorTree {
     return tables[cell];
   }
 
-  /// Returns the ids of an inner cell's two children, packed as a pair.
+  /// Reads the ids of the two children of `cell` from `cells`, and returns them packed into one
+  /// `long`.
   long below(int cell, int[] cells) {
     return PairTable.pair(cells[left[cell]], cells[right[cell]]);
   }
@@ -140,7 +149,7 @@ final class VectorTree {
     return Arrays.stream(tables).mapToLong(table -> table.growth(more)).sum();
   }
 
-  /// Returns the number of pairs in all tables below the root.
+  /// Returns the total number of entries in the tables of all inner cells except the root.
   long innerPairs() {
     return Arrays.stream(tables).skip(1).mapToLong(PairTable::size).sum();
   }

@@ -83,9 +83,10 @@ final class ViewAnswers<N> {
         + allowed.bytes();
   }
 
-  /// Combines the ids of all nodes' views (projected values) into one id, adding one node at a
-  /// time. The intermediate ids come from the same table as the final ones. This is harmless,
-  /// because results are stored only under final ids.
+  /// Returns one id for the combination of all nodes' views (projected values). It is built node by
+  /// node: the id so far and the next view's id are looked up as a pair in one table. That table
+  /// therefore also assigns ids to partial combinations. This is harmless, because results are
+  /// stored only for complete combinations.
   private int combination(int[] numbers) {
     int combination = numbers[0];
     for (int node = 1; node < numbers.length; node++) {

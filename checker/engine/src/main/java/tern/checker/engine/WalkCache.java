@@ -83,9 +83,10 @@ final class WalkCache<S, N, M, E> {
     return nameOfEvent.get(event) - 1;
   }
 
-  /// Returns the scheduler's description of a step.
+  /// Returns the `Choice` that describes an enabled step to the fuzzer's scheduler.
   ///
-  /// @param twins the number of earlier enabled steps that have the same name
+  /// @param twins the number of steps with the same name that are listed before this one among the
+  ///   enabled steps. If there are any, the name gets a numeric suffix to make it unique.
   Choice choice(int node, int link, int event, int twins, int cost, boolean owed) {
     int source = link == Trigger.NO_LINK ? node : cache.nodeCount() + link;
     int named = twins == 0 ? event : -keys.number(event, -twins);

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Computes the successors of states and evaluates the questions on them. Not thread-safe.
+/// The per-thread part of an exploration, which computes the successors of states and evaluates the
+/// properties (`Question`s) on them. Not thread-safe.
 final class Worker<S, N, M, E> {
   private final TransitionCache<S, N, M, E> cache;
   private final PairTable roots;
@@ -64,8 +65,9 @@ final class Worker<S, N, M, E> {
     return answersAt(initial, (_, _, next, _) -> judgeStep(next));
   }
 
-  /// Returns the results of all questions in the current state. `visitor` must call [#judgeStep]
-  /// for each step.
+  /// Evaluates all properties in the expander's current state, and returns the results as a bit
+  /// set. Each step from the state is passed to `visitor`, which must call [#judgeStep] so that the
+  /// properties of steps are checked.
   private long answersAt(boolean initial, Expander.Visitor visitor) {
     allowed = evaluator.allStepsAllowed();
     boolean owed = expander.forEachStep(visitor);
@@ -79,7 +81,8 @@ final class Worker<S, N, M, E> {
     allowed &= evaluator.allowed(expander.cells(), next);
   }
 
-  /// A visitor that checks and counts every step, and collects the successors of those not skipped.
+  /// A visitor that checks each step against the properties and counts it. It also collects the
+  /// step's successor, unless the step is skipped because that successor is already known.
   private final class Following implements Expander.Visitor {
     private final Chunk chunk;
 

@@ -4,13 +4,14 @@ import java.util.Optional;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// A difference between two compared state graphs, called left and right. It covers the steps of
-/// one action that differ in the same way, from states that both graphs have.
+/// A difference between two state graphs, called left and right. One instance groups all differing
+/// steps that have the same action and kind of difference, and that start in a state of both
+/// graphs.
 ///
 /// @param states the number of shared states with this difference
-/// @param way a shortest path that ends with a differing step; in the right graph for [Kind#NEW],
-///   otherwise in the left graph
-/// @param instead the step that the right graph takes instead, for [Kind#OTHER]
+/// @param way a shortest path that ends with one of these steps. It lies in the right graph for
+///   [Kind#NEW], and otherwise in the left graph.
+/// @param instead for [Kind#OTHER], the right graph's version of the path's last step
 public record Change<S, E>(
     String action, Kind kind, long states, Path<S, E> way, Optional<Step<S, E>> instead) {
 

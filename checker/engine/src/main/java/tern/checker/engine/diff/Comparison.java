@@ -15,7 +15,8 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.diff.Change.Kind;
 
-/// Computes a [GraphDiff] by matching each state of the left graph with the right graph.
+/// Compares two state graphs, called left and right, and produces a [GraphDiff]. It looks up each
+/// state of the left graph in the right graph, and compares the steps from that state.
 final class Comparison<S, E> {
   private final StateGraph<S, E> left;
   private final StateGraph<S, E> right;
@@ -45,10 +46,12 @@ final class Comparison<S, E> {
     }
   }
 
-  /// The first occurrence of a difference, and its count. State and event numbers refer to the
-  /// right graph for a new step, otherwise to the left graph.
+  /// The first step at which a difference between the graphs occurs, and the number of times that
+  /// it occurs. If only the right graph has the step, the state and event numbers are those of the
+  /// right graph; otherwise they are those of the left graph.
   ///
-  /// @param instead the successor in the right graph if both graphs have the step, or else -1
+  /// @param instead the step's successor in the right graph if both graphs have the step, or else
+  ///   -1
   private record Found(int state, int event, int successor, int instead, long times) {
     Found and(Found other) {
       var first = other.state < state ? other : this;

@@ -5,11 +5,12 @@ import tern.checker.engine.StateGraph;
 
 /// The differences between the state graphs of two variants of a system.
 ///
-/// States are compared with `equals`. Both graphs start in the same state, so every difference
-/// originates in the steps of a shared state. Only those original differences are listed as
-/// changes.
+/// States are compared with `equals`. Both graphs have the same initial state, so they can only
+/// diverge at a shared state whose steps differ. `changes` lists these divergences; the states and
+/// steps beyond them are only counted.
 ///
-/// @param changes the differences in the steps of shared states, shortest path first
+/// @param changes the differing steps from shared states, ordered by their distance from the
+///   initial state
 public record GraphDiff<S, E>(Side left, Side right, List<Change<S, E>> changes) {
   public GraphDiff {
     changes = List.copyOf(changes);

@@ -10,7 +10,7 @@ final class Steps {
   private int[] successors = new int[16];
   private int size;
 
-  /// Replaces the list with the steps from `state`.
+  /// Replaces the contents of this list with the steps that leave the state numbered `state`.
   void read(Cursor<?, ?> cursor, int state) {
     size = 0;
     cursor.go(state);

@@ -30,9 +30,10 @@ public final class Campaign {
   /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
 
-  /// Creates a campaign, which [#run] starts.
+  /// Creates a fuzzing campaign. Call [#run] to start it.
   ///
-  /// @param directory the corpus to read novel states from and to add them to, or null
+  /// @param directory the corpus on disk, from which the campaign loads earlier results and to
+  ///   which it saves the states that give new coverage; null for none
   public Campaign(Subject subject, Plan plan, @Nullable CorpusDirectory directory) {
     this.subject = subject;
     this.plan = plan;

@@ -10,16 +10,18 @@ import org.jspecify.annotations.Nullable;
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
 /// reached it.
 final class Corpus {
-  /// The capacity for each kind of entry. Beyond it, a new entry replaces a random old one.
+  /// The maximum size of each of the two lists in `kinds`. In a full list, a new entry replaces a
+  /// random old one.
   private static final int MAX = 250_000;
 
   private static final int CONTESTANTS = 6;
 
   private final Set<Long> features = new HashSet<>();
 
-  /// The entries, in two lists. The first has states whose summary over all nodes was new. The
-  /// second has states in which the detailed summary of one node was new. The second kind is rarer,
-  /// but both lists are drawn from equally often.
+  /// The corpus entries, in one list for each of the two measures of coverage. The first list has
+  /// the states that were new by a coarse summary of all nodes. The second has those that were new
+  /// by a detailed summary of one node. Entries of the second kind are rarer, but `draw` picks both
+  /// lists equally often.
   private final List<List<Entry>> kinds = List.of(new ArrayList<>(), new ArrayList<>());
 
   private final SplittableRandom random;

@@ -22,9 +22,10 @@ import java.util.regex.Pattern;
 /// is named by a hash of its content. So a killed run leaves a valid directory, and two directories
 /// can be merged by copying files.
 ///
-/// After the header, each line is a step: the line number of the preceding step (1 for none), a
-/// mark, and the step's name. The mark is a novel state's feature hash, `!` for a violation, or
-/// `-`.
+/// A file has a header line, followed by one line for each step. A step's line has three fields:
+/// the line number of the preceding step (1 for none), a mark, and the step's name. If the step
+/// gave new coverage, its mark is the coverage hash. The mark is `!` if the step ends in a
+/// violation, and otherwise `-`.
 public final class CorpusDirectory {
   private static final String HEAD = "tern corpus 1";
   private static final String SUFFIX = ".corpus";

@@ -23,7 +23,7 @@ final class Fuzzer {
   private final Map<Long, Long> violations = new HashMap<>();
   private Trail trail = Trail.START;
 
-  /// The number of events that this thread may execute in the whole campaign.
+  /// The maximum number of steps that this thread may take in the whole campaign.
   private final long share;
 
   final Corpus corpus;
@@ -84,8 +84,9 @@ final class Fuzzer {
     trail = Trail.START;
   }
 
-  /// Moves to a corpus state, by restoring its snapshot or replaying its schedule. Replayed steps
-  /// are not counted, so that a run does not depend on which snapshots fit in the heap.
+  /// Puts the system under test into the state of a corpus entry. Restores the entry's snapshot if
+  /// it is still valid, and otherwise replays the entry's steps. Replayed steps do not count
+  /// towards the step limit, so that a run does not depend on which snapshots fit in the heap.
   private void resume(Corpus.Entry entry) {
     trail = entry.trail;
     if (entry.state != null && subject.restore(entry.state)) {
@@ -181,9 +182,9 @@ final class Fuzzer {
     }
   }
 
-  /// Whether to report this occurrence of a violation. Occurrences with the same name and coverage
-  /// hash (`feature`) may still have different causes. So the 1st, 2nd, 4th, 8th and so on are
-  /// reported.
+  /// Counts an occurrence of a violation, and returns whether to report it. Of the occurrences with
+  /// the same name and coverage hash (`feature`), the 1st, 2nd, 4th, 8th and so on are reported.
+  /// Reporting only the first would not do, because they may have different causes.
   private boolean isNotable(String name, long feature) {
     return Long.bitCount(violations.merge(Subject.mix(feature, name.hashCode()), 1L, Long::sum))
         == 1;

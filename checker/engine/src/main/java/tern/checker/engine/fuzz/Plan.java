@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 
-/// The settings of a fuzzing campaign. All except `time` determine its walks; `time` only cuts the
-/// run short.
+/// The settings of a fuzzing campaign. Equal settings give the same random walks. `time` does not
+/// affect the walks; it can only end the run early.
 ///
 /// @param events the total number of steps to take, over all threads
 /// @param steps the maximum length of a walk

@@ -6,16 +6,19 @@ import java.util.SplittableRandom;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
 
-/// Picks the enabled step with the highest random priority. No single way of assigning priorities
-/// finds every bug, so each walk chooses one of these at random:
+/// Chooses the next step of a random walk: the enabled step with the highest random priority. No
+/// single way of assigning priorities finds every bug, so each walk uses one of these two, chosen
+/// at random:
 ///
-/// - PCT (Burckhardt et al., 2010): a priority for each channel and each local event; at a few
-///   random points, the highest priority becomes the lowest.
-/// - POS (Yuan et al., 2018): a priority for each event, drawn again after each step at its node.
+/// - PCT (Burckhardt et al., 2010): each channel and each local event has a priority. At a few
+///   random points of the walk, the highest priority becomes the lowest.
+/// - POS (Yuan et al., 2018): each event has a priority, which is drawn again whenever the event's
+///   node takes a step.
 ///
-/// Each walk also chooses how rare optional steps are, because a uniform choice would spend the
-/// whole fault budget early. One walk in three postpones some actions entirely, as in swarm testing
-/// (Groce et al., 2012). Otherwise, among ten nodes that can each abort, one nearly always would.
+/// Each walk also draws how rarely it takes optional steps, such as faults, because a uniform
+/// choice would spend the whole fault budget early. One walk in three postpones some actions for as
+/// long as possible, as in swarm testing (Groce et al., 2012). Without this, if ten nodes could
+/// each abort, nearly every walk would contain an abort.
 public final class Scheduler {
   private static final int POS = -1;
   private static final int[] CHANGES = {POS, POS, 0, 1, 2, 4, 7};
@@ -24,8 +27,8 @@ public final class Scheduler {
   private final SplittableRandom random;
   private double[] priorities = new double[0];
 
-  /// For each scheduling priority, the number of the walk in which it was chosen. A priority from
-  /// an earlier walk is stale.
+  /// For each element of `priorities`, the number of the random walk in which it was drawn. A
+  /// priority from an earlier walk is drawn again before use.
   private long[] drawn = new long[0];
 
   private long walk;

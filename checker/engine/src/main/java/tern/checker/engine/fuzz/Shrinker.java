@@ -31,8 +31,8 @@ public final class Shrinker {
   private final Predicate<List<String>> same;
   private List<String> best;
 
-  /// A state in the breadth-first search, with the path to it and the budget units that it may
-  /// still use.
+  /// A state in the breadth-first search, with the path to it. `costs` is the budget that is left:
+  /// it holds a budget counter's index once for each unit.
   private record Node(Object state, Trail trail, List<Integer> costs) {}
 
   /// Creates a shrinker for a schedule that violates the property `name`.
@@ -93,9 +93,10 @@ public final class Shrinker {
     return dropped;
   }
 
-  /// Tests whether a candidate schedule still leads to the violation. Returns the steps taken if it
-  /// does so within `most` steps, or else empty. Weakly fair steps are appended after the schedule,
-  /// because some properties are checked only when no fair step is enabled.
+  /// Replays a candidate schedule, and returns the steps taken if they reach the violation within
+  /// `most` steps; otherwise returns empty. If the schedule ends without the violation, the replay
+  /// continues with weakly fair steps, because some properties are checked only when no such step
+  /// is enabled.
   private Optional<List<String>> violating(List<String> schedule, int most) {
     var taken = follow(subject, schedule, this::isViolated);
     for (int step = 0; step < subject.steps() && taken.size() < most && !isViolated(); step++) {
@@ -177,8 +178,8 @@ public final class Shrinker {
     return changed;
   }
 
-  /// Returns the budget that the shortest schedule so far uses. The list has one element for each
-  /// step that uses budget: the index of the counter that the step decrements.
+  /// Returns the budget that the best schedule so far spends. For each step that decrements a
+  /// budget counter, the list holds that counter's index.
   private List<Integer> costs() {
     var costs = new ArrayList<Integer>();
     subject.reset();
@@ -190,8 +191,9 @@ public final class Shrinker {
     return costs.stream().filter(cost -> cost != Move.FREE).toList();
   }
 
-  /// Searches breadth first for a shorter schedule that leads to the violation. Returns whether the
-  /// search has proved that its result is the shortest under the given restrictions.
+  /// Searches breadth first for a shorter schedule that leads to the violation, and keeps it if
+  /// there is one. Returns true if the search has proved that no schedule within `allowed` and
+  /// `costs` is shorter than the one now kept.
   ///
   /// @param allowed selects the steps that the schedule may use
   /// @param costs the budget that the schedule may use, or null for no restriction

@@ -10,10 +10,10 @@ import tern.checker.engine.Subject;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {
-  /// The work units that each property starts with. Work is rationed because violations are
-  /// frequent and finding their cause is slow. Examining a violation costs one unit, and shrinking
-  /// it costs [#REDUCTION] units. A property gains one more unit for every [#EVENTS] steps of the
-  /// fuzzer.
+  /// The initial allowance of work for examining the violations of one property. The work is
+  /// limited because violations are frequent and finding their cause is slow. Examining a violation
+  /// costs one unit, and shrinking it costs [#REDUCTION] units. The allowance grows by one unit for
+  /// every [#EVENTS] steps of the fuzzer.
   private static final int CREDIT = 100;
 
   private static final int EVENTS = 1_000;
@@ -75,8 +75,8 @@ public final class Triage {
     return Optional.of(found.getLast());
   }
 
-  /// Whether another violation of this property may be examined, given the limit on work for each
-  /// property (see [#CREDIT]). Always true for a violation from a stored corpus.
+  /// Whether the property that `hit` violates has enough of its work allowance left for `hit` to be
+  /// examined; see [#CREDIT]. Always true for a violation from a stored corpus.
   private boolean hasCredit(Hit hit) {
     return hit.events() == 0 || spent.getOrDefault(hit.name(), 0L) < CREDIT + hit.events() / EVENTS;
   }
