@@ -36,7 +36,8 @@ public final class Check<S, E> {
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
   private Paper paper = Paper.PLAIN;
 
-  /// A protocol with the questions to evaluate on it. Hides the types of nodes and messages.
+  /// A protocol with the questions to evaluate on it. This record spares `Check` the type
+  /// parameters for nodes and messages.
   private record Explored<S, N, M, E>(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
     StateGraph<S, E> explore(Limits limits) {
@@ -68,12 +69,14 @@ public final class Check<S, E> {
     return of(protocol, List.of(), properties);
   }
 
-  /// Creates a check that also evaluates `questions`, and reports them after the properties.
+  /// Creates a check of both `properties` and `questions`. The report lists the properties first.
   ///
-  /// A [Property] is evaluated on every whole state. A [Question] can be limited to single nodes or
-  /// to views of them, and is then evaluated once for each distinct value, which is faster. A
-  /// question of kind `REACH` that no state satisfies is a violation, as a `sometimes` property is.
-  /// A check takes at most 64 questions and `always` or `sometimes` properties in all.
+  /// A [Property] is evaluated on every global state. A [Question] can be faster, because it may
+  /// depend on only one node's value, or on a view derived from that value. It is then evaluated
+  /// once for each distinct value or view.
+  ///
+  /// A question of kind `REACH` is violated if no state satisfies it, like a `sometimes` property.
+  /// The questions and the `always` and `sometimes` properties must together number at most 64.
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
@@ -158,8 +161,9 @@ public final class Check<S, E> {
 
   private static final int NONE_REPEATED = -1;
 
-  /// Returns the violation of the property at index `question`, if there is one. An unreached
-  /// `sometimes` property counts as a violation only if the graph is complete.
+  /// Returns the violation of one property, if there is one. `question` is the property's index
+  /// among the graph's questions. A `sometimes` property that no state satisfies counts as violated
+  /// only if the graph is complete.
   private Optional<Violation<S, E>> violation(StateGraph<S, E> graph, int question) {
     var verdict = graph.verdicts().get(question);
     var name = verdict.name();

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Converts the collections of other libraries, such as vavr, to the JDK's, so that diagrams can
-/// look inside them. The engine depends on the JDK alone, so it recognises them by their shape and
-/// by the simple names of their supertypes.
+/// Converts collections from other libraries, such as vavr, to JDK collections, so that diagrams
+/// can show their elements. The engine may depend only on the JDK. So this class recognises a
+/// collection by the simple names of its supertypes, and reads it as an `Iterable` or by
+/// reflection.
 final class Containers {
   /// A container of exactly one value, such as vavr's `Some`.
   record Single(String type, @Nullable Object value) {}

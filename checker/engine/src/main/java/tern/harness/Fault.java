@@ -20,7 +20,7 @@ public enum Fault {
     this.action = action;
   }
 
-  /// Returns the action name of this fault's step in a trace.
+  /// Returns the name under which this fault appears as an action in a trace, such as `Lose`.
   public String action() {
     return action;
   }

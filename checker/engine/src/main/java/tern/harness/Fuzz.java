@@ -36,7 +36,8 @@ import tern.harness.Property.Kind;
 public final class Fuzz<S, E> {
   private static final long EVENTS = 100_000;
 
-  /// Creates a sampler of the protocol that checks the given invariants.
+  /// A factory that takes a list of invariants, and returns a sampler that checks them on the
+  /// protocol.
   private final Function<List<Property<S>>, Sampler<S, E>> protocol;
 
   private final List<Property<S>> properties;
@@ -122,8 +123,8 @@ public final class Fuzz<S, E> {
     return this;
   }
 
-  /// Sets a corpus directory, which carries novel states and violations from one run to the next.
-  /// The run replays the stored violations first.
+  /// Sets the directory in which the fuzzer saves its progress for later runs: the violations that
+  /// it found, and the states that added coverage. A run replays the saved violations first.
   public Fuzz<S, E> corpus(Path directory) {
     this.corpus = directory;
     return this;

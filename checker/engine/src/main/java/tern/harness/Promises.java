@@ -2,8 +2,8 @@ package tern.harness;
 
 import java.util.List;
 
-/// Declares a protocol's properties and its TLA+ module. [Check] and [Fuzz] include these
-/// properties automatically, and the command line checks only these.
+/// A protocol's declaration of its properties and its TLA+ module. [Check] and [Fuzz] include the
+/// declared properties automatically. The `tern` command checks no other properties.
 ///
 /// @param <S> a state
 public interface Promises<S> {

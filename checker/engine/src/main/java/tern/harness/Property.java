@@ -10,12 +10,13 @@ public record Property<S>(String name, Kind kind, Predicate<S> test) {
 
   /// The temporal operator of a property: the states in which its test must be true.
   public enum Kind {
-    /// In every reachable state: an invariant, `[]P`.
+    /// The test must be true in every reachable state. This is an invariant, `[]P`.
     ALWAYS,
-    /// In at least one reachable state. This guards against invariants that hold only because
-    /// nothing happens.
+    /// The test must be true in at least one reachable state. Use this to detect invariants that
+    /// hold only because nothing happens.
     SOMETIMES,
-    /// Infinitely often in every behaviour, `[]<>P`, assuming that every action is weakly fair.
+    /// The test must be true infinitely often in every behaviour, assuming that every action is
+    /// weakly fair. This is `[]<>P`.
     EVENTUALLY
   }
 

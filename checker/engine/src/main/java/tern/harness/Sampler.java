@@ -87,7 +87,7 @@ public final class Sampler<S, E> {
     }
   }
 
-  /// Returns the protocol as the fuzzer drives it.
+  /// Returns the adapter through which the fuzzer runs the protocol.
   ///
   /// Internal: this method may change with any release.
   public Subject subject() {
@@ -126,8 +126,9 @@ public final class Sampler<S, E> {
   }
 
   /// Returns shorter variants of a schedule, as candidates for shrinking. If the schedule has a
-  /// violation, its fully shrunk form comes first. Each other candidate omits some consecutive
-  /// steps, and also any later steps that are then not enabled.
+  /// violation, the first candidate is the shortest schedule with that violation that the shrinker
+  /// finds. Each other candidate omits some consecutive steps, and any later steps that this
+  /// omission disables.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
     var steps = schedule.steps();
     var reduced =

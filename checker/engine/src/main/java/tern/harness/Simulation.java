@@ -14,8 +14,9 @@ public interface Simulation {
   /// violation.
   void take(String step);
 
-  /// Returns a short abstraction of the state, with protocol phases but without counters. The
-  /// fuzzer uses it as a coverage signal, and revisits states whose text was new.
+  /// Returns a short summary of the current state, for measuring coverage. It should name the
+  /// protocol's phases and omit counters. When the fuzzer sees a summary for the first time, it
+  /// later explores further from that state.
   default String outline() {
     return "";
   }

@@ -27,8 +27,8 @@ final class TraceText {
   /// Renders a trace.
   ///
   /// @param beginning a description of the initial state, or an empty string
-  /// @param repeated the number of final steps that repeat forever; 0 if the trace stutters
-  ///   forever, negative if it is finite
+  /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
+  ///   trace stays in its last state forever, or negative if it simply ends
   static String of(
       NodeSystem<?, ?, ?, ?> system,
       String beginning,

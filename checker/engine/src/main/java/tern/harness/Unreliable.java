@@ -47,8 +47,8 @@ public final class Unreliable<S, N, M, E>
     }
   }
 
-  /// A delayed or duplicated message that awaits delivery. The global state shows it at the head of
-  /// its channel.
+  /// A delayed or duplicated message that awaits delivery. It is stored with its receiver, but the
+  /// state that properties see has it at the head of its channel.
   public record Held<M>(int link, M message, int copies, Fault fault) {}
 
   /// An event of the wrapped system: a protocol step or a network fault.
@@ -86,7 +86,7 @@ public final class Unreliable<S, N, M, E>
   }
 
   /// Wraps a protocol so that each trace has at most `times` faults of the given kinds. Faults can
-  /// occur on every channel that does not [skip][Link#skips].
+  /// occur on every channel, except those whose receiver may [skip][Link#skips] messages.
   ///
   /// @throws IllegalArgumentException if `times` is negative or the protocol has no channels
   public static <S, N, M, E> Unreliable<S, N, M, E> of(
@@ -195,8 +195,9 @@ public final class Unreliable<S, N, M, E>
     return lifted;
   }
 
-  /// Returns `effects` with extra notifications, so that emptying a channel also drops any delayed
-  /// or duplicated message from that channel.
+  /// Returns `effects`, plus an `Emptied` notification for each channel that they empty. The
+  /// notification makes the channel's receiver drop any delayed or duplicated message from that
+  /// channel.
   private List<Effect<M>> reachingHeld(List<Effect<M>> effects) {
     var all = new ArrayList<>(effects);
     for (var effect : effects) {

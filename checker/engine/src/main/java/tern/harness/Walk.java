@@ -70,8 +70,8 @@ public final class Walk<S, N, M, E> {
 
   /// Returns the steps taken so far as a diagram.
   ///
-  /// @param repeated the number of final steps that repeat forever; 0 if the trace stutters
-  ///   forever, negative if it is finite
+  /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
+  ///   trace stays in its last state forever, or negative if it simply ends
   public String diagram(int repeated, Paper paper) {
     var beginning =
         system.starts().size() == 1 ? "" : "Initial state: " + Names.components(initial);

@@ -40,7 +40,8 @@ public final class CounterServer implements Storage {
           Budget.NONE,
           TreeSet.of(Repair.values()));
 
-  /// The counters are kept only in memory, because the journal restores them after a crash.
+  /// The counter of each directory. The counters are kept only in memory, because the journal
+  /// restores them after a crash.
   private TreeMap<Dir, Long> counters = TreeMap.empty();
 
   @Override

@@ -11,8 +11,8 @@ import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 import tern.words.codec.Names;
 
-/// Enumerates the events at a rank over the model's ranks, dirfrags and clients, whether they are
-/// enabled or not.
+/// Lists the events that could occur at a rank, whether they are enabled or not. It combines each
+/// action with all of the model's ranks, dirfrags and clients as parameters.
 final class CandidateEvents {
   private static final EventCodec EVENTS = new EventCodec();
 

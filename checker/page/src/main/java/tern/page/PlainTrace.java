@@ -15,12 +15,13 @@ import tern.words.story.Node;
 import tern.words.story.Story;
 import tern.words.why.Endings;
 
-/// Presents a trace that the kernel cannot replay as a list of steps, each with the changes that it
-/// made.
+/// Converts a trace to a plain list of steps for the page, each with the changes that it made. This
+/// form is used when the kernel cannot replay the trace.
 final class PlainTrace {
   private PlainTrace() {}
 
-  /// Presents a trace whose states are states of Ceph's protocol, with the usual explanations.
+  /// Returns the page's data for a trace of Ceph's protocol. Each step is explained from the states
+  /// recorded in the trace.
   static Map<String, Object> ofKernel(Trace trace, @Nullable String problem) {
     var behaviour = Behaviour.of(trace);
     var story = Story.of(behaviour);

@@ -15,7 +15,8 @@ enum Rule {
   DUPLICATION,
   /// No request enters a frozen directory.
   FREEZE,
-  /// A bystander that acknowledges the warning about a migration also records that warning.
+  /// A bystander (a rank that holds a replica of a migrating subtree) records the exporter's
+  /// warning about the migration whenever it acknowledges that warning.
   WARNING,
   /// An importer that reports an import as journalled has really written it to durable storage.
   JOURNAL;

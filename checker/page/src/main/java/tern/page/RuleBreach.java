@@ -9,8 +9,9 @@ record RuleBreach(Kind kind, int place) {
   /// The value for a step that breaks no rule.
   static final RuleBreach NONE = new RuleBreach(Kind.NONE, 1);
 
-  /// The kinds of rule violation, each with templates for the step's label and explanation. In a
-  /// template, `@` stands for the step's normal text.
+  /// The ways in which a step can break a rule. Each has one template for the step's label and one
+  /// for its explanation. In a template, `@` stands for the text that the step would have if it
+  /// broke no rule.
   enum Kind {
     NONE("@", "@"),
     OVERTAKES("@, out of order", "This message has overtaken an earlier one. @"),

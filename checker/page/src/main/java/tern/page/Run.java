@@ -5,7 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import tern.kernel.cluster.Cluster;
 
-/// The steps that the reader has taken, and the states that they led to.
+/// A run of the protocol on the browser page: the steps that the user has taken, and the resulting
+/// states.
 final class Run {
   private final Setting setting;
   private final List<Cluster> states = new ArrayList<>();

@@ -136,9 +136,9 @@ final class RunDescription {
         "kind", kind(move));
   }
 
-  /// Returns the sentence that explains a move. Some actions have a different sentence for when
-  /// they decline or cancel. For these, the move's effects are examined to choose the right
-  /// sentence.
+  /// Returns the sentence that explains a move. Some actions can either proceed or give up (decline
+  /// or cancel), and have a sentence for each case. For such an action, the move's effects
+  /// determine the sentence.
   private static String sentence(Move move) {
     var usual = Actions.plainly(move.call(), false);
     if (usual.equals(Actions.plainly(move.call(), true))

@@ -10,7 +10,7 @@ import tern.kernel.cluster.Cluster;
 
 /// A breadth-first search for a shortest path from a state to any state that satisfies a goal.
 final class Search {
-  /// The number of states between two progress reports.
+  /// The number of states that a search expands between two progress reports.
   private static final int INTERVAL = 250;
 
   /// The result of a search.

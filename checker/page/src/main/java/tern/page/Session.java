@@ -34,8 +34,8 @@ final class Session {
 
   /// Starts a session in the initial state.
   ///
-  /// @param repairs the repair that removes each violation, by the name of the assertion or
-  ///   property
+  /// @param repairs maps the name of an assertion or property to the repair that prevents its
+  ///   violation
   Session(Setting setting, Map<String, String> repairs) {
     this.model = setting.model();
     this.run = new Run(setting);
@@ -145,9 +145,9 @@ final class Session {
     return letters;
   }
 
-  /// Describes the violation after `at` steps, or returns null if there is none. The cause is
-  /// explained only if the run breaks no [Rule], because the analysis follows the kernel's own
-  /// steps.
+  /// Describes the violation after `at` steps, or returns null if there is none. The description
+  /// includes the cause only if no step so far has broken a [Rule], because causes can be traced
+  /// only through steps that the kernel allows.
   private @Nullable Map<String, Object> ending(int at) {
     var breaches = Breach.in(model, run.state(Math.max(0, at - 1)), run.state(at));
     if (breaches.isEmpty()) {
@@ -214,8 +214,8 @@ final class Session {
     return all;
   }
 
-  /// Returns the conditions that the ranks are waiting for after `at` steps. If the run has broken
-  /// a [Rule], its history is not used, so the start of each wait is unknown.
+  /// Returns what each rank is waiting for in the state after `at` steps. If one of these steps
+  /// broke a [Rule], only that state is analysed, so it is not known when each wait began.
   List<Map<String, Object>> waits(int at) {
     var all = new ArrayList<Map<String, Object>>();
     var path = isReliable(at) ? path(at) : new Path<Cluster, Event>(run.state(at), List.of());

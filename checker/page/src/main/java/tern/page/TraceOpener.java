@@ -85,9 +85,10 @@ final class TraceOpener {
             .anyMatch(it -> it.call() != null && Actions.find(it.call().action()).isPresent());
   }
 
-  /// Returns the first registered model that replays the whole trace, or else the one that gets
-  /// furthest, or null if none fits. Several are tried because TLC's traces name neither a model
-  /// nor a protocol.
+  /// Finds the registered model that fits a trace best, and returns the replay on that model. The
+  /// best model is the first that replays the whole trace, or else the one that gets furthest.
+  /// Returns null if no model fits. Several models are tried because a trace from TLC names neither
+  /// its model nor its repairs.
   private @Nullable Attempt best(Trace trace) {
     var head = trace.head();
     var changes = head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
@@ -111,8 +112,9 @@ final class TraceOpener {
     return best != null && named.equals("all") ? asWritten(trace, best) : best;
   }
 
-  /// Retries a failed replay with the repairs that earlier releases of Tern had. An earlier release
-  /// may have written the trace, and its fully repaired protocol, `sound`, had fewer repairs.
+  /// Retries a failed replay with the full set of repairs of each earlier release of Tern. A trace
+  /// of the protocol `sound` uses all repairs of the release that wrote it, which may be fewer than
+  /// there are now. Returns `failed` if no retry succeeds.
   private static Attempt asWritten(Trace trace, Attempt failed) {
     for (var fewer : InForce.formerlySound()) {
       var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
@@ -143,8 +145,8 @@ final class TraceOpener {
         "headline", problem);
   }
 
-  /// Returns the model's repairs in the page's notation. All repairs except X (`sound-X`) is
-  /// written `all -X`, and only the repair X (`seed+X`) is written `X`.
+  /// Returns the model's enabled repairs in the page's notation. For example, `sound-X` (every
+  /// repair except X) becomes `all -X`, and `seed+X` (only the repair X) becomes `X`.
   private static String repairs(Model model) {
     return InForce.of(model.repairs())
         .word()

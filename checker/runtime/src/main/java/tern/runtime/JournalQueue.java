@@ -93,8 +93,8 @@ final class JournalQueue {
     return contents.foldLeft((long) OVERHEAD, (sum, dir) -> sum + OVERHEAD + dir._2.size());
   }
 
-  /// Whether a record is written to disk. Every record is, except for an `ExportGo` entry, which
-  /// only serves to wait until the earlier records are durable.
+  /// Whether a record is written to disk. Only an `ExportGo` entry is not: an exporter submits it
+  /// merely to learn when all earlier records are durable.
   private static boolean isWritten(JournalRecord record) {
     return !(record instanceof Logged(Entry.ExportGo _, _));
   }
@@ -109,8 +109,9 @@ final class JournalQueue {
     return head != null && (saved > 0 || !isWritten(head.record())) ? head.record() : null;
   }
 
-  /// Applies the oldest pending record to the storage and runs its callback. The record must be
-  /// durable, and the kernel must already have taken any step that waited for it.
+  /// Applies the oldest pending journal record to the storage, and runs the record's callback. The
+  /// record must be durable. If it is a journal entry of the kernel, the kernel must already have
+  /// taken the step that completes the entry.
   void commit() {
     var head = pending.remove();
     saved -= isWritten(head.record()) ? 1 : 0;
@@ -119,11 +120,12 @@ final class JournalQueue {
   }
 
   /// Applies the pending records that have become durable, and writes a checkpoint if one is due.
-  /// Stops at the first of the kernel's own journal entries, because a kernel step must complete
-  /// that entry.
+  /// Stops before the first journal entry of the kernel, because such an entry is applied only
+  /// after the kernel step that completes it.
   ///
   /// A checkpoint is written only when no record is pending, because only then does the storage
-  /// match the journal. During a migration, a checkpoint is postponed unless it is urgent.
+  /// match the journal. During a migration, the journal may grow by a further 16 MiB before its
+  /// size makes a checkpoint due.
   void advance() {
     while (durable() != null && !(durable() instanceof Logged)) {
       commit();

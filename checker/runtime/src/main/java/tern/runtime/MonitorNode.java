@@ -21,9 +21,10 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Monitor;
 
-/// The cluster's monitor, driven by the kernel's [Monitor]. Its only knowledge of ranks and clients
-/// comes from their [Report]s. It marks a rank as failed when its beacons stop, but starts a new
-/// incarnation only after another process has opened the rank's journal. Not thread-safe.
+/// The cluster's monitor, driven by the kernel's [Monitor]. It knows of ranks and clients only
+/// through their [Report]s. When a rank's beacons stop, the monitor marks the rank as failed. It
+/// starts the rank's next incarnation only after a new process has opened the rank's journal. Not
+/// thread-safe.
 public final class MonitorNode {
   /// The number of ticks after which a silent rank is marked as failed, or an unfinished vote is
   /// rejected.
@@ -32,8 +33,8 @@ public final class MonitorNode {
   /// The number of ticks after which a silent client is evicted.
   private static final int LEASE = 600;
 
-  /// The number of recent bulletins kept for processes that lag behind. Older ones can be dropped,
-  /// because a rank may skip maps.
+  /// The number of recent bulletins that the monitor keeps for processes that have missed them.
+  /// Older bulletins can be dropped, because a rank need not see every MDS map.
   public static final int KEPT = 256;
 
   /// The storage and network services that the host provides to the monitor.
@@ -53,7 +54,8 @@ public final class MonitorNode {
   private final TreeSet<String> members;
   private final Map<String, Report.Beacon> beacons = new LinkedHashMap<>();
 
-  /// The last beacon from each rank's current incarnation, whose process may have died since.
+  /// The latest beacon from each rank's current incarnation. The process that sent it may have died
+  /// since.
   private final Map<Rank, Report.Beacon> appointed = new HashMap<>();
 
   private final Map<String, Integer> silence = new HashMap<>();
@@ -118,9 +120,9 @@ public final class MonitorNode {
     return life._2 == beacon.life() && Names.of(life._1).equals(beacon.member());
   }
 
-  /// Sends the missed bulletins to the process that sent the given beacon. The process always gets
-  /// the latest bulletin. It gets an older one only if that bulletin names the process as a rank's
-  /// current incarnation.
+  /// Sends a process the bulletins that it has missed, according to its beacon `to`. The latest
+  /// bulletin is sent to any process that lacks it. An older bulletin is sent only if it names the
+  /// process as a rank's current incarnation.
   private void inform(Report.Beacon to) {
     for (var bulletin : history.takeRight(last().number() - to.seen())) {
       if (bulletin.number() == last().number() || bulletin.lives().exists(it -> isFrom(to, it))) {
@@ -189,9 +191,10 @@ public final class MonitorNode {
     return last().lives().map((r, life) -> Tuple.of(r, instance(r, life)));
   }
 
-  /// Infers from a rank's latest beacon whether its current incarnation is running, has crashed or
-  /// has stopped. A rank counts as stopped only once its beacons no longer request a state change.
-  /// This shows that it has seen the MDS map that marks it `STOPPED`.
+  /// Infers from a rank's latest beacon whether the rank's current incarnation is running, has
+  /// crashed or has stopped. A rank that the MDS map marks `STOPPED` counts as stopped only once it
+  /// has seen that map. The monitor knows this when the rank's beacons no longer request a state
+  /// change.
   private Instance instance(Rank r, int life) {
     var beacon = beacon(r);
     if (beacon.life() > life) {
@@ -204,8 +207,8 @@ public final class MonitorNode {
         : Instance.RUNS;
   }
 
-  /// Takes a monitor step, or evicts a client for a `ClientGone` event. Returns empty on success,
-  /// or else the precondition that does not hold.
+  /// Takes the monitor's step for `event`. For a `ClientGone` event, the step evicts the client.
+  /// Returns empty on success, or else the precondition that does not hold.
   public Option<String> take(Event event) {
     var last = last();
     if (last.number() == 0) {

@@ -35,9 +35,9 @@ public final class Node {
   private boolean opened;
   private boolean ticked;
 
-  /// Creates a rank in the model's initial state or, if `records` is not empty, recovers it from
-  /// that journal. The rank takes no step until it receives a bulletin. The model's bounds do not
-  /// apply.
+  /// Creates a rank. The rank is recovered from the journal `records`, or starts in the model's
+  /// initial state if there are none. It takes no step until it receives a bulletin from the
+  /// monitor. It ignores the bounds that keep the model finite for checking.
   ///
   /// @param records the result of [Journal#read]
   /// @param storage an empty storage, which the node fills from the records
@@ -57,9 +57,9 @@ public final class Node {
     epoch = shared.mds.map().epoch();
   }
 
-  /// Returns a copy of `rules` that permits the export that `event` starts. This is needed because
-  /// a model permits only the exports that it lists, whereas a real server permits any. For other
-  /// events, returns `rules` unchanged.
+  /// Returns `rules`, changed to permit the export that `event` requests. A model permits only the
+  /// exports that it lists, whereas a real server must permit any. If `event` requests no export,
+  /// returns `rules` unchanged.
   public static Rules allowing(Rules rules, Event event) {
     return switch (event) {
       case Event.ExportDir(var r, var d, var p) ->
@@ -85,8 +85,8 @@ public final class Node {
     return seen;
   }
 
-  /// Whether the storage may currently write directory `d` to shared storage; see
-  /// [Storage#writeBack].
+  /// Whether this rank may now write the data of directory `d` to the storage that all ranks share;
+  /// see [Storage#writeBack].
   public boolean isWritable(Dir d) {
     return seen > 0 && !journalQueue.awaitsCheckpoint() && Access.of(shared.mds, d) == Access.HERE;
   }
@@ -215,9 +215,9 @@ public final class Node {
     return true;
   }
 
-  /// Sends a beacon to the monitor on each tick, and whenever the rank asks for a different MDS
-  /// state. The first beacon, and any new request, wait until a pending checkpoint is durable. So
-  /// the monitor only learns what the journal has recorded.
+  /// Sends a beacon to the monitor on each tick, and whenever the rank wants a different MDS state.
+  /// While a checkpoint is pending, the rank neither sends its first beacon nor asks for a new
+  /// state. The monitor thus learns only what the journal has recorded.
   private void beacon() {
     boolean news = !journalQueue.awaitsCheckpoint() && (!opened || !asked.equals(stepper.wanted()));
     if (news) {

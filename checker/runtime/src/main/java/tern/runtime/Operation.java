@@ -18,9 +18,9 @@ public sealed interface Operation {
   /// A read: a query for [Storage#read].
   record Read(Dir dir, Bytes query) implements InDir {}
 
-  /// A request to trigger one event that the model leaves to the environment, such as `ExportDir`
-  /// at a rank or `PublishStopping` at the monitor. Success only means that this one step was
-  /// taken. If the step starts a migration, the migration may still be running.
+  /// An administrator's request to trigger one event that the protocol does not start by itself,
+  /// such as `ExportDir` at a rank or `PublishStopping` at the monitor. Success only means that
+  /// this one step was taken. If the step starts a migration, the migration may still be running.
   record Wish(Event event) implements Operation {}
 
   /// A request to create, remove or rename a directory. Send it to the monitor, which holds a vote

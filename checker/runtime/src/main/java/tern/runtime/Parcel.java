@@ -44,12 +44,12 @@ public sealed interface Parcel {
   /// A message from a rank to a client.
   record ToClient(Rank from, Client to, Call call) implements Parcel {}
 
-  /// A message from a client to a rank. `instance` is the rank's incarnation that the message is
-  /// meant for: the last one that asked the client to reconnect.
+  /// A message from a client to a rank. `instance` is the incarnation of the rank that should
+  /// receive it: the latest incarnation that has asked the client to reconnect.
   record FromClient(Client from, Rank to, int instance, Call call) implements Parcel {}
 
-  /// A barrier message that ranks exchange before they vote on a [TreeChange]. After it, the sender
-  /// sends nothing until the vote is decided. `bulletin` is the number of the [Bulletin] that
-  /// proposed the change.
+  /// A barrier message that ranks exchange before they vote on a [TreeChange]. A rank that has sent
+  /// its markers sends no further parcels until the vote is decided. `bulletin` is the number of
+  /// the [Bulletin] that proposed the change.
   record Marker(Rank from, Rank to, int bulletin) implements Parcel {}
 }

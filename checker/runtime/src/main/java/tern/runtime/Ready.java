@@ -49,8 +49,8 @@ public record Ready(
     GONE
   }
 
-  /// Returns the directories whose status differs between `before` and `after`. Scans the rank's
-  /// whole cache.
+  /// Returns the directories that the rank has gained, lost, started serving or stopped serving
+  /// since the previous `Ready`. Scans the rank's whole cache.
   public TreeMap<Dir, Change> changes() {
     TreeMap<Dir, Change> all = TreeMap.empty();
     for (var d : before.cache().keysIterator().concat(after.cache().keysIterator())) {

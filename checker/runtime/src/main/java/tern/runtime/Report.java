@@ -16,7 +16,7 @@ public sealed interface Report {
   /// @param wanted the MDS state that the rank asks the monitor for, if any
   record Beacon(String member, int life, int seen, Option<State> wanted) implements Report {}
 
-  /// A rank's vote on the tree change that a bulletin proposes. An empty `objection` is a vote in
-  /// favour.
+  /// A rank's vote on a proposed change to the directory tree. `bulletin` is the number of the
+  /// bulletin that proposed the change. An empty `objection` is a vote in favour.
   record Vote(String member, int bulletin, Option<String> objection) implements Report {}
 }

@@ -13,9 +13,10 @@ import tern.kernel.Rank;
 import tern.kernel.cache.Authority;
 import tern.runtime.wire.Bytes;
 
-/// Serves users' requests at a rank. All writes to a directory share one auth pin, because the
-/// kernel has only one client auth pin per directory. Once the writes are durable, the pin is
-/// released at the next tick, or earlier if it blocks a freeze.
+/// Serves users' requests at a rank. A write holds an auth pin, which keeps its directory from
+/// being frozen for a migration. All writes to a directory share one pin, because the kernel has
+/// only one client auth pin per directory. Once the writes are durable, the pin is released at the
+/// next tick, or earlier if a freeze is waiting for it.
 final class RequestServer {
   private static final int MOST_WAITING = 100_000;
   private static final int LONGEST_UPDATE = 1 << 20;
@@ -137,8 +138,8 @@ final class RequestServer {
         .getOrElse(Rank.ROOT);
   }
 
-  /// Releases one auth pin that no pending write needs, and returns whether it did. Unless `any` is
-  /// set, only releases a pin that blocks a freeze.
+  /// Releases one auth pin that no pending write needs, and returns whether it did. If `any` is
+  /// false, only a pin that keeps a directory from being frozen may be released.
   boolean unpin(boolean any) {
     var m = shared.mds;
     return m.clientPins()

@@ -38,15 +38,15 @@ public interface Storage {
   /// Installs a directory's contents from bytes that [#pack] produced.
   void unpack(Dir dir, Bytes contents);
 
-  /// Keeps the directories that satisfy `dirs`, and discards the rest. Other ranks are
-  /// authoritative for the discarded directories.
+  /// Discards the contents of every directory that does not satisfy `dirs`. The node calls this to
+  /// drop the directories for which other ranks are authoritative.
   void retain(Predicate<Dir> dirs);
 
   /// Applies a tree change that this storage did not object to. Must be idempotent, because the
   /// last change may be repeated after a crash.
   default void reshape(TreeChange change) {}
 
-  /// Lets the storage flush data to storage shared by all ranks. It may write only in the
-  /// `writable` directories, and only until this method returns.
+  /// Lets this object flush its data to a store that all ranks share. It may write only to the
+  /// directories that satisfy `writable`, and must finish writing before this method returns.
   default void writeBack(Predicate<Dir> writable) {}
 }

@@ -8,17 +8,19 @@ import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Enabled;
 
-/// Chooses the events that a rank tries on each clock tick, such as timeouts. In the model, a
-/// timeout can fire at any moment; here it needs elapsed time.
+/// Chooses the events that a rank tries on each clock tick, such as timeouts. The model lets a
+/// timeout fire at any moment, whereas this class offers it only after enough ticks have passed.
 final class Timers {
-  /// The number of ticks after which an export's freeze counts as stale.
+  /// The age in ticks after which an export may be cancelled because its subtree is still not
+  /// frozen.
   private static final int STALE = 20;
 
   private record Attempt(Dir dir, int tid) {}
 
   private Map<Attempt, Integer> ages = Map.of();
 
-  /// Ages the running exports by one tick, and returns the events to try.
+  /// Adds one tick to the age of each export in progress, and returns the events that the rank
+  /// should try on this tick.
   Vector<Event.AtRank> tick(Mds m) {
     var older = new HashMap<Attempt, Integer>();
     m.exports()

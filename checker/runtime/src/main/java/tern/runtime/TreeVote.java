@@ -7,9 +7,9 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Model;
 
 /// A rank's part in the vote on a [TreeChange]. The rank waits until its journal is durable,
-/// pauses, and sends a marker on every channel. Once it has every other rank's marker, it has
-/// received all messages that were in flight, and it votes. It resumes when the monitor has
-/// decided.
+/// pauses, and sends a marker message to every other rank. Channels are FIFO, so once the markers
+/// of all other ranks have arrived, no message from them is still in flight. The rank then votes,
+/// and resumes when the monitor has decided.
 final class TreeVote {
   private final Model model;
   private final NodeState shared;

@@ -10,15 +10,16 @@ import tern.checker.findings.Witness;
 import tern.checker.model.Manifest.Protocol;
 import tern.kernel.Repair;
 
-/// An exercise made from a finding, which is a protocol defect that Tern has found. The reader
-/// takes the last steps of the defect's counterexample.
+/// An exercise in which the page's user reproduces a finding: a protocol defect that Tern has
+/// found. The exercise starts near the end of the defect's counterexample, and the user must find
+/// the remaining steps.
 ///
 /// @param id the name of the repair that fixes the defect
 /// @param title a description of the failure
 /// @param seen the symptoms that an operator would see
-/// @param today whether the source of current Ceph still has the defect
+/// @param today a text that says whether current Ceph still has the defect
 public record Exercise(String id, String title, String seen, String today, Task task) {
-  /// The maximum number of steps at the end of a counterexample that the reader has to take.
+  /// The maximum number of a counterexample's final steps that an exercise leaves to the user.
   private static final int LEFT = 5;
 
   /// Returns one exercise for each repair, shortest first. If a repair fixes several findings

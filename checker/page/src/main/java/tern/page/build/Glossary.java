@@ -13,7 +13,7 @@ final class Glossary {
       Pattern.compile("(?m)^\\| (?<terms>.+?) \\| (?<meaning>.+) \\|$");
   private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)\\]\\([^)]*\\)");
 
-  /// The heading at which Tern's own terms begin.
+  /// The heading in the glossary file that ends Ceph's terms and begins Tern's own.
   private static final String END = "\n## Tern\n";
 
   private Glossary() {}

@@ -16,8 +16,8 @@ import tern.tla.UserError;
 
 /// A lesson, read from a Markdown file in `src/main/lessons`. The manual describes the format.
 ///
-/// @param id the file's name without its number and suffix, as used in the page's addresses
-/// @param parts the three tasks, under the keys `try`, `predict` and `break`
+/// @param id the lesson's name in URLs: the file name without its leading number and its extension
+/// @param parts the lesson's three tasks, under the keys `try`, `predict` and `break`
 public record Lesson(String id, String title, String idea, Map<String, Task> parts) {
   private static final List<String> HEADINGS = List.of("Try it", "Predict", "Break it");
   private static final List<String> PARTS = List.of("try", "predict", "break");

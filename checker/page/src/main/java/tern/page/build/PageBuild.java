@@ -121,8 +121,9 @@ public final class PageBuild {
     return page.replaceFirst("(?s)" + pattern, Matcher.quoteReplacement(open + safe + close));
   }
 
-  /// Returns a script as a `data:` URL. Only the characters that would end the URL, its string or
-  /// its element are escaped, because Base64 compresses badly.
+  /// Returns a script as a `data:` URL. It percent-encodes only the characters that could end the
+  /// URL, the enclosing string or the enclosing HTML element. Base64 is avoided because it
+  /// compresses badly.
   private static String url(String script) {
     return "data:text/javascript;charset=utf-8,"
         + UNSAFE.matcher(script).replaceAll(it -> "%%%02X".formatted((int) it.group().charAt(0)));

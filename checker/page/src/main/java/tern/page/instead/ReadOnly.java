@@ -8,12 +8,12 @@ import java.util.SortedMap;
 public final class ReadOnly {
   private ReadOnly() {}
 
-  /// Returns the map itself.
+  /// Returns `map` itself, in place of an unmodifiable view.
   public static <K, V> SortedMap<K, V> sorted(SortedMap<K, V> map) {
     return map;
   }
 
-  /// Returns the map itself.
+  /// Returns `map` itself, in place of an unmodifiable view.
   public static <K, V> SequencedMap<K, V> sequenced(SequencedMap<K, V> map) {
     return map;
   }

@@ -3,8 +3,8 @@ package tern.page.instead;
 import org.teavm.extension.spi.substitution.SubstitutionPolicy;
 import org.teavm.extension.spi.substitution.SubstitutionSink;
 
-/// Lists for the TeaVM compiler the classes that are replaced in the browser, each by the class of
-/// the same simple name in this package.
+/// Tells the TeaVM compiler which classes to replace in the browser. Each is replaced by the class
+/// in this package that has the same simple name.
 public final class Substitutes implements SubstitutionPolicy {
   @Override
   public void contribute(SubstitutionSink sink) {

@@ -26,7 +26,8 @@ import tern.runtime.Transport;
 public enum Fault {
   /// A write is acknowledged on arrival, before it is durable.
   EARLY_ACK,
-  /// Requests are served in a frozen directory, without an auth pin.
+  /// The host serves requests in a directory that is frozen for an export, instead of letting them
+  /// wait for an auth pin.
   THAWED,
   /// An export is sent without the contents of its directories.
   EMPTY_EXPORT,

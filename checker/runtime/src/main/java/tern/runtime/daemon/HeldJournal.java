@@ -7,8 +7,9 @@ import tern.runtime.Journal;
 import tern.runtime.JournalRecord;
 import tern.runtime.JournalRecord.Checkpoint;
 
-/// A journal for replaying a trace. It holds back the kernel's entries, as a slow disk would, until
-/// the replay reaches the step at which they become durable.
+/// A journal that delays its writes, so that a trace can be replayed exactly. It holds back each
+/// journal entry of the kernel until the replay reaches the step at which that entry becomes
+/// durable.
 final class HeldJournal implements Journal {
   private final Journal journal;
   private final Queue<JournalRecord> held = new ArrayDeque<>();

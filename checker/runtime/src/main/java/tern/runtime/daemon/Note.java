@@ -14,7 +14,8 @@ import tern.runtime.wire.Wire;
 /// An entry in a process's step log, written before any other process can observe the step. Digests
 /// are computed by [Wire#digest].
 public sealed interface Note {
-  /// A step of a rank, with the epoch of its map and the digest of its state afterwards.
+  /// A step of a rank. `epoch` is the epoch of the rank's MDS map after the step. `digest` is a
+  /// checksum of the rank's state after the step, and is omitted if the directory tree is large.
   record OfRank(Event.AtRank event, int epoch, Option<Integer> digest) implements Note {}
 
   /// A step of a client, with the message that it consumed and the digest of its state afterwards.
@@ -27,7 +28,8 @@ public sealed interface Note {
   /// recovered state, from [#kept].
   record Opened(Rank rank, int treeVersion, int digest) implements Note {}
 
-  /// The digest of a rank's state between two steps, written on request.
+  /// A checksum of a rank's state between two steps. The rank logs it when it receives an
+  /// `Order.Audit` command.
   record Audited(Rank rank, int treeVersion, int digest) implements Note {}
 
   /// Returns a checksum of the durable part of a rank's state: the part that the rank can recover

@@ -9,8 +9,8 @@ import tern.runtime.wire.Wire;
 /// A control command from `tern run` to a process. The process answers with its [Status], or
 /// refuses a command that it cannot execute yet.
 public sealed interface Order {
-  /// Encodes this command so that it can be sent like a user's request. It is sent as a read of the
-  /// placeholder directory [Dir#NONE].
+  /// Encodes this command as an operation, so that it can be sent like a user's request. The
+  /// operation is a read of the placeholder directory [Dir#NONE], with the command as its query.
   default Operation operation() {
     return new Operation.Read(Dir.NONE, Wire.write(Order.class, this));
   }
@@ -25,9 +25,11 @@ public sealed interface Order {
   /// Asks a rank to write a batch of dirty files to the shared directory.
   record WriteBack() implements Order {}
 
-  /// Asks the process to take a step. If the event processes an MDS map, `epoch` selects the map.
+  /// Asks the process to take the step for `event`. If the event processes an MDS map, the process
+  /// uses the received map that has the given `epoch`.
   record Take(Event event, int epoch) implements Order {}
 
-  /// Asks a rank to let the next `entries` delayed journal entries become durable.
+  /// Asks a rank to write the next `entries` journal entries to disk. When a trace is replayed, a
+  /// rank holds back its entries until it receives this command.
   record Save(int entries) implements Order {}
 }

@@ -42,6 +42,7 @@ final class Orders implements Requests {
   /// Executes and answers all queued commands.
   ///
   /// @param act executes one command; returns empty on success, or else the reason for refusing it
+  /// @param status returns the answer to a command that has succeeded
   void obey(Function<Order, Option<String>> act, Function<Order, Status> status) {
     while (!orders.isEmpty()) {
       var request = orders.remove();

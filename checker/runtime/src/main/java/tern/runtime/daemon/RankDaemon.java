@@ -19,7 +19,8 @@ import tern.runtime.wire.Wire;
 /// The process of one rank in `tern run`: a file server that logs its steps and executes control
 /// commands.
 final class RankDaemon {
-  /// The number of files written back per command, small enough not to delay the next beacon.
+  /// The maximum number of files that one `WriteBack` command writes to the shared directory. It is
+  /// small, so that the writes do not delay the rank's next beacon.
   private static final int BATCH = 32;
 
   private final Setup setup;

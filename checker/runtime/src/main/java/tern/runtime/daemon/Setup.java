@@ -25,14 +25,16 @@ import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
 import tern.runtime.wire.WireException;
 
-/// The configuration of a run, which every process reads from a file in the run's directory.
+/// The configuration of a cluster that `tern run` starts. Every process reads it from a file in the
+/// run's directory.
 ///
 /// @param led whether processes take only the steps that they are ordered to take
 /// @param slowDisk the delay added to each sync, in milliseconds
 /// @param port the monitor's port, with ranks and clients on the following ports; 0 for any free
 ///   ports
 /// @param fault the contract violation to inject into each rank's host, if any
-/// @param unmounts whether clients may unmount, which makes them count messages
+/// @param unmounts whether clients may unmount; only then does a client count the cap messages that
+///   it receives from each rank
 public record Setup(
     Shape shape,
     TreeSet<KillPoint> kills,
@@ -54,11 +56,13 @@ public record Setup(
     this(shape, kills, repairs, led, slowDisk, port, fault, false);
   }
 
-  /// The largest number of dirfrags for which a rank's state is compared and checked after every
-  /// step.
+  /// The largest number of dirfrags for which a run is verified after every step. To verify a step,
+  /// `tern run` replays it on the kernel, compares the result with the state that the rank logged,
+  /// and checks the invariants. Larger runs are verified only occasionally.
   public static final int SMALL = 100;
 
-  /// Returns the run's model, with unlimited budgets.
+  /// Returns the model that the run's processes execute. Unlike a model for checking, it does not
+  /// limit how often events such as crashes may occur.
   public Model model() {
     return Model.of(
         shape,
@@ -69,7 +73,8 @@ public record Setup(
         repairs);
   }
 
-  /// Whether the initial tree has at most [#SMALL] dirfrags.
+  /// Whether the run is small enough to be verified after every step: its initial tree has at most
+  /// [#SMALL] dirfrags.
   public boolean isSmall() {
     return shape.parent().size() <= SMALL;
   }

@@ -13,8 +13,9 @@ import tern.runtime.StopException;
 import tern.runtime.wire.Frames;
 import tern.runtime.wire.WireException;
 
-/// A process's listening address, published in a file that only the owning user can read. The
-/// random key distinguishes the process from any other that has used the same port.
+/// The address on which a process listens. It is published in a file that only the file's owner can
+/// read. `key` is a random number that distinguishes the process from any other that has used the
+/// same port.
 record Address(String host, int port, long key) {
   static boolean isName(String name) {
     return name.matches("[\\w-]{1,64}");

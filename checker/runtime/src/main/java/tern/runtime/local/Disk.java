@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 /// The operation that syncs a file to disk. Replace it to simulate a slow or failing disk.
 @FunctionalInterface
 public interface Disk {
-  /// The machine's real sync.
+  /// The default disk, which syncs a file with `FileChannel.force`.
   Disk PLAIN = file -> file.force(false);
 
   /// Blocks until everything written to `file` would survive a power loss.

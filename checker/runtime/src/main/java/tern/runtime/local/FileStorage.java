@@ -27,9 +27,11 @@ import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
 import tern.runtime.wire.WireException;
 
-/// A [Storage] of small files, in a directory that all ranks share. A written file stays in memory
-/// and in the journal until it is written back and synced. An export carries only such dirty files.
-/// Create updates with [#write]; a query is a file name.
+/// A [Storage] that keeps small files in a file-system directory that all ranks share. A newly
+/// written file is dirty: it exists only in memory and in the journal, until it is written to the
+/// shared directory and synced. An export therefore carries only the dirty files.
+///
+/// To write a file, create an update with [#write]. To read a file, use its name as the query.
 public final class FileStorage implements Storage {
   /// The number of files written back per tick, on the server's thread.
   private static final int PER_TICK = 4;

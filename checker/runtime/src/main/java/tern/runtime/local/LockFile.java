@@ -42,7 +42,8 @@ final class LockFile implements AutoCloseable {
     return new StopException(file + " is in use by another instance");
   }
 
-  /// Whether the protected file has ever been written, according to a mark in the lock file.
+  /// Whether the file that this lock protects has ever been written. `markUsed` records that fact
+  /// in the separate lock file.
   boolean wasUsed() throws IOException {
     return lock.size() > 0;
   }

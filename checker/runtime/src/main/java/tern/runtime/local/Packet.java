@@ -8,8 +8,9 @@ import tern.runtime.Report;
 
 /// A unit of data on a TCP connection between two processes.
 sealed interface Packet {
-  /// The first packet on a connection: the sender's name, and the key of the process that it
-  /// intends to reach.
+  /// The first packet on a connection. `name` is the sender's name. `key` is the random key from
+  /// the intended receiver's `Address`, which distinguishes that process from others that have used
+  /// its port.
   record Hello(String name, long key) implements Packet {}
 
   record Posted(Parcel parcel) implements Packet {}

@@ -80,8 +80,8 @@ public record Site(
 
   /// Opens the monitor's journal and network endpoint.
   ///
-  /// @param observer is called with each bulletin before it is sent, and with the last saved one
-  ///   after a restart
+  /// @param observer is called with each bulletin before the monitor sends it. When the monitor
+  ///   restarts, it is also called with the latest bulletin in the journal.
   public MonitorServer monitor(Consumer<Bulletin> observer) {
     return new MonitorServer(this, observer);
   }

@@ -86,8 +86,8 @@ public interface Binding<S, N, E> {
   /// Explains one difference between the state graphs of this protocol and of `other`. The graphs
   /// come from [#comparableGraph].
   ///
-  /// @param labels the names of the two protocols, this protocol's first
-  /// @param first whether this is the first difference printed, which needs a legend
+  /// @param labels the display names of this protocol and of `other`, in that order
+  /// @param first whether this is the first difference to be printed, and so needs a legend
   TraceView view(Change<S, E> change, Binding<S, N, E> other, List<String> labels, boolean first);
 
   /// Returns the state graph in Graphviz's DOT format; empty if it has too many states to draw.
@@ -124,7 +124,8 @@ public interface Binding<S, N, E> {
     return protocol().isEmpty() ? name() : name() + " (" + protocol() + ")";
   }
 
-  /// Adds the name and the variant to a JSON object, and returns that object.
+  /// Adds the names of the model and of the protocol's variant, if any, to `json`, and returns
+  /// `json`.
   default ObjectNode identify(ObjectNode json) {
     json.put("model", name());
     return protocol().isEmpty() ? json : json.put("protocol", protocol());

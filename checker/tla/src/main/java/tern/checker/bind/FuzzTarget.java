@@ -16,9 +16,10 @@ public interface FuzzTarget {
   /// Returns a new [Triage], which shrinks the violations of [#subject] and finds their causes.
   Triage triage();
 
-  /// Returns the keys under which the fuzzer's saved inputs (its corpus) may be stored. Each key
-  /// holds this run's settings, and determines a directory name. The current form comes first,
-  /// followed by the forms of earlier releases, so that older corpora are still found.
+  /// Returns the keys under which to look for the fuzzer's saved inputs (its corpus). Each key
+  /// encodes this run's settings, and determines the name of a directory. The first key uses the
+  /// current encoding. The others use the encodings of earlier releases, so that older corpora are
+  /// still found.
   List<?> corpusKeys();
 
   /// Returns the prefix for the names of output files.
@@ -47,9 +48,9 @@ public interface FuzzTarget {
     return false;
   }
 
-  /// Whether the named property is a reachability goal. The fuzzer reports reaching such a goal as
-  /// a violation, although it is no error. If the property is a goal, this method records it as
-  /// reached.
+  /// Returns whether the property `name` is a reachability goal, and if so records that the goal
+  /// was reached. The fuzzer reports a reached goal in the same way as a violation, so callers use
+  /// this method to tell the two apart.
   default boolean reachesGoal(String name) {
     return false;
   }

@@ -27,6 +27,6 @@ public interface TraceView {
   /// Returns the trace in Apalache's Informal Trace Format.
   String itf();
 
-  /// Returns the data with which the browser page shows the trace.
+  /// Returns the JSON data that the browser page needs to show the trace.
   ObjectNode page();
 }

@@ -20,8 +20,9 @@ import tern.tla.UserError;
 public record ApartFromClasses(Path module, @Nullable Path copies) implements AutoCloseable {
   private static final String SUFFIX = ".tla";
 
-  /// Returns the module at `path`, or a copy of it if a module in its directory has a class file of
-  /// the same name.
+  /// Returns the TLA+ module at `path` in a place where TLC can read it safely. The module is
+  /// copied to a temporary directory if its own directory holds any pair of `Name.tla` and
+  /// `Name.class`.
   public static ApartFromClasses of(Path path) {
     var place = path.toAbsolutePath().getParent();
     if (place == null || !Files.isRegularFile(path)) {

@@ -42,10 +42,13 @@ final class Comparison {
                 : Diff.between(nearest.state(), step.state()));
   }
 
-  /// Returns the step in `allThere` that has the same action name as `step` and is most similar to
-  /// it, or null if no step has that name. Prefers a step with the same parameters, then a step
-  /// that has no match either (`extraThere`), then the step whose successor has the fewest
-  /// differences.
+  /// Returns the other side's step that is most similar to `step`, or null if none has the same
+  /// action name. It prefers a step with the same parameters, then a step in `extraThere`, then the
+  /// step whose successor state differs least from that of `step`.
+  ///
+  /// @param step a step that only one side (the spec or the kernel) allows
+  /// @param extraThere the steps that only the other side allows
+  /// @param allThere all steps of the other side
   private static @Nullable TraceStep nearest(
       TraceStep step, Collection<TraceStep> extraThere, Collection<TraceStep> allThere) {
     return allThere.stream()

@@ -27,9 +27,9 @@ import tern.checker.value.Value;
 /// Compares the kernel's state graph with the graph that TLC reports, state by state, and stops at
 /// the first difference.
 ///
-/// TLC expands states in the order in which it finds them. As long as both sides agree, the
-/// kernel's steps therefore determine which state TLC reports next. Each state is still compared by
-/// value, so a fingerprint collision in TLC is detected.
+/// TLC expands states in the order in which it finds them. So while the two graphs agree, this
+/// class can predict which state TLC will report next. It still compares the reported state with
+/// the predicted one in full, which detects a fingerprint collision in TLC.
 public final class Conformance<S, E> implements GraphListener {
   private final KernelSide<S, E> kernel;
   private final StateGraph<S, E> graph;
@@ -139,7 +139,8 @@ public final class Conformance<S, E> implements GraphListener {
     return null;
   }
 
-  /// Returns the steps without duplicates, in TLC's order, and counts them for the certificate.
+  /// Removes the duplicates from the steps that TLC reported for one state, keeping their order.
+  /// Also updates the step counts that the `Certificate` reports.
   private Set<TraceStep> distinct(List<TraceStep> steps) {
     var distinct = new LinkedHashSet<TraceStep>();
     for (var step : steps) {
@@ -189,8 +190,8 @@ public final class Conformance<S, E> implements GraphListener {
     return kernel.digest();
   }
 
-  /// Converts an evaluation error of TLC into a mismatch at the last state of `behaviour`. The spec
-  /// and the kernel agree up to that state.
+  /// Returns the mismatch for a state in which TLC could not evaluate the spec. `behaviour` is
+  /// TLC's path to that state, along which the spec and the kernel agree.
   private static Mismatch unevaluated(Fault fault, Behaviour behaviour) {
     if (behaviour.steps().isEmpty()) {
       throw new TlcException(fault, null);

@@ -75,7 +75,8 @@ final class KernelSide<S, E> {
     return steps;
   }
 
-  /// Adds a state and its steps to the hash, for a caller that does not need the steps.
+  /// Adds the state with this number, and its outgoing steps, to the graph's hash. Use this instead
+  /// of `takeSteps` when only the hash is needed.
   void addToHash(int number) {
     take(number, (_, _) -> {});
   }
@@ -104,12 +105,13 @@ final class KernelSide<S, E> {
     return digests[number];
   }
 
-  /// Returns the hashes of the states and steps taken so far.
+  /// Returns the graph's hashes, which cover the states passed to `takeSteps` or `addToHash` so
+  /// far, and their steps.
   GraphDigest digest() {
     return hash.result();
   }
 
-  /// Returns the number of steps taken so far.
+  /// Returns the number of steps that have been added to the graph's hash so far.
   long transitions() {
     return transitions;
   }

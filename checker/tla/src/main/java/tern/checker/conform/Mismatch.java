@@ -11,7 +11,7 @@ public sealed interface Mismatch {
   /// The spec and the kernel have different initial states.
   ///
   /// @param spec the spec's initial states
-  /// @param kernel an initial state of the kernel, chosen so that the spec lacks it if possible
+  /// @param kernel an initial state of the kernel; if possible, one that the spec lacks
   /// @param differences the differences between an initial state of the spec (left) and `kernel`
   ///   (right)
   record Beginning(List<Value> spec, Value kernel, List<Difference> differences)

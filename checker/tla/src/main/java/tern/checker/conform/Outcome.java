@@ -6,9 +6,9 @@ public sealed interface Outcome {
   /// The two graphs are equal.
   record Equal(Certificate certificate) implements Outcome {}
 
-  /// The two graphs differ.
+  /// The state graphs of the spec and the kernel differ.
   ///
-  /// @param states the number of states that were equal before the mismatch
+  /// @param states the number of states that were compared and found equal before the mismatch
   record Different(Mismatch mismatch, int states) implements Outcome {}
 
   /// Only the kernel was explored and no comparison was attempted, for example because the model is

@@ -17,8 +17,8 @@ public record Demands<S, E>(
     properties = List.copyOf(properties);
   }
 
-  /// Defines weak fairness by dividing steps into groups, called sources. If a source has a fair
-  /// step enabled continuously, one of its steps must eventually be taken.
+  /// A weak fairness assumption, which divides the steps into groups called sources. If a source
+  /// has a fair step enabled continuously, one of its steps must eventually be taken.
   @FunctionalInterface
   public interface Fairness<E> {
     /// Returns a key for the fairness group that a step belongs to, or null if the step need never

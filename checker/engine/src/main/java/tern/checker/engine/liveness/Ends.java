@@ -2,14 +2,14 @@ package tern.checker.engine.liveness;
 
 import java.util.Optional;
 
-/// The result for one liveness property, which requires that every [Task] of a certain kind
-/// eventually ends.
+/// The result of checking one liveness property. Such a property requires that every [Task] of a
+/// certain kind eventually ends.
 ///
 /// @param property the property's name
 /// @param failed the number of states in which a node has failed fatally while such a task is in
 ///   progress
-/// @param lasso a counterexample that involves no fatal failure, if there is one; its path to the
-///   cycle is as short as possible
+/// @param lasso a counterexample that involves no fatal failure, if there is one; it reaches its
+///   cycle in as few steps as possible
 public record Ends<S, E>(String property, int failed, Optional<Lasso<S, E>> lasso) {
   public Answer answer() {
     return Answer.of(failed > 0, lasso.isPresent());

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /// Builds a weakly fair cycle for a liveness counterexample. The cycle starts at the first node of
-/// a strongly connected component. It must satisfy every fairness condition (source), either by
-/// taking one of the source's steps or by passing a state in which the source is disabled.
+/// a strongly connected component. It must satisfy every fairness condition. Each condition covers
+/// a group of steps, called a source. The cycle satisfies the condition if it takes one of these
+/// steps, or visits a state in which none of them is enabled.
 ///
-/// The construction is greedy: it goes to the nearest edge that satisfies one more source, and
+/// The construction is greedy: it goes to the nearest edge that satisfies one more condition, and
 /// returns to the start once all are satisfied.
 final class FairCycle {
   private static final int NONE = -1;
@@ -32,8 +33,8 @@ final class FairCycle {
     this.waiting = subgraph.offered(at);
   }
 
-  /// Returns the edges of a weakly fair cycle within `part`. The list is empty if no fair step is
-  /// enabled at the part's first node.
+  /// Returns the edges of a weakly fair cycle within the strongly connected component `part`. The
+  /// cycle starts at the component's first node, and is empty if no fair step is enabled there.
   static List<Integer> of(Subgraph subgraph, Subgraph.Part part) {
     var cycle = new FairCycle(subgraph, part);
     while (cycle.waiting != 0) {
@@ -49,9 +50,9 @@ final class FairCycle {
     return (after(edge) & waiting) != waiting;
   }
 
-  /// Returns a bit set of the fairness conditions that an edge does not satisfy. These are the
-  /// conditions enabled at the edge's target, apart from the condition that the edge itself belongs
-  /// to.
+  /// Returns a bit set of the fairness conditions that taking `edge` does not satisfy. An edge
+  /// satisfies the condition that covers its own step, and every condition that has no enabled step
+  /// in the state that the edge leads to.
   private long after(int edge) {
     return subgraph.offered(subgraph.target(edge)) & ~subgraph.source(edge);
   }

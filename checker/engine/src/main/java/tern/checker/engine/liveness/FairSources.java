@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Assigns a bit to each fair source (a group of steps with one weak fairness condition), and
-/// caches it by event number.
+/// A mapping from events to bits, so that a set of weak fairness conditions fits in a `long`. Each
+/// condition covers a group of steps, called a source, and has its own bit. The bit of each event
+/// is cached.
 final class FairSources {
   private static final int MAX = 63;
   private static final long UNKNOWN = -1;

@@ -44,8 +44,10 @@ final class LassoFinder<S, E> {
     this.tasks = tasks;
   }
 
-  /// Handles a state in which no fair step is enabled, so that a behaviour may stop there. Records
-  /// each task in progress as never ending. The cursor must be at that state.
+  /// Records each task that is in progress in `state` as never ending. Call this only if no fair
+  /// step is enabled in `state`, so that a behaviour may stop there. If the state has a fatal
+  /// failure, it is counted as a failed state instead of a counterexample. The cursor must be at
+  /// `state`.
   void stopsAtCursor(int state, boolean hasFailed) {
     var goingOn = tasks.apply(cursor.state());
     if (!hasFailed) {

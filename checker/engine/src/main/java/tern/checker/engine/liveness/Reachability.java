@@ -5,7 +5,8 @@ import java.util.Optional;
 import tern.checker.engine.StateGraph;
 
 /// Computes which states can reach a quiescent state (see [Rest]), and which can reach a fatal
-/// failure. A state's result is final once its strongly connected component is complete.
+/// failure. Both facts are known for a state once the search has finished the state's strongly
+/// connected component.
 final class Reachability {
   private final BitSet rest = new BitSet();
   private final BitSet failure = new BitSet();
@@ -26,7 +27,8 @@ final class Reachability {
     }
   }
 
-  /// Propagates the final result of state `to` to its predecessor `from`.
+  /// Records that state `from` can reach quiescence or a failure if its successor `to` can. The
+  /// search must already have finished the strongly connected component of `to`.
   void edgeToFinished(int from, int to) {
     spread(rest, from, to);
     spread(failure, from, to);

@@ -60,7 +60,8 @@ final class Subgraph {
     return new Subgraph(states, offered, begins, targets.toArray(), events.toArray(), sources);
   }
 
-  /// Returns, for each task, the nodes in which it is in progress.
+  /// Returns a map from each task to the nodes (states) of this subgraph in which the task is in
+  /// progress.
   <S> Map<Task, BitSet> tasks(Cursor<S, ?> cursor, Function<S, List<Task>> tasks) {
     var nodes = new LinkedHashMap<Task, BitSet>();
     for (int node = 0; node < states.length; node++) {

@@ -5,8 +5,8 @@ import java.util.function.IntPredicate;
 import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 
-/// The single pass of the liveness check over a state graph. It recomputes each state's steps once,
-/// and a second time within components of several states.
+/// The traversal of a state graph that checks liveness, in a single pass. It recomputes the steps
+/// of each state once, or twice if the state's strongly connected component contains other states.
 final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private static final int ASK_EVERY = 1 << 12;
 
@@ -18,7 +18,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private final LassoFinder<S, E> lassos;
   private int visited;
 
-  /// Unwinds the pass when the caller cancels it.
+  /// The exception that ends the traversal when the caller cancels the liveness check.
   private static final class Stopped extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -35,7 +35,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     this.lassos = new LassoFinder<>(graph, cursor, sources, demands.tasks());
   }
 
-  /// Visits all states. Returns false if the pass was cancelled.
+  /// Visits all states. Returns false if the caller cancelled the liveness check.
   boolean run() {
     try {
       Components.find(this, this);
