@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the child processes and the temporary files and directories that must not outlive this
 /// JVM, and removes them in a shutdown hook.
 ///
-/// Creating a resource and the final clean-up hold the same lock, and no resource is created after
-/// the clean-up.
+/// The hook and the methods that create these resources hold the same lock, and no resource is
+/// created once the hook has run.
 public final class Cleanup {
-  /// The environment variable that is set if another Tern process has started this one. The parent
-  /// then reports an interrupt, and this process stays silent.
+  /// The name of the environment variable that marks a process started by another Tern process.
+  /// Such a child does not print `tern: interrupted` after a signal, because its parent does.
   public static final String CHILD = "TERN_CHILD";
 
   /// The exit code after an interrupt by a signal.

@@ -103,8 +103,9 @@ public final class OutputFile {
     }
   }
 
-  /// Registers the output file of an option, and throws a [UserError] if it cannot be written. Call
-  /// this before long work, so that the command fails early.
+  /// Checks that `file` can be written, and records it as an output of the current command. Throws
+  /// a [UserError] if it cannot be written. Call this before long work, so that the command fails
+  /// early.
   public static void check(Path file) {
     requireWritable(file);
     FilesInUse.writing(file);

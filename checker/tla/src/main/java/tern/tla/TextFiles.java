@@ -73,8 +73,8 @@ public final class TextFiles {
     return mark == 0xfffe ? UTF_16LE : mark == 0xfeff ? UTF_16BE : UTF_8;
   }
 
-  /// Returns the contents of a file as UTF-8 with malformed input replaced, or an empty string if
-  /// the file cannot be read.
+  /// Returns the contents of a file, or an empty string if it cannot be read. Decodes the file as
+  /// UTF-8, and replaces any malformed bytes.
   public static String peek(Path file) {
     try {
       return new String(Files.readAllBytes(file), UTF_8);

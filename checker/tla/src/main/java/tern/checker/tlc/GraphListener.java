@@ -21,7 +21,7 @@ public interface GraphListener {
   /// successors of the states delivered so far.
   boolean next(Expansion expansion);
 
-  /// Called instead of [#next] for a state in which a predicate cannot be evaluated. TLC then
-  /// stops.
+  /// Receives a state in which one of the `predicates` cannot be evaluated. It is called instead of
+  /// [#next], and TLC then stops.
   void fail(Value state, Fault fault);
 }

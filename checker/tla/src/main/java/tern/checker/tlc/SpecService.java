@@ -144,10 +144,12 @@ public final class SpecService implements AutoCloseable {
     return behaviours;
   }
 
-  /// Returns, for each state of a behaviour, the actions of the spec that lead to it from the
-  /// previous state. The entry for the first state is [ActionCall#INIT] if it is an initial state.
-  /// The entry for a state that repeats without an action is [ActionCall#STUTTER]. An empty entry
-  /// marks a step that the spec does not allow.
+  /// Checks a sequence of states against the spec, and returns a list of actions for each state.
+  /// The list holds the actions that lead to that state from the previous one, and is empty if the
+  /// spec does not allow the step.
+  ///
+  /// The first state's list holds [ActionCall#INIT] if that state is an initial state. If a state
+  /// equals the previous one and no action leads to it, its list holds [ActionCall#STUTTER].
   public List<List<ActionCall>> validate(List<Value> behaviour) {
     List<List<ActionCall>> allowed = new ArrayList<>();
     if (behaviour.isEmpty()) {

@@ -44,7 +44,8 @@ public final class TlcPool implements AutoCloseable {
     return start(spec, TlcOptions.workers(1), _ -> {}, graph);
   }
 
-  /// Starts TLC with one worker, and a heap that is limited to what a model of this size needs.
+  /// Starts TLC with one worker in a pooled JVM, whose heap is sized for a model with `states`
+  /// states.
   ///
   /// @param graph receives the state graph; null if the graph is not needed
   public TlcRun startSized(TlcSpec spec, long states, @Nullable GraphListener graph) {
@@ -73,9 +74,9 @@ public final class TlcPool implements AutoCloseable {
     return ChildProcess.start(jar, spec.config(), jvm);
   }
 
-  /// Returns the callback that returns a child JVM to the pool after a successful run. Only the
-  /// bundled TLC is known to be safe to reuse, so the callback closes a child that runs any other
-  /// jar.
+  /// Returns a callback that puts a child JVM back into the pool after a successful run. If the
+  /// pool uses a jar other than the bundled TLC, the callback closes the child instead, because
+  /// only the bundled version is known to be safe to reuse.
   private Consumer<ChildProcess> release(TlcSpec spec, JvmOptions jvm) {
     return jar.equals(TlcJar.bundled())
         ? child -> giveBack(new Idle(spec.module(), jvm, child))

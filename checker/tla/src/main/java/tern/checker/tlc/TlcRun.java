@@ -53,8 +53,9 @@ public final class TlcRun implements AutoCloseable {
     return start(child, ChildProcess::close, spec, TlcOptions.workers(1), _ -> {}, graph);
   }
 
-  /// Starts TLC in a child that already has the spec's configuration. If the verdict is
-  /// [Verdict.Holds], the child is passed to `release`; otherwise it is closed.
+  /// Starts TLC in a child JVM whose working directory already holds the spec's configuration. When
+  /// the run ends, the child is passed to `release` if the verdict is [Verdict.Holds], and is
+  /// closed otherwise.
   static TlcRun start(
       ChildProcess child,
       Consumer<ChildProcess> release,

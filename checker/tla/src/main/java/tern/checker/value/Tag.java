@@ -16,7 +16,7 @@ public final class Tag {
   /// A string that has not been written before; its text follows.
   public static final int NEW_STRING = 3;
 
-  /// A string that has been written before; its number follows.
+  /// A string that has been written before; its index among the strings written so far follows.
   public static final int OLD_STRING = 4;
 
   /// A tuple; its size and its elements follow.
@@ -28,10 +28,12 @@ public final class Tag {
   /// A function with a new domain; its size, its sorted keys and its values follow.
   public static final int NEW_DOMAIN = 7;
 
-  /// A function whose domain has been written before; the domain's number and the values follow.
+  /// A function whose domain has been written before; that domain's index among the domains written
+  /// so far follows, and then the function's values.
   public static final int OLD_DOMAIN = 8;
 
-  /// A composite value that has been written before; its number follows.
+  /// A set, tuple or function that has been written before; its index among the composite values
+  /// written so far follows.
   public static final int OLD_VALUE = 9;
 
   private Tag() {}

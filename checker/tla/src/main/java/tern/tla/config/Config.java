@@ -34,10 +34,12 @@ public record Config(
     List<String> properties,
     boolean deadlocks) {
 
-  /// The prefix of the generated operators that define constants.
+  /// The prefix for the names of generated TLA+ operators. Such an operator supplies a constant's
+  /// value if a `.cfg` file cannot express that value.
   private static final String OPERATOR = "Tern";
 
-  /// The formulas by which a configuration selects the behaviours of the spec.
+  /// The part of a configuration that says which behaviours TLC explores: either `SPECIFICATION`,
+  /// or `INIT` and `NEXT`.
   public sealed interface Behaviours {
     /// Behaviours given by one temporal formula: `SPECIFICATION formula`.
     record Specification(String formula) implements Behaviours {}
@@ -110,8 +112,9 @@ public record Config(
         word ? Value.of(text) : new ConfigParser(_ -> Excerpt.of(assignment), text).parseValue());
   }
 
-  /// Returns a copy in which each missing constant has its value from `defaults`. The constants
-  /// without a default come first, then the others in the order of `defaults`.
+  /// Returns a copy that also has the constants in `defaults` that this configuration omits. In the
+  /// copy, the constants that are not in `defaults` come first, and the rest follow in the order of
+  /// `defaults`.
   public Config withDefaults(SequencedMap<String, Value> defaults) {
     SequencedMap<String, Value> all = new LinkedHashMap<>(constants);
     all.keySet().removeAll(defaults.keySet());
@@ -131,7 +134,8 @@ public record Config(
     return new Config(behaviours, constants, otherInvariants, otherProperties, deadlocks);
   }
 
-  /// Returns a copy that explores other behaviours, such as those of a specification with fairness.
+  /// Returns a copy whose `SPECIFICATION`, or `INIT` and `NEXT`, is replaced by `others`, for
+  /// example to add fairness.
   public Config over(Behaviours others) {
     return new Config(others, constants, invariants, properties, deadlocks);
   }

@@ -32,15 +32,16 @@ public final class ConfigParser {
 
   /// Creates a parser that rejects substitutions (`<-`).
   ///
-  /// @param place returns the prefix of an error message for a line number; 0 means the whole file
+  /// @param place maps a line number to the location that begins an error message; line 0 stands
+  ///   for the whole file
   public ConfigParser(IntFunction<String> place, String text) {
     this(place, text, _ -> null);
   }
 
-  /// Creates a parser that resolves substitutions (`<-`).
+  /// Creates a parser that accepts substitutions, `Constant <- Operator`, and gives the constant
+  /// the operator's value.
   ///
-  /// @param operators returns the value of the operator that is substituted for a constant, or null
-  ///   if there is no such operator
+  /// @param operators maps an operator's name to its value, or to null if there is no such operator
   public ConfigParser(
       IntFunction<String> place, String text, Function<ConfigToken, @Nullable Value> operators) {
     this.place = place;

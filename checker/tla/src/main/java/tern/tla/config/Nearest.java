@@ -29,8 +29,8 @@ public final class Nearest {
         .toList();
   }
 
-  /// Returns the five closest names, however distant: first those that contain `name`, then by edit
-  /// distance.
+  /// Returns the five of `names` that are most similar to `name`, even if none is close. Names that
+  /// contain `name` come first; apart from that, the order is by edit distance.
   private static List<String> closest(String name, Collection<String> names) {
     if (name.length() > MAX_NAME_LENGTH) {
       return names.stream().limit(MAX_LISTED).toList();
@@ -53,8 +53,8 @@ public final class Nearest {
   /// Returns a suffix for an error message about an unknown name. The suffix is a [#suggestion] if
   /// a valid name is close. Otherwise it lists a few valid names and says where to find the others.
   ///
-  /// @param all the text that precedes "them all" in the suffix; for example, `tern findings lists`
-  ///   gives "(tern findings lists them all)"
+  /// @param all the start of the phrase that says where to find all names; for example, `tern
+  ///   findings lists` gives "(tern findings lists them all)"
   public static String hint(String name, Collection<String> names, String all) {
     String suggestion = suggestion(name, names);
     if (!suggestion.isEmpty()) {

@@ -1,7 +1,7 @@
 package tern.tla.trace;
 
-/// Thrown when a trace cannot be read or explained. The message gives the reason and, where known,
-/// the file and line.
+/// Thrown when a trace is malformed or cannot be interpreted. The message gives the reason and,
+/// where known, the file and line.
 public class BadTrace extends RuntimeException {
   private static final long serialVersionUID = 1;
 

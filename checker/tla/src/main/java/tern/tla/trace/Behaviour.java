@@ -65,8 +65,8 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
                 + (stem() == 0 ? "at the start" : "after step " + stem()));
   }
 
-  /// Returns the states and actions of a trace as written, without replaying them. Throws
-  /// [BadTrace] if a step has no state.
+  /// Converts a trace to a behaviour, taking its states and actions as written, without replaying
+  /// them. Throws [BadTrace] if a step has no state.
   public static Behaviour of(Trace trace) {
     List<Move> moves = new ArrayList<>();
     Value initial = null;
@@ -93,8 +93,8 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
     return behaviour;
   }
 
-  /// Returns how many steps at the end of a trace repeat forever, after checking that this number
-  /// does not exceed `steps`.
+  /// Returns how many steps at the end of `trace` repeat forever. Throws `BadTrace` if that is more
+  /// than `steps`, the total number of steps.
   static OptionalInt repeated(Trace trace, int steps) {
     int repeated = trace.repeated().orElse(0);
     if (repeated < 0 || repeated > steps) {

@@ -42,7 +42,8 @@ public record Call(String action, Map<String, Value> parameters) {
             .allMatch(given -> given.getValue().equals(other.parameters.get(given.getKey())));
   }
 
-  /// Formats this call as diagrams show it: ranks as `r0`, and dirfrags without quotes.
+  /// Formats this call for a reader, such as `ExportDir(r0, /a, r1)`. Rank 0 is written as `r0`,
+  /// and strings have no quotes.
   @Override
   public String toString() {
     return parameters.isEmpty()
@@ -52,7 +53,8 @@ public record Call(String action, Map<String, Value> parameters) {
             .collect(Collectors.joining(", ", action + "(", ")"));
   }
 
-  /// Formats one parameter as diagrams show it.
+  /// Formats the value of the parameter `name` for a reader. The parameters `r` and `p` hold ranks,
+  /// which are written as `r0`, `r1` and so on; strings have no quotes.
   public static String show(String name, Value value) {
     return switch (value) {
       case Int number when name.equals("r") || name.equals("p") -> "r" + number.number();

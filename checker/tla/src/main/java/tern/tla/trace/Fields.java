@@ -82,7 +82,7 @@ public final class Fields {
     return at(function, Value.of(key));
   }
 
-  /// Returns `record.name`.
+  /// Returns the field `name` of `record`. Throws `Misshapen` if there is no such field.
   public static Value field(Value record, String name) {
     return get(record, name)
         .orElseThrow(() -> new Misshapen("no field " + name + " in " + brief(record)));

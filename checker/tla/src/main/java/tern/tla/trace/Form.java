@@ -5,10 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.tla.ReadOnly;
 
-/// The structure that all TLA+ values of one Java type share.
+/// A description of how a Java type is represented in TLA+: as an atom, a list, a set, a map, a
+/// record or a union of records.
 ///
-/// A value alone does not reveal its type: in TLA+ the empty map equals the empty sequence, and a
-/// map with string keys is a record.
+/// It is needed because a value alone does not reveal its type: in TLA+ the empty map equals the
+/// empty sequence, and a map with string keys is a record.
 public sealed interface Form {
 
   /// The form of a value that is treated as indivisible. `NUMBER` stands for an integer, and

@@ -19,12 +19,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Reads and writes Apalache's Informal Trace Format (ITF): one JSON object with `vars` and
-/// `states`, and no actions. In an infinite trace, `loop` is the index of the state that follows
-/// the last one.
+/// `states`, and no actions. In an infinite trace, `loop` is the index of the state to which the
+/// trace returns after its last state.
 ///
 /// Tern writes its trace header into the top-level `#meta`, and the action that led to a state into
-/// that state's `#meta`. Other tools may write anything there. The constants that `params` names
-/// are ignored.
+/// that state's `#meta`. In files from other tools, `#meta` may hold anything. The field `params`
+/// lists the names of constants, which are ignored when a state is read.
 public final class ItfTrace {
   private static final String META = "#meta";
   private static final String PARAMS = "params";

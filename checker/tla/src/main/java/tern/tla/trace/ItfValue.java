@@ -11,8 +11,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Converts values to ITF's JSON, guided by their [Form]: each map, even an empty one, becomes
-/// `#map`, each set `#set`, and each integer `#bigint`. A value that does not match its form is
-/// converted by its own structure.
+/// `#map`, each set `#set`, and each integer `#bigint`. If a value does not match its form, the
+/// form is ignored.
 final class ItfValue {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

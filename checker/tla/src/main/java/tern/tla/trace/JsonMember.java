@@ -71,8 +71,10 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     return value.isNull() ? null : value.text();
   }
 
-  /// Returns the value as a list of strings. In error messages, `what` describes one element and
-  /// `all` the whole list.
+  /// Returns this member's value as a list of strings.
+  ///
+  /// @param what a description of one element, for error messages
+  /// @param all the same description in the plural
   List<String> texts(String what, String all) {
     if (!value.isArray()) {
       throw error("expected a list of " + all + ", found " + brief(value));

@@ -17,7 +17,7 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Parses JSON with Jackson, and converts errors into a [BadTrace] with a readable message. The
-/// browser page substitutes another class for this one.
+/// build of Tern that runs in a browser replaces this class.
 ///
 /// Nesting is limited to 500 levels and strings to 10,000 characters, far more than any state
 /// needs.

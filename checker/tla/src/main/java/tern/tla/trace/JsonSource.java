@@ -72,8 +72,9 @@ final class JsonSource {
     return text.contains(part);
   }
 
-  /// Applies `reader` to the tokens and returns its result. An [IllegalArgumentException] from the
-  /// reader is reported at the line of the current token.
+  /// Applies `reader` to the tokens of this JSON text, and returns its result. An
+  /// [IllegalArgumentException] from the reader becomes a `BadTrace` that names the line of the
+  /// current token.
   <T> T read(Function<JsonTokens, T> reader) {
     return new JsonParsing(file, text).read(reader);
   }

@@ -19,7 +19,7 @@ final class JsonTrace {
     NDJSON,
     ITF,
     TLC,
-    /// Tern's own format without a valid header.
+    /// A trace that appears to be in Tern's own NDJSON format, but lacks a valid header.
     HEADLESS,
     UNKNOWN
   }

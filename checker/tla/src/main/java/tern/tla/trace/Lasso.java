@@ -6,18 +6,19 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// Closes the loop of an infinite trace. ITF and TLC write such a trace as a finite list of states,
-/// plus the index of the state to which the trace loops back.
+/// Adds the step that leads from the last state of an infinite trace back to the start of its loop.
+/// ITF and TLC write such a trace as a finite list of states, plus the index of the state to which
+/// the trace loops back.
 final class Lasso {
   private Lasso() {}
 
-  /// Returns a copy of `open` that ends in a loop. Appends a step back to the state at which the
-  /// loop begins, unless the last state already equals that state. The copy also records how many
-  /// steps repeat.
+  /// Returns a copy of the finite trace `open` that ends in a loop, and records how many steps
+  /// repeat. The copy has an additional step back to the state at which the loop begins, unless the
+  /// last state already equals that state.
   ///
   /// @param next the index of the state at which the loop begins
-  /// @param line the line of the file that declares the loop
-  /// @param call the action of the closing step, or null if it is unknown
+  /// @param line the number of the line on which the file declares the loop
+  /// @param call the action of the additional step, or null if it is unknown
   static Trace close(Trace open, int next, int line, @Nullable Call call) {
     List<Step> steps = new ArrayList<>(open.steps());
     Step again = steps.get(next);

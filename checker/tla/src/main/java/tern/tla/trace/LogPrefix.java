@@ -3,8 +3,8 @@ package tern.tla.trace;
 /// The prefix that a log or a quotation puts before each line of a program's output, such as a
 /// time, a name or `>`.
 ///
-/// Another line has the same prefix if it differs only in numbers and whitespace, so no log format
-/// needs to be known.
+/// Two prefixes count as the same if they differ only in numbers and whitespace. The prefix found
+/// on one line can therefore be recognised on the others, whatever the log's format.
 record LogPrefix(String text) {
   static final LogPrefix NONE = new LogPrefix("");
 
@@ -53,8 +53,8 @@ record LogPrefix(String text) {
     return end;
   }
 
-  /// Returns the end of a number such as `17`, `17.25` or `17,25`. The fraction is optional,
-  /// because logs omit one that is zero.
+  /// Returns the index just after the number that begins at `at`, such as `17`, `17.25` or `17,25`.
+  /// The fraction is optional, because logs omit it when it is zero.
   private static int number(String text, int at) {
     int end = digits(text, at);
     boolean fraction =

@@ -12,8 +12,9 @@ public interface Machine {
 
   List<Behaviour.Move> moves(Value state);
 
-  /// Returns the steps from a state that match `call`, or all steps if `call` is null. A machine
-  /// overrides this method to avoid computing the other successors.
+  /// Returns those steps from `state` whose action matches `call`, or all its steps if `call` is
+  /// null. An implementation may override this method to avoid computing the steps that do not
+  /// match.
   default List<Behaviour.Move> moves(Value state, @Nullable Call call) {
     return moves(state).stream()
         .filter(move -> call == null || (move.call() != null && call.matches(move.call())))

@@ -75,8 +75,8 @@ public final class NdjsonTrace {
             OptionalInt.of(repeated.number(trace.hasStates() ? steps.size() - 1 : steps.size())));
   }
 
-  /// Whether a step is `Init` without a state. Such a step remains when the states are removed from
-  /// a trace.
+  /// Whether a step has the action `Init` but no state. A trace begins with such a step if its
+  /// states have been stripped.
   private static boolean isBareInit(Step step) {
     return step.state() == null && step.call() != null && step.call().action().equals(Call.INIT);
   }

@@ -28,14 +28,15 @@ public final class Replay {
   /// The machine took every step of the trace.
   public record Agreement(Behaviour behaviour) implements Outcome {}
 
-  /// The machine cannot take a step, or the last step does not close the trace's loop.
+  /// A failed replay. Either the machine cannot take one of the trace's steps, or the trace's final
+  /// loop does not return to the state in which that loop began.
   ///
   /// @param behaviour the steps that were replayed before the failure
   /// @param line the line of the failing step in the file
   /// @param step the number of the failing step; 0 for the initial state
   /// @param what the reason for the failure
-  /// @param differences the differences between the trace's state (left) and the machine's closest
-  ///   state (right)
+  /// @param differences the differences between the trace's state (left) and the most similar state
+  ///   that the machine offers instead (right)
   public record Divergence(
       Behaviour behaviour, int line, int step, String what, List<Difference> differences)
       implements Outcome {

@@ -15,8 +15,8 @@ final class StateForm {
 
   private StateForm() {}
 
-  /// Returns the form of the alternative that the tag of `value` names, or a record form without
-  /// fields if the tag is unknown.
+  /// Returns the alternative of `union` that `value` belongs to, according to the value's tag
+  /// field. If the tag is missing or unknown, returns a record form without fields.
   static Form alternative(Form.OneOf union, Value value) {
     return Fields.get(value, union.tag())
         .filter(Str.class::isInstance)

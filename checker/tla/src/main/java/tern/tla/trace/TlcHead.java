@@ -4,16 +4,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The heading line of a state in TLC's text output.
+/// The heading line of a state in TLC's text output. Its format depends on TLC's option `-tool`:
 ///
-/// | TLC | with `-tool` |
+/// | without `-tool` | with `-tool` |
 /// |---|---|
 /// | `State 2: <ExportDir line 15, ...>` | `2: <ExportDir line 15, ...>` |
 /// | `State 5: Stuttering` | `5: Stuttering` |
 /// | `Back to state 2: <ExportDir line 15, ...>` | `2: Back to state: <ExportDir line 15, ...>` |
 ///
-/// TLC's depth-first search prints no titles, and its simulator writes `STATE_2 ==`. For an initial
-/// state that violates a property, the error message serves as the heading.
+/// The text after the state's number is the title. TLC's depth-first search prints no titles, and
+/// its simulator writes `STATE_2 ==`. For an initial state that violates a property, the error
+/// message serves as the heading.
 ///
 /// @param start the index in the line at which the heading begins, after any log prefix
 /// @param title the text after the number
@@ -40,8 +41,8 @@ record TlcHead(Kind kind, int number, int start, String title) {
       Pattern.compile(
           "(?:Error: )?(?:Invariant|Property) \\S++ is violated by the initial state:(?<title>)");
 
-  /// Matches text that ends in an ordinary word. After such text, `State 2:` without a title is
-  /// prose and not a heading.
+  /// A pattern for text that ends in an ordinary word. If such text precedes `State 2:` and nothing
+  /// follows, the line is taken to be a sentence, not the heading of a state.
   private static final Pattern PROSE = Pattern.compile("(?:^|\\s)\\p{L}+\\s+$");
 
   /// Parses `line` as a heading, or returns null if it is not one.

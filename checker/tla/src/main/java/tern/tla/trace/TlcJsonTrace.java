@@ -106,7 +106,8 @@ final class TlcJsonTrace {
     }
   }
 
-  /// Reads the source or the target of a step, and returns that state's number.
+  /// Reads the numbered state `[1, {...}]` at the start or the end of a step, and returns only its
+  /// number.
   private int end() {
     require(JsonToken.START_ARRAY, "a numbered state");
     json.nextToken();

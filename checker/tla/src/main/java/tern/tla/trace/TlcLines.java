@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// If a state's heading has a prefix, such as a timestamp, that prefix is also removed from the
 /// lines that follow the heading.
 final class TlcLines {
-  /// A state's heading, its line number, and the index in [#text] at which its title ends.
+  /// The position of a state's heading in TLC's output. `line` is its line number, and `end` is the
+  /// index in [#text] at which the heading ends.
   record Place(TlcHead head, int line, int end) {}
 
   private final StringBuilder plain = new StringBuilder();

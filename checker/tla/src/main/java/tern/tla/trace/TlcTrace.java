@@ -26,8 +26,8 @@ final class TlcTrace {
   private static final Pattern VARIABLE =
       Pattern.compile("\\s*+(/\\\\{1,2}\\s*+)?(\\w++)\\s*+=(?!=)");
 
-  /// The maximum length of the title in a state's heading, when a mail program has wrapped that
-  /// title onto the next line.
+  /// The maximum length of the title in a state's heading, such as `<ExportDir line 15, ...>`. The
+  /// limit applies only when a title that was wrapped onto a second line is joined again.
   private static final int MAX_TITLE = 300;
 
   private final String file;
@@ -114,7 +114,11 @@ final class TlcTrace {
     return action.find() && spec.isAction(action.group(1)) ? new Call(action.group(1)) : null;
   }
 
-  /// Reads the variables that begin at the index `start`, and stores them in `state`.
+  /// Reads one state's variables, `/\ name = value`, from the index `start` of the text, and stores
+  /// them in the field `state`.
+  ///
+  /// @param place the state's heading
+  /// @param last whether this is the last state in the text, which may have been cut off
   private void read(TlcLines.Place place, int start, boolean last) {
     Map<String, Value> variables = new TreeMap<>();
     Matcher variable = VARIABLE.matcher(text);

@@ -26,7 +26,8 @@ public record TraceHead(
   public static final TraceHead UNKNOWN =
       new TraceHead(null, null, List.of(), new TreeMap<>(), null);
 
-  /// Returns a header that names only a protocol and additional repairs.
+  /// Returns a trace header that names no model, only a protocol and the repairs that are enabled
+  /// in addition to that protocol's own.
   public static TraceHead of(String protocol, String... repairs) {
     return new TraceHead(null, protocol, List.of(repairs), new TreeMap<>(), null);
   }

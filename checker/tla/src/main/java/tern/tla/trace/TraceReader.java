@@ -14,7 +14,8 @@ public final class TraceReader {
     return parse(file.toString(), TextFiles.read(file), spec);
   }
 
-  /// Parses `text`, the contents of `file`. Either all steps or none must have a state.
+  /// Parses the trace in `text`, the contents of `file`. Rejects a trace that records the states of
+  /// only some of its steps.
   public static Trace parse(String file, String text, TraceSpec spec) {
     Trace trace = parseSteps(file, text, spec);
     checkForm(trace);

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Detects a name with a single typing mistake: a letter added, omitted or changed, or two adjacent
-/// letters swapped. A difference in case does not count as the mistake.
+/// letters swapped. Names are compared without regard to case.
 final class Typo {
   private Typo() {}
 

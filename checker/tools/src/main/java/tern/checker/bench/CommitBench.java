@@ -85,8 +85,8 @@ record CommitBench(Path sources, TlcJar tlc) {
         seconds);
   }
 
-  /// Runs TLC's simulator, and measures the processor time of its process. Some step is always
-  /// enabled, so each of TLC's random walks has the full length.
+  /// Runs TLC's simulator, and measures the processor time of its process. The spec never
+  /// deadlocks, so each random walk has exactly `STEPS` steps.
   private Figure simulate(Path directory) throws IOException, InterruptedException {
     Files.copy(sources.resolve("tla/" + NAME + ".tla"), directory.resolve(NAME + ".tla"));
     Files.writeString(

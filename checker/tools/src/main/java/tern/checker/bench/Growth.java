@@ -9,10 +9,12 @@ import java.util.List;
 /// @param factor the factor by which the number of states grows when the bound increases by one
 record Growth(double scale, double factor) {
 
-  /// The measured number of states at one value of the bound.
+  /// One measurement: the number of states that a model has when one of its limits, such as
+  /// `MaxExports`, is set to `bound`.
   record Point(int bound, long states) {}
 
-  /// Fits a curve to two or more points.
+  /// Returns the exponential curve that best fits these measurements, of which there must be at
+  /// least two.
   static Growth fit(List<Point> points) {
     double n = points.size();
     double x = points.stream().mapToDouble(Point::bound).sum() / n;

@@ -44,7 +44,8 @@ public record Results(
   /// The measurements of `tern conform`, which compares spec and kernel, and of TLC alone on the
   /// same model.
   public record Comparison(String workload, Sample conform, Sample tlc) {
-    /// Returns the rate of `tern conform` as a multiple of the rate of TLC alone.
+    /// Returns how many times as fast `tern conform` is as TLC alone, in distinct states per
+    /// second.
     double ratio() {
       return conform.rate() / tlc.rate();
     }
@@ -63,7 +64,8 @@ public record Results(
       return rungs.getLast().bound() + 1;
     }
 
-    /// Returns the estimated number of states at the next value of the bound.
+    /// Returns the estimated number of states if the bound that this series varies were raised once
+    /// more.
     double forecast() {
       return growth.states(next());
     }

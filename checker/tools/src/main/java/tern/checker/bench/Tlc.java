@@ -11,7 +11,8 @@ import tern.kernel.invariant.Property.Kind;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 
-/// Measures a run of TLC that checks all invariants and action properties, without the kernel.
+/// Measures how fast TLC alone checks all invariants and action properties of a model. The Java
+/// implementation of the protocol (the kernel) is not run.
 final class Tlc {
   private Tlc() {}
 

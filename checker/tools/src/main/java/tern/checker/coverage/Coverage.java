@@ -38,7 +38,8 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
     reached = Collections.unmodifiableMap(copy);
   }
 
-  /// A source of progress listeners, one for each exploration.
+  /// A factory of progress listeners. Measuring coverage explores each model under each protocol,
+  /// and asks for one listener for each exploration.
   @FunctionalInterface
   public interface Watch {
     /// Returns the progress listener for the exploration of this model under this protocol.

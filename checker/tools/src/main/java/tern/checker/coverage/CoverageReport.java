@@ -18,8 +18,9 @@ import tools.jackson.databind.node.ObjectNode;
 public record CoverageReport(Coverage coverage, Matrix matrix) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /// Returns all error messages of the report. First come the disagreements between the measured
-  /// coverage and the hand-written reasons for gaps, then the messages of [#lost].
+  /// Returns all error messages of the report. The first ones say where `unreached.json`, which
+  /// explains the gaps in coverage, disagrees with the measured coverage. The messages of [#lost]
+  /// follow.
   public List<String> problems() {
     var problems = new ArrayList<>(matrix.problems());
     problems.addAll(lost());

@@ -27,21 +27,25 @@ public record Matrix(
 
   /// The coverage status of one cell of the matrix, that is, of one pair of phase and message.
   public sealed interface Entry {
-    /// A pair of phase and message that some model reaches. The components name the smallest such
-    /// model for the unrepaired protocol (`seed`) and for the repaired protocol (`sound`).
+    /// A cell that is reached: in some model, its message arrives while the receiver is in its
+    /// phase.
+    ///
+    /// @param seed the smallest such model under the unrepaired protocol, if there is one
+    /// @param sound the smallest such model under the repaired protocol, if there is one
     record Reached(Optional<String> seed, Optional<String> sound) implements Entry {
-      /// Returns the smallest model that reaches the cell in the unrepaired protocol (`seed`), or
-      /// else the smallest in the repaired protocol (`sound`).
+      /// Returns the name of the smallest model that reaches this cell under the unrepaired
+      /// protocol (`seed`). If none does, returns the smallest that reaches it under the repaired
+      /// protocol (`sound`).
       public String model() {
         return seed.or(() -> sound).orElseThrow();
       }
     }
 
-    /// A pair of phase and message that no model reaches, and whose absence has a hand-written
-    /// reason.
+    /// A cell that no model reaches, for a known reason. A hand-written entry in `unreached.json`
+    /// explains why the cell's message does not arrive in the cell's phase.
     ///
     /// @param number the position of that reason in the matrix's list, from 1
-    /// @param possible whether a larger model could reach the pair
+    /// @param possible whether a larger model could reach the cell
     record Explained(int number, boolean possible) implements Entry {}
 
     /// A pair of phase and message that no model reaches, and whose absence is not explained.
@@ -87,8 +91,8 @@ public record Matrix(
     return new Matrix(cells, unreached.reasons(), problems);
   }
 
-  /// Whether a repair is meant to prevent this pair of phase and message, according to the
-  /// hand-written reasons for coverage gaps.
+  /// Whether `unreached.json` lists `cell` as forbidden, which means that a repair should prevent
+  /// the cell's message from arriving in the cell's phase.
   public boolean forbids(Cell cell) {
     return new Unreached(reasons).forbids(cell);
   }
@@ -103,7 +107,8 @@ public record Matrix(
     return numbers;
   }
 
-  /// Returns the coverage status of this pair of phase and message.
+  /// Returns the entry for `cell`, which says whether a model reaches the cell and, if none does,
+  /// whether the reason is known.
   public Entry entry(Cell cell) {
     return cells.getOrDefault(cell, new Entry.Empty());
   }

@@ -22,8 +22,8 @@ public record Unreached(List<Reason> reasons) {
   /// @param kind the category of the reason
   /// @param why the explanation, in full sentences
   public record Reason(SortedSet<Cell> cells, Kind kind, String why) {
-    /// Whether a larger model than those in the coverage report could reach this reason's pairs of
-    /// phase and message.
+    /// Whether the cells that this reason explains could be reached by a model larger than those in
+    /// the coverage report.
     public boolean possible() {
       return kind == Kind.BEYOND || kind == Kind.LARGE;
     }
@@ -38,8 +38,8 @@ public record Unreached(List<Reason> reasons) {
     /// The message arrives in that phase only in a large model, and the coverage report omits large
     /// models.
     LARGE,
-    /// A repair is meant to prevent the message from arriving in that phase, so it does so only in
-    /// the unrepaired protocol (`seed`).
+    /// The message arrives in that phase only in the unrepaired protocol (`seed`), because a repair
+    /// is meant to prevent it.
     FORBIDDEN
   }
 

@@ -34,8 +34,8 @@ public final class CoverageReports {
     return file;
   }
 
-  /// Writes the report on `coverage` to `file`. The reasons for gaps are read from the `spec`
-  /// directory under `home`.
+  /// Writes the coverage reports to `file`, as Markdown. The hand-written explanations of what no
+  /// model covers are read from `spec/coverage` in the repository at `home`.
   public static void write(Path file, Path home, Coverage coverage) {
     var spec = home.resolve("spec");
     var matrix = Matrix.of(coverage, Unreached.read(spec.resolve("coverage/unreached.json")));

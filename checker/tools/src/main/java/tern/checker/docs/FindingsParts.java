@@ -65,8 +65,8 @@ final class FindingsParts {
     };
   }
 
-  /// Returns a sentence for the manual that names the later versions of Ceph's source against which
-  /// the findings (defects found in the model) were checked.
+  /// Returns the manual's sentence that names the newer versions of Ceph that were read, to see
+  /// whether they still have the defects found in the model.
   static String compared(Findings findings) {
     return "The later sources are " + findings.compared() + ".\n";
   }

@@ -26,7 +26,7 @@ final class KernelCitations {
 
   private KernelCitations() {}
 
-  /// A kernel method or type whose Javadoc has a citation.
+  /// A kernel method or type whose Javadoc names the Ceph function that it models.
   ///
   /// @param type the top-level type of the source file
   /// @param method the method's name; empty if the Javadoc belongs to a type
@@ -88,8 +88,8 @@ final class KernelCitations {
         .toList();
   }
 
-  /// Returns the functions of `Migrator` that a Javadoc text cites. A function cited without a
-  /// class belongs to the class of the function before it.
+  /// Returns the functions of Ceph's `Migrator` class that a Javadoc text cites. In a list of cited
+  /// functions, a name without a class inherits the class of the preceding name.
   private static List<String> functions(String text) {
     var functions = new ArrayList<String>();
     CEPH.matcher(text)

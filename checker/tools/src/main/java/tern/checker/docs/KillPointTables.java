@@ -18,9 +18,9 @@ final class KillPointTables {
 
   private KillPointTables() {}
 
-  /// Returns a table that shows which rank owns the subtree after both ranks have recovered. It
-  /// explores each combination of a kill point (a place for an injected crash) in the exporter with
-  /// one in the importer.
+  /// Returns a table that shows which rank owns a subtree after its exporter and importer have
+  /// crashed during the migration and recovered. The table combines each of the exporter's kill
+  /// points (places for an injected crash) with each of the importer's.
   static String matrix(Path spec) {
     var model = ModelFile.find(spec.resolve("models"), MODEL).model(SEED);
     var matrix =

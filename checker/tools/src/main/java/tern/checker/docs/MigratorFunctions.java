@@ -9,7 +9,8 @@ import tern.checker.model.LocatedJson;
 final class MigratorFunctions {
   private MigratorFunctions() {}
 
-  /// Whether a function is modelled.
+  /// The status of a function of Ceph's `Migrator.cc`: modelled, not needed in the model, or still
+  /// to be modelled.
   enum Kind {
     /// The spec and the kernel model the function.
     MODELLED(""),

@@ -29,7 +29,8 @@ final class MigratorTable {
     this.modules = modules(home.resolve("spec"));
   }
 
-  /// Returns the table for the repository at `home`.
+  /// Returns the Markdown table that says what models each function of Ceph's `Migrator.cc`. `home`
+  /// is the root directory of the repository.
   static String of(Path home) {
     var table = new MigratorTable(home);
     var text =

@@ -30,7 +30,8 @@ final class PhaseTable {
     this.kernel = KernelMethods.read(home);
   }
 
-  /// Returns the table for the phase changes in `edges`.
+  /// Returns the Markdown table that maps each action to its sources. The phase transitions in
+  /// `edges` determine under which phase an action is listed.
   static String of(Path home, SortedSet<Edge> edges) {
     var table = new PhaseTable(home);
     var text =
@@ -46,9 +47,9 @@ final class PhaseTable {
     return text.toString();
   }
 
-  /// Groups the actions by the phase that they lead to. The keys are the phases' titles in the
-  /// table. For each role (exporter, importer, recovering rank), the last group holds the actions
-  /// that end its export, import or recovery.
+  /// Groups the actions by the phase that they lead to, under that phase's title in the table. The
+  /// actions that end an export, an import or a recovery form a group too, which follows the other
+  /// phases of that operation.
   private static SequencedMap<String, SequencedSet<String>> actionsByPhase(SortedSet<Edge> edges) {
     var all = new LinkedHashMap<String, SequencedSet<String>>();
     for (var role : Role.values()) {

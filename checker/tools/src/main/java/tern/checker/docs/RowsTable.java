@@ -10,8 +10,9 @@ import tern.checker.rows.Reasons;
 import tern.checker.rows.RowReport;
 import tern.checker.rows.RowReport.Line;
 
-/// Generates the report on recovery coverage. A row is one rule read from Ceph's source; the report
-/// shows which model exercises each row, or why none does.
+/// Generates the report that shows which model exercises each rule of the protocol, or why none
+/// does. The rules, called rows, are taken from Ceph's source and concern failure, recovery and
+/// related cases.
 final class RowsTable {
   /// The title of each section of the report, by section number. A section groups related protocol
   /// rules.

@@ -21,17 +21,18 @@ final class SpecActions {
 
   private SpecActions() {}
 
-  /// The location of one action.
+  /// The places where one action is defined in the spec and in Ceph.
   ///
   /// @param module the name of the TLA+ module that defines the action
-  /// @param ceph the Ceph functions that the header names; may be empty
+  /// @param ceph the Ceph functions that the comment above the action names; may be empty
   record Action(String module, List<String> ceph) {
     Action {
       ceph = List.copyOf(ceph);
     }
   }
 
-  /// Returns every action that has a header in the directory `spec`, by name.
+  /// Reads the TLA+ modules in the directory `spec`, and returns their actions by name. An action
+  /// is recognised by the header comment above it.
   static SequencedMap<String, Action> read(Path spec) {
     var actions = new LinkedHashMap<String, Action>();
     try (var files = Files.list(spec)) {

@@ -12,7 +12,8 @@ import tern.checker.mutation.Unnoticed;
 final class StateTable {
   private StateTable() {}
 
-  /// Returns the report for the results stored in `spec/coverage/noticed.json` and
+  /// Returns, as Markdown, the properties that detect a wrong value in each state component, or the
+  /// reason why none does. Reads both from `spec/coverage/noticed.json` and
   /// `spec/coverage/unnoticed.json`.
   static String of(Path spec) {
     var reasons = Unnoticed.read(spec.resolve("coverage/unnoticed.json"));

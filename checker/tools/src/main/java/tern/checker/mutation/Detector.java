@@ -17,13 +17,15 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.words.causality.Breach;
 
-/// Finds the properties and assertions that detect a wrong value in a state component, either in
-/// the mutated state or later in a random walk from it.
+/// Finds the properties and assertions that detect a wrong value in a state component. It puts a
+/// wrong value into a reachable state, and looks for a violation in that state and during a random
+/// walk from it.
 ///
 /// The models run with all repairs, under which every property holds, so any violation is caused by
 /// the wrong value.
 public final class Detector {
-  /// Small models that together contain every state component.
+  /// The names of small models, chosen so that every state component occurs in at least one of
+  /// them.
   public static final List<String> MODELS =
       List.of(
           "back-recovers",
@@ -57,8 +59,9 @@ public final class Detector {
           "split-drained",
           "split-resized");
 
-  /// The point at which `tern coverage --state` stops mutating a field of the state. It stops once
-  /// this many mutated states have each violated a property or assertion that no earlier one did.
+  /// The number of successful mutations after which `tern coverage --state` moves on from a state
+  /// component. A mutation is successful if it violates a property or assertion that no earlier
+  /// mutation of that component violated.
   public static final int ENOUGH = 3;
 
   private static final int TRIES = 400;
@@ -79,18 +82,18 @@ public final class Detector {
         models.parallelStream().map(file -> Samples.of(file.model(Protocol.SOUND))).toList());
   }
 
-  /// Gives each of these state fields wrong values, and returns the properties and assertions that
-  /// fail as a result, by field. Only a limited number of wrong values is tried, so the sets may be
+  /// Returns, for each of these state components, the properties and assertions that fail when it
+  /// is given a wrong value. Only a limited number of wrong values is tried, so the sets may be
   /// incomplete.
   ///
-  /// @param enough the search for a field stops once this many mutated states have each added a new
-  ///   name to its set
+  /// @param enough the number of wrong values that must each add a new name to a component's set
+  ///   before the search for that component stops early
   public Map<String, SortedSet<String>> of(SortedSet<String> components, int enough) {
     return of(components, enough, TRIES);
   }
 
-  /// Gives each of these state fields at most `tries` wrong values, and returns the properties and
-  /// assertions that fail as a result, by field.
+  /// Returns, for each of these state components, the properties and assertions that fail when it
+  /// is given a wrong value. Tries at most `tries` wrong values for each component.
   Map<String, SortedSet<String>> of(SortedSet<String> components, int enough, int tries) {
     return components.parallelStream()
         .collect(toMap(it -> it, it -> of(it, enough, tries), (one, _) -> one, TreeMap::new));

@@ -16,8 +16,8 @@ final class Mutants {
   private final String component;
   private final List<Origin> origins;
 
-  /// A reachable state to mutate, which contains the field being tested. `samples` supplies
-  /// replacement values from the same model.
+  /// A reachable state from which mutants are made. `cluster` contains the state component under
+  /// test, and `samples` supplies replacement values from the same model.
   private record Origin(Samples samples, Cluster cluster) {}
 
   /// A state of a model in which one value has been replaced.
@@ -60,9 +60,9 @@ final class Mutants {
     }
   }
 
-  /// Returns the wrong values that could replace the value at `place`. These are the other `known`
-  /// values of its type, plus the negation of a boolean, the successor of a number, or an empty map
-  /// or set.
+  /// Returns the wrong values that could replace the current value at `place`. They are the values
+  /// in `known` other than the current one, plus one derived from it: a boolean is negated, a
+  /// number is incremented, and a map or set is emptied.
   private static List<Optional<Object>> others(Place place, List<Optional<Object>> known) {
     var others = new ArrayList<>(known);
     place

@@ -19,8 +19,9 @@ public final class Noticed {
 
   private Noticed() {}
 
-  /// Reads the file, and returns the detecting properties and assertions by component. Throws a
-  /// [tern.tla.UserError] with `file:line:column:` if the file is malformed.
+  /// Reads `noticed.json`, and returns a map from each state component to the properties and
+  /// assertions that detect a wrong value in it. Throws a [tern.tla.UserError] with
+  /// `file:line:column:` if the file is malformed.
   public static Map<String, SortedSet<String>> read(Path file) {
     var noticed = new TreeMap<String, SortedSet<String>>();
     for (var json : LocatedJson.read(file).object("components").get("components").array()) {
@@ -32,7 +33,7 @@ public final class Noticed {
     return noticed;
   }
 
-  /// Writes the file, with one component per line.
+  /// Writes `noticed` to `file` as JSON, with one line for each state component.
   public static void write(Path file, Map<String, SortedSet<String>> noticed) {
     var lines =
         noticed.entrySet().stream()

@@ -70,13 +70,14 @@ final class Samples {
     return model;
   }
 
-  /// Returns sampled states that contain this component. Only a few states are kept for each value,
-  /// so that rare values are well represented.
+  /// Returns sampled states that contain this state component. Only a few states are kept for each
+  /// value of the component, so that its rare values are well represented.
   List<Cluster> having(String component) {
     return states.getOrDefault(component, List.of());
   }
 
-  /// Returns the sampled values of all components of this type.
+  /// Returns the values seen in the sampled states, in any state component whose declared type is
+  /// `type`. An empty `Optional` stands for null.
   List<Optional<Object>> values(Type type) {
     return List.copyOf(values.getOrDefault(type, new LinkedHashSet<>()));
   }

@@ -20,9 +20,9 @@ public record StateReport(List<Line> lines) {
   ///
   /// @param noticedBy the properties and assertions that detect a wrong value
   public record Line(String component, SortedSet<String> noticedBy, Optional<String> reason) {
-    /// Checks this line against the hand-written list of state fields whose wrong values go
-    /// undetected. Returns an error message if the field is listed although a wrong value is
-    /// detected, or if it is neither listed nor detected.
+    /// Returns an error message if `unnoticed.json` is wrong about this line's state component.
+    /// That file must list a component if, and only if, no property or assertion detects a wrong
+    /// value in it.
     Optional<String> problem() {
       if (!noticedBy.isEmpty()) {
         return reason.map(_ ->
@@ -47,8 +47,8 @@ public record StateReport(List<Line> lines) {
             .toList());
   }
 
-  /// Returns an error message for each state field whose hand-written reason disagrees with the
-  /// results. A field must be listed in `unnoticed.json` exactly if no property or assertion
+  /// Returns an error message for each state component that `unnoticed.json` wrongly lists or
+  /// wrongly omits. That file must list a component if, and only if, no property or assertion
   /// detects a wrong value in it.
   public List<String> problems() {
     return lines.stream().flatMap(line -> line.problem().stream()).toList();

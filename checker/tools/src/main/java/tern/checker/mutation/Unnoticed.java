@@ -16,8 +16,9 @@ public record Unnoticed(Map<String, String> why) {
     why = Collections.unmodifiableMap(new TreeMap<>(why));
   }
 
-  /// Reads the reasons from a JSON file. Throws a [tern.tla.UserError] with `file:line:column:` if
-  /// the file is malformed, names an unknown component, or gives a component two reasons.
+  /// Reads the JSON file that explains why wrong values in certain state components go undetected.
+  /// Throws a [tern.tla.UserError] with `file:line:column:` if the file is malformed, names an
+  /// unknown component, or gives a component two reasons.
   public static Unnoticed read(Path file) {
     var known = Structure.components();
     var why = new TreeMap<String, String>();

@@ -16,8 +16,8 @@ import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// The protocol rules that the models should exercise ([Row]) for adjusting and merging subtrees,
-/// and for cache expire messages that arrive during a migration.
+/// The protocol's rules for adjusting and merging subtrees, and for handling cache expire messages
+/// during a migration. Each rule is a [Row] that some model should exercise.
 final class CacheRows {
   private CacheRows() {}
 

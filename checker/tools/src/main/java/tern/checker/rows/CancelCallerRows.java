@@ -15,8 +15,8 @@ import tern.kernel.exporting.Export.Locking;
 import tern.kernel.exporting.Export.Prepping;
 import tern.kernel.exporting.Export.Warning;
 
-/// The protocol rules that the models should exercise ([Row]) for the causes of an export's
-/// cancellation, and for whether the importer is notified.
+/// The protocol's rules for when an export is cancelled, and whether the importer is then notified.
+/// Each rule is a [Row] that some model should exercise.
 final class CancelCallerRows {
   private CancelCallerRows() {}
 

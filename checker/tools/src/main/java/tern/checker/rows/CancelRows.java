@@ -20,8 +20,8 @@ import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.exporting.Export.Prepping;
 import tern.kernel.exporting.Export.Warning;
 
-/// The protocol rules that the models should exercise ([Row]) for cancelling an export: the effect
-/// in each phase, and the cleanup afterwards.
+/// The protocol's rules for cancelling an export: the effect in each phase, and the cleanup
+/// afterwards. Each rule is a [Row] that some model should exercise.
 final class CancelRows {
   private CancelRows() {}
 

@@ -7,8 +7,8 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 
-/// A step together with the state of the whole cluster before it. Coverage predicates use it if
-/// they depend on more than one rank's state.
+/// A step together with the state of the whole cluster before it. It is used to test whether a step
+/// exercises a protocol rule that involves the state of more than one rank.
 public record ClusterStep(Cluster before, Event event) {
   Mds rank(Rank r) {
     return before.mds().get(r).get();

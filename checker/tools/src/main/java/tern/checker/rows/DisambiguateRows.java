@@ -14,9 +14,9 @@ import tern.kernel.Message.MMDSResolve;
 import tern.kernel.Rank;
 import tern.kernel.journal.Entry;
 
-/// The protocol rules that the models should exercise ([Row]) for ambiguous imports: imports whose
-/// outcome is unknown after a failure. A rank decides their outcome once all resolve messages have
-/// arrived.
+/// The protocol's rules for ambiguous imports, whose outcome is unknown after a failure. A rank
+/// decides that outcome once all resolve messages have arrived. Each rule is a [Row] that some
+/// model should exercise.
 final class DisambiguateRows {
   private DisambiguateRows() {}
 
@@ -120,11 +120,11 @@ final class DisambiguateRows {
             .exists(e -> e instanceof Entry.EImportFinish f && f.success() == mine);
   }
 
-  /// Whether the step decides the outcome of another rank's ambiguous import, which a failure had
-  /// left open.
+  /// Whether the rank that takes this step decides the outcome of another rank's import, which a
+  /// failure had left ambiguous.
   ///
-  /// @param imported true to match a decision that the importer owns the subtree, false to match
-  ///   the opposite
+  /// @param imported the outcome to test for: true if the importer owns the subtree, false if it
+  ///   does not
   private static boolean settlesOther(RankStep step, boolean imported) {
     return step.recoveryAfter().otherAmbiguousImports().isEmpty()
         && otherAmbiguousImports(step)

@@ -13,8 +13,8 @@ import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.exporting.Export.Warning;
 import tern.kernel.journal.Entry;
 
-/// The protocol rules that the models should exercise ([Row]) for a rank's exports when another
-/// rank fails or stops.
+/// The protocol's rules for what happens to a rank's exports when another rank fails or stops. Each
+/// rule is a [Row] that some model should exercise.
 final class ExportLossRows {
   private ExportLossRows() {}
 

@@ -27,7 +27,8 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
         .contains(peer());
   }
 
-  /// Returns the bystanders that the step notifies of this export's abort.
+  /// Returns the bystanders that, in this step, are sent a notification that this export has been
+  /// aborted.
   TreeSet<Rank> abortRecipients() {
     return step.recipients(
         Message.MExportDirNotify.class,
@@ -64,8 +65,8 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
     return notifyAcksBefore().contains(who) && !notifyAcksAfter().contains(who);
   }
 
-  /// Whether the step handles the failure or stop of exactly one rank, a bystander that has yet to
-  /// acknowledge the export's outcome.
+  /// Whether, in this step, the exporter learns that a bystander has failed or stopped before
+  /// acknowledging the export's outcome. That bystander must be the only rank lost in the step.
   boolean losesAwaited() {
     return losesAnother() && notifyAcksBefore().contains(step.lost().head());
   }

@@ -11,9 +11,9 @@ import tlc2.tool.ITool;
 
 /// Maps each of TLC's internal actions to the index of the [NamedAction] that contains it.
 ///
-/// TLC splits the next-state relation more finely than the list of named actions does, but in the
-/// same order. So one pass over both lists suffices. The parameter values that TLC has bound show
-/// where one named action ends.
+/// TLC splits the next-state relation into smaller pieces than the named actions, but keeps the
+/// same order, so one pass over both lists suffices. The pass moves on to the next named action
+/// when TLC's action has other parameter values or, without parameters, another operator.
 final class ActionNumbers {
   private final IdentityHashMap<Action, Integer> numbers = new IdentityHashMap<>();
 
@@ -34,9 +34,9 @@ final class ActionNumbers {
     return numbers;
   }
 
-  /// Returns the index of the first action after index `at` that has a different name or different
-  /// parameters. Equal actions are skipped, because the next-state relation may list the same
-  /// disjunct twice in a row.
+  /// Returns the index of the next action in `named` that differs, in name or parameters, from the
+  /// action at index `at`. Equal actions are skipped, because the next-state relation may list the
+  /// same disjunct twice in a row.
   private static int next(List<NamedAction> named, int at) {
     NamedAction here = named.get(at);
     int next = at + 1;

@@ -22,14 +22,14 @@ import tlc2.util.Context;
 import tlc2.value.IValue;
 import util.Assert.TLCRuntimeException;
 
-/// Splits the next-state relation into its disjuncts: at `\/`, at `\E` over constant sets, and at
-/// parameterless operators that are themselves such disjunctions. Each remaining operator call,
-/// with its arguments, is an action.
-///
-/// TLC splits further, through the bodies of actions, and so names an action after the innermost
-/// operator that it calls. The successors are the same. A disjunct that quantifies over a
+/// Splits the next-state relation into named actions. It splits at `\/`, at `\E` over constant
+/// sets, and inside parameterless operators whose body is such a disjunction. Each remaining
+/// operator call, with its arguments, is an action. A disjunct that quantifies over a
 /// state-dependent set is not split: it takes the name of the enclosing operator, and has no
 /// parameters.
+///
+/// TLC's own splitting continues into the bodies of these actions, so TLC names a step after the
+/// innermost operator that is called. Both ways of splitting give the same successor states.
 final class ActionSplitter {
   private static final String UNNAMED = "Next";
 

@@ -19,7 +19,8 @@ import tlc2.tool.ITool;
 import tlc2.tool.ModelChecker;
 import util.SimpleFilenameToStream;
 
-/// Model-checks one spec with TLC's breadth-first search, as its command line would.
+/// Model-checks one spec with TLC's breadth-first search, as if TLC had been started from the
+/// command line.
 final class Check {
   private static final int PROGRESS_MILLIS = 250;
 

@@ -12,8 +12,8 @@ import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
-/// Reproduces an error of TLC by evaluating the spec again at the end of the reported behaviour.
-/// TLC itself describes the error only as text.
+/// Finds the details of an error that TLC has reported only as text. It reproduces the error by
+/// evaluating the spec again in the last state of TLC's counterexample.
 final class Diagnosis {
   private final ITool tool;
 
@@ -40,8 +40,8 @@ final class Diagnosis {
         .findFirst();
   }
 
-  /// Returns the first initial state that violates an invariant or the initial condition of a
-  /// property.
+  /// Returns the first initial state in which an invariant is false, or in which the conjunct `P`
+  /// of a property such as `P /\ [][A]_v` is false.
   Optional<TLCState> violatingInitialState() {
     return initialStates()
         .filter(state ->

@@ -5,14 +5,15 @@ import java.util.function.Function;
 import tern.checker.tlc.wire.Fault;
 import tlc2.tool.ITool;
 
-/// Runs an evaluation of the spec, and converts a failure into a [FaultException] with the state's
-/// index and the position in the spec.
+/// Evaluates part of a spec, and converts any failure into a [FaultException]. The exception says
+/// where in the spec the evaluation failed, and for which of the states that the parent JVM sent.
 final class Evaluation {
   private Evaluation() {}
 
-  /// Runs `evaluation` and returns its result.
+  /// Runs `evaluation` and returns its result, or throws a `FaultException` if it fails.
   ///
-  /// @param number the index of the state in the request, or -1 if there is no such state
+  /// @param number the index of the evaluated state among those that the parent JVM sent, or -1 if
+  ///   the state is not one of them
   static <T> T guarded(ITool tool, int number, Function<ITool, T> evaluation) {
     try {
       return evaluation.apply(tool);

@@ -25,7 +25,8 @@ final class FaultException extends RuntimeException {
     return fault;
   }
 
-  /// Returns the index of the state in the request, or -1 if no state caused the fault.
+  /// Returns the index of the state that caused the fault, among the states that the parent JVM
+  /// sent, or -1 if none of them caused it.
   int state() {
     return state;
   }

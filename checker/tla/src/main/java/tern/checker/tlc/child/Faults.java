@@ -96,8 +96,8 @@ final class Faults {
     return Path.of("").toAbsolutePath();
   }
 
-  /// Returns a message of TLC unchanged, unless it reports a full disk. That message is replaced,
-  /// because TLC's version suggests that the spec may be wrong.
+  /// Replaces TLC's message about a full disk with a clearer one, and returns any other text
+  /// unchanged. TLC's own wording suggests that the spec may be at fault.
   static String simplify(String text) {
     return text.contains("No space left on device") ? fullDisk() : text;
   }

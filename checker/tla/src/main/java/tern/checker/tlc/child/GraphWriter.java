@@ -21,13 +21,13 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.util.IStateWriter;
 
-/// Streams the state graph to the parent while TLC searches it: each state with its steps and the
-/// values of some predicates, in the order in which TLC expands them. With one worker, that is the
-/// order in which TLC finds them.
+/// Streams the state graph to the parent JVM while TLC searches it. Each state is sent with its
+/// steps and the values of the predicates that the parent requested. States are sent in the order
+/// in which TLC expands them; with one worker, that is the order in which TLC finds them.
 ///
-/// TLC's state writer is called for every step, but not for a state without steps. Such a state is
-/// sent once TLC has moved on to a later one. The writer's interface differs between versions of
-/// TLC, so a dynamic proxy implements it.
+/// This class acts as TLC's state writer, a callback that TLC calls for every step. TLC never calls
+/// it for a state without steps, so such a state is sent once TLC has moved on to a later one. The
+/// callback's interface differs between versions of TLC, so a dynamic proxy implements it.
 final class GraphWriter implements InvocationHandler {
   private static final int FRAME_SIZE = 1 << 16;
 
@@ -42,8 +42,8 @@ final class GraphWriter implements InvocationHandler {
   private int complete;
   private boolean failed;
 
-  /// The spec, its action numbers and its predicates, which are available once TLC has read the
-  /// spec.
+  /// The data that is available only once TLC has read the spec: the spec itself, the numbering of
+  /// its actions, and the evaluator of the requested predicates.
   private record SpecInfo(LoadedSpec spec, ActionNumbers numbers, Truths truths) {
     static SpecInfo of(ITool tool, List<String> predicates) {
       LoadedSpec spec = new LoadedSpec(tool);
@@ -163,7 +163,8 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  /// Ends the list of steps of the state written last, and sends the frame if it is full.
+  /// Writes the 0 that ends the current state's list of steps. Sends the buffered states to the
+  /// parent JVM if they fill a frame.
   private void endState() {
     if (failed || out.size() == complete) {
       return;

@@ -16,7 +16,8 @@ final class Messages {
 
   private Messages() {}
 
-  /// One message of TLC: its code in `EC`, and its parameters.
+  /// A message that TLC has reported. `code` is one of the constants in TLC's class `EC`, and
+  /// `parameters` are the values that TLC inserts into the message's text.
   private record Message(int code, List<Object> parameters) {}
 
   /// Discards the recorded messages and starts recording.

@@ -6,8 +6,9 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.MP;
 
-/// Forwards the messages of other versions of TLC to [Messages]. Their recorder is an interface
-/// that the bundled version lacks, so a dynamic proxy implements it.
+/// Forwards TLC's messages to [Messages] when TLC is not the bundled version. The other versions
+/// report messages through an interface that the bundled version lacks, so a dynamic proxy
+/// implements it.
 final class OtherRecorder implements InvocationHandler {
   private OtherRecorder() {}
 

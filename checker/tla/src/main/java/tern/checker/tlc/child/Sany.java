@@ -114,7 +114,8 @@ final class Sany {
         .strip();
   }
 
-  /// Returns SANY's remaining errors as one fault, such as unknown names and level errors.
+  /// Combines the errors that SANY found after the syntax check, such as unknown names and level
+  /// errors, into one fault.
   private Fault semanticFault(String module) {
     List<String> messages = new ArrayList<>();
     for (Errors errors :
@@ -135,7 +136,8 @@ final class Sany {
     return new Fault(Kind.PARSE, String.join("\n", lines), first.spots());
   }
 
-  /// Converts a message of SANY, which has the position on a separate line before the text.
+  /// Converts an error message of SANY to a fault. In such a message, the source position comes
+  /// first, then an empty line, then the description.
   private static Fault fault(String message) {
     int end = message.indexOf("\n\n");
     String text = end < 0 ? message : message.substring(end + 2);

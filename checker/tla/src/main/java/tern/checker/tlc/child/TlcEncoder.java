@@ -22,11 +22,12 @@ import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueVec;
 import util.UniqueString;
 
-/// Encodes TLC's values for the parent. [Tag] describes the format. Set elements are written in
+/// Encodes TLC's values for the parent JVM. [Tag] describes the format. Set elements are written in
 /// TLC's order, and the parent sorts them.
 ///
-/// A value that came with the request, or was written earlier in the message, is recognised by
-/// identity and written as a back-reference.
+/// A value that the parent already has is written as a back-reference. This applies to objects that
+/// were decoded from the request being answered, or written earlier in the same message; they are
+/// compared by identity.
 final class TlcEncoder {
   private final IdentityNumbers strings = new IdentityNumbers();
   private final IdentityNumbers composites = new IdentityNumbers();
@@ -38,8 +39,9 @@ final class TlcEncoder {
   private int message;
   private int stateDomain = -1;
 
-  /// Cached data about a function's domain: the order in which the parent JVM expects the keys, and
-  /// the number by which the most recent message referred to the domain.
+  /// Cached data about a function's domain. It holds the order in which the parent JVM expects the
+  /// keys, the last message that contained the domain, and the domain's back-reference number in
+  /// that message.
   private static final class Keys {
     final boolean sequence;
     final int[] order;
@@ -52,7 +54,8 @@ final class TlcEncoder {
     }
   }
 
-  /// Begins a message that refers to no earlier message.
+  /// Begins a new message in `to`. The message contains no back-references to values in earlier
+  /// messages.
   void begin(ByteWriter to) {
     out = to;
     message++;
@@ -98,8 +101,8 @@ final class TlcEncoder {
     }
   }
 
-  /// Writes a state as a record of these variables, which must be sorted in the order that the
-  /// parent JVM expects.
+  /// Writes a state as a record with one field for each of `variables`. The variables must be
+  /// sorted by name, as the parent JVM sorts the keys of a record.
   void writeState(TLCState state, UniqueString[] variables) {
     if (stateDomain >= 0) {
       out.writeByte(Tag.OLD_DOMAIN);
@@ -193,9 +196,10 @@ final class TlcEncoder {
     remember(value, elements.length);
   }
 
-  /// Writes a function, as a tuple if its domain is 1..n.
+  /// Writes the TLA+ function `value`. A function whose domain is 1..n is written as a tuple.
   ///
-  /// @param domain the keys, or null if they are the field names of the record `value`
+  /// @param domain the function's keys, or null if `value` is a record, whose field names are then
+  ///   used
   private void writeFunction(Value value, Keys keys, Value @Nullable [] domain, Value[] values) {
     if (keys.sequence) {
       out.writeByte(Tag.TUPLE);

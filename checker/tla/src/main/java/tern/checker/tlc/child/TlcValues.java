@@ -6,7 +6,7 @@ import tern.checker.value.ValueDecoder;
 import tlc2.value.IValue;
 import util.UniqueString;
 
-/// Converts single values of TLC to Tern's [Value]s.
+/// Converts TLC's value objects to Tern's [Value]s, one at a time.
 final class TlcValues {
   private TlcValues() {}
 
@@ -18,7 +18,8 @@ final class TlcValues {
     return ValueDecoder.decode(out.toByteArray());
   }
 
-  /// Converts a function key from the form in which [TlcEncoder] caches it.
+  /// Converts a key of a function to a `Value`. [TlcEncoder] caches each key as a `UniqueString`,
+  /// an `Integer` or a `Value`.
   static Value keyOf(Object key) {
     return switch (key) {
       case UniqueString string -> Value.of(string.toString());

@@ -6,21 +6,22 @@ import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
-/// A counterexample of TLC. TLC does not report the actions, so each step is written with the first
-/// action that allows it.
+/// A counterexample that TLC has found. TLC reports only the states, so `write` labels each step
+/// with the first action that allows it.
 ///
 /// @param states the states; empty if there is no counterexample
 /// @param loop the number, from 1, of the state to which an infinite behaviour returns after its
-///   last state; 0 if the behaviour is finite. The number of the last state means that the
-///   behaviour stutters there
+///   last state; 0 if the behaviour is finite. If it equals the number of states, the behaviour
+///   stays in its last state forever
 record Trace(List<TLCState> states, int loop) {
 
-  /// Returns a finite behaviour.
+  /// Returns a counterexample that consists of these states and has no loop.
   static Trace ending(List<TLCState> states) {
     return new Trace(states, 0);
   }
 
-  /// Returns an infinite behaviour, with the loop that TLC has reported.
+  /// Returns a counterexample that consists of these states and ends in the loop that TLC has
+  /// reported.
   static Trace looping(List<TLCState> states) {
     return new Trace(states, Messages.stutters() ? states.size() : Messages.backTo());
   }

@@ -8,8 +8,9 @@ import tern.checker.value.ByteWriter;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 
-/// Evaluates state predicates in the states that TLC expands. An invariant that TLC checks is not
-/// evaluated again: it is true in each such state, or TLC would have stopped.
+/// Evaluates the state predicates that the parent JVM requested, in each state that TLC expands. A
+/// predicate that TLC already checks as an invariant is taken to be true, since TLC would otherwise
+/// have stopped.
 final class Truths {
   private static final int BITS = 7;
 
@@ -30,7 +31,8 @@ final class Truths {
         new HashSet<>(Arrays.asList(tool.getInvNames())));
   }
 
-  /// Writes the predicates' values in `state`, seven to a byte, starting with the lowest bit.
+  /// Evaluates each predicate in `state`, and writes the results to `out` as bits. Each byte holds
+  /// seven results, starting with its lowest bit.
   ///
   /// @throws FaultException if a predicate cannot be evaluated
   void write(TLCState state, ByteWriter out) {

@@ -14,7 +14,8 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
 
   /// The category of a fault.
   public enum Kind {
-    /// A module does not parse, or a name or level in it is wrong.
+    /// A module has a syntax error, an unknown or duplicate name, or a level error such as a doubly
+    /// primed variable.
     PARSE,
     /// The configuration is invalid or does not match the spec.
     CONFIG,

@@ -1,7 +1,7 @@
 package tern.checker.tlc.wire;
 
-/// The kind of result of a TLC check. The child JVM's result frame holds the constant's name,
-/// followed by data that depends on the constant. Each constant's comment lists that data.
+/// The kind of result of a TLC check. The child JVM sends the name of one of these enum constants,
+/// followed by the data that the comment on that constant lists.
 public enum Outcome {
   /// No error was found; an empty trace follows.
   OK,

@@ -11,7 +11,8 @@ public final class Reply {
   /// A progress report: distinct states, generated states, queue length, depth and milliseconds.
   public static final int PROGRESS = 3;
 
-  /// The result of a check: its counts, then its [Outcome].
+  /// The result of a model check. Contains the numbers of distinct, generated and initial states,
+  /// the depth, the duration in milliseconds, and the [Outcome].
   public static final int RESULT = 4;
 
   /// A successful reply: the request's number, then the requested data.
@@ -20,14 +21,17 @@ public final class Reply {
   /// A failed request: its number, a [Fault], and the index of the state that caused it, or -1.
   public static final int ERROR = 6;
 
-  /// The start of a graph: the same data as in [#READY], then the initial states.
+  /// The first frame of a state graph. Contains the spec's variables and actions, as in [#READY],
+  /// and then the initial states.
   public static final int BEGINNING = 7;
 
-  /// A batch of expanded states. Each entry holds the values of the predicates, then the state,
-  /// then its steps. A step is an action number (from 1) and a successor state; a 0 ends the steps.
+  /// A part of the state graph: several states with their outgoing steps. Each entry holds the
+  /// values of the predicates that the parent requested, then the state, then its steps. A step is
+  /// an action number (from 1) and a successor state; a 0 ends the steps.
   public static final int GRAPH = 8;
 
-  /// A state in which a predicate cannot be evaluated, and the [Fault].
+  /// A report that one of the predicates that the parent requested cannot be evaluated. Contains
+  /// the state in which it failed, and the [Fault].
   public static final int UNEVALUATED = 9;
 
   private Reply() {}

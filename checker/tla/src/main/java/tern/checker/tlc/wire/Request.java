@@ -3,7 +3,8 @@ package tern.checker.tlc.wire;
 /// The kinds of frame that the parent sends to the child JVM. The kind is the frame's first byte.
 public final class Request {
   /// Starts a model check. Contains a [SpecHead], the number of workers, whether to check for
-  /// deadlocks, whether to send the graph and, if so, the names of the predicates.
+  /// deadlocks, and whether to send the state graph. If the graph is wanted, the names of the
+  /// predicates to evaluate in each state follow.
   public static final int CHECK = 1;
 
   /// Starts a service that answers requests. Contains a [SpecHead] and the number of threads.
