@@ -32,14 +32,14 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
     return step.losesOneBeside(peer()) && bystanders().contains(step.lost().head());
   }
 
-  /// Returns the bystanders that the step notifies of an abort, which leaves the exporter as sole
-  /// authority.
+  /// Returns the bystanders that are told in this step that the import has been aborted. After an
+  /// abort, the exporter is the subtree's sole authority.
   TreeSet<Rank> abortRecipients() {
     return notified(true);
   }
 
-  /// Returns the bystanders that the step notifies of success, which leaves the importer as sole
-  /// authority.
+  /// Returns the bystanders that are told in this step that the import has succeeded. The importer
+  /// is then the subtree's sole authority.
   TreeSet<Rank> finishRecipients() {
     return notified(false);
   }

@@ -201,8 +201,8 @@ final class MapRows {
             step -> step.before().journal().size() > 1);
   }
 
-  /// Adds the coverage rules for exceptions to two guarantees: that stale messages are dropped, and
-  /// that messages are ordered after MDS maps.
+  /// Adds the coverage rules for the cases in which a message escapes the usual checks. Normally, a
+  /// rank drops stale messages, and handles a message only after the MDS maps that precede it.
   private static Table corrections(Table table) {
     return table
         .section("3.1")
@@ -251,8 +251,9 @@ final class MapRows {
         && step.rank(d.r()).map().epoch() < step.rank(d.p()).map().epoch();
   }
 
-  /// Adds the coverage rules for the remaining cases of handling a new MDS map, and for the order
-  /// in which a rank handles the map's changes.
+  /// Adds the coverage rules for special cases in the handling of a new MDS map, such as a rank
+  /// that comes back up. Also adds the rules for the order in which a rank handles the map's
+  /// changes.
   private static Table cases(Table table) {
     return table
         .section("3.8")

@@ -124,7 +124,7 @@ final class OutcomeRows {
                         exports.contains(e._2.getClass()) && isAt(step, r, e._1, e._2, imports)));
   }
 
-  /// Whether the importer's side of this export is in one of the phases that `imports` lists.
+  /// Whether the import that corresponds to `export` is in one of the phases listed in `imports`.
   private static boolean isAt(
       ClusterStep step, Rank exporter, Dir d, Export export, Set<Class<?>> imports) {
     return step.rank(export.peer())

@@ -19,7 +19,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.recovery.Recovery;
 
-/// One step of one rank, with the queries that coverage predicates use to classify it.
+/// One step of one rank, with queries that help to decide which protocol rules the step exercises.
 ///
 /// @param input the step's input, such as a message, an MDS map, or the rank's state at the monitor
 /// @param after the rank's state after the step; if an assertion fails, the previous state with
@@ -61,12 +61,14 @@ public record RankStep(
         .map(e -> new ImportStep(this, e._1, e._2, after.imports().get(e._1).getOrNull()));
   }
 
-  /// Whether some export was in this phase before the step and matches the predicate.
+  /// Whether the step's effect on some export satisfies the predicate `is`. Only exports that were
+  /// in `phase` before the step are considered.
   <E extends Export> boolean anExport(Class<E> phase, Predicate<ExportStep> is) {
     return exports().exists(e -> phase.isInstance(e.before()) && is.test(e));
   }
 
-  /// Whether some import was in this phase before the step and matches the predicate.
+  /// Whether the step's effect on some import satisfies the predicate `is`. Only imports that were
+  /// in `phase` before the step are considered.
   <I extends Import> boolean anImport(Class<I> phase, Predicate<ImportStep> is) {
     return imports().exists(e -> phase.isInstance(e.before()) && is.test(e));
   }
@@ -162,7 +164,7 @@ public record RankStep(
     return failed().addAll(replaced());
   }
 
-  /// Returns the ranks whose failure or stop the migrator handles in this step: those in [#failed],
+  /// Returns the other ranks that this step treats as failed or stopped: those in [#failed],
   /// [#replaced], [#restarted] and [#stopped].
   TreeSet<Rank> lost() {
     return failures().addAll(restarted()).addAll(stopped());

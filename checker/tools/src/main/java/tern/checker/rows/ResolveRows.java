@@ -159,7 +159,8 @@ final class ResolveRows {
     return Authority.authorityOf(step.tree(), m, d).equals(DirAuth.sole(who));
   }
 
-  /// Whether at least one of `ranks` is in a given set of ranks both before and after the step.
+  /// Whether the step leaves at least one of `ranks` in a set that the recovery maintains, such as
+  /// the set of ranks whose resolve messages are awaited.
   ///
   /// @param some extracts that set from the recovery state
   private static boolean keeps(

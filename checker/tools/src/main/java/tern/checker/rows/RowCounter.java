@@ -17,8 +17,8 @@ import tern.kernel.Rules;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 
-/// Counts the steps that exercise each protocol rule ([Row]). A rank's local step counts once,
-/// however many cluster states it occurs in.
+/// Counts the steps that exercise each protocol rule ([Row]). A rank can take the same step, from
+/// the same state of its own, in many states of the cluster; such a step is counted only once.
 public final class RowCounter {
   private final Rules rules;
   private final Set<Seen> seen = new HashSet<>();

@@ -12,8 +12,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// The output of `tern coverage --rows`: for each protocol rule ([Row]), the smallest model that
 /// exercises it, or the reason why none does.
 ///
-/// @param ofAll whether the report is on all models, in which case every rule that is not exercised
-///   needs a reason
+/// @param ofAll whether the report covers all models. If it does, each rule that no model exercises
+///   must have a hand-written reason in `rows.json`
 public record RowReport(List<Line> lines, boolean ofAll) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 

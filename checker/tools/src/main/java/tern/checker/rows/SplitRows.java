@@ -145,8 +145,8 @@ final class SplitRows {
         .exists(e -> !e._2.restart() && after(s).splits().get(e._1).exists(ExportBase::restart));
   }
 
-  /// Whether the step ends the partial exports of a split subtree, and continues with the remainder
-  /// of that subtree. The remainder may be exported, split again, or put first in the export queue.
+  /// Whether the step moves on to the remainder of a large subtree, after the exports of its parts
+  /// have ended. The remainder may be exported, split again, or put first in the export queue.
   private static boolean requeuesSplitTree(RankStep s) {
     return over(
         s,

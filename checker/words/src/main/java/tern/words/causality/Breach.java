@@ -14,14 +14,14 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 
-/// A violation in a step or in the state that it leads to: a failed assertion or a violated
-/// property.
+/// A violation found in a trace: either a failed assertion or a violated property. It belongs to
+/// one step, or to the state after that step.
 public sealed interface Breach {
 
   /// Returns the name of the assertion or property.
   String name();
 
-  /// Whether the step from `before` to `after` has this violation.
+  /// Whether this violation occurs in the step from `before` to `after`, or in the state `after`.
   boolean isIn(Model model, Cluster before, Cluster after);
 
   /// An assertion has failed at a rank or a client.
@@ -63,7 +63,8 @@ public sealed interface Breach {
     }
   }
 
-  /// Returns the violation of the assertion or property with the given name.
+  /// Returns the [Breach] that stands for the named assertion or property. The result is empty if
+  /// no assertion or required property has that name.
   static Optional<Breach> named(String name) {
     return Stream.<Breach>concat(
             Stream.of(Assertion.values()).map(Death::new),

@@ -89,8 +89,8 @@ public final class Causality {
     };
   }
 
-  /// Remembers a step that can enable a later event at another node, so that [#enabling] can find
-  /// the step.
+  /// Records the step's number if the step can enable a later event at another node, as a crash or
+  /// a request to the monitor can. [#enabling] looks these numbers up.
   private void note(int number, Cluster before, Event event, Cluster after) {
     var at = Node.at(event);
     if (event instanceof Event.BlacklistClient) {

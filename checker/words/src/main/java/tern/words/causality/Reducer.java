@@ -8,20 +8,21 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Shortens a counterexample by dropping the steps that its violation does not need. Each candidate
-/// is replayed on the kernel, and is kept only if it ends in the same violations.
+/// Shortens a counterexample by dropping the steps that its violation does not need. Each shortened
+/// trace is replayed on the kernel, and is kept only if it ends in the same violations.
 ///
-/// The reducer first drops steps outside the causal past of the violation, each with its causal
-/// future. For an assertion, this leaves the past of the last step. It then drops ever shorter runs
-/// of steps, as in delta debugging (Zeller and Hildebrandt), until no single step can be dropped.
-/// The result is deterministic.
+/// The reducer first drops the steps that did not causally lead to the violation, together with the
+/// steps that depend on them. If the violation is a failed assertion, only the last step and its
+/// causal past remain. The reducer then drops ever shorter runs of steps, as in delta debugging
+/// (Zeller and Hildebrandt), until no single step can be dropped. The result is deterministic.
 public final class Reducer {
 
-  /// The result of a reduction.
+  /// A shortened counterexample, with the number of steps that were dropped from it.
   ///
   /// @param path the shortened trace
   /// @param breaches the violations that both the original and the shortened trace have
-  /// @param outside the number of dropped steps that were outside the causal past
+  /// @param outside the number of steps that were dropped because they did not causally lead to the
+  ///   violations
   /// @param unneeded the number of other dropped steps
   public record Reduced(
       Path<Cluster, Event> path, List<Breach> breaches, int outside, int unneeded) {
@@ -40,8 +41,9 @@ public final class Reducer {
     this.breaches = breaches;
   }
 
-  /// Reduces a trace to the violations at its end or, if there are none, to its first violation.
-  /// Returns empty if the trace has no violation.
+  /// Shortens a trace to the steps that are needed to reproduce the violations at its end. If the
+  /// trace ends without a violation, its first violating step is reproduced instead. Returns empty
+  /// if the trace has no violation at all.
   public static Optional<Reduced> reduce(Model model, Path<Cluster, Event> path) {
     return wrong(model, path).map(breaches -> new Reducer(model, path, breaches).reduced());
   }

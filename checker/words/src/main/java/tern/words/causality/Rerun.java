@@ -14,7 +14,8 @@ import tern.words.story.DeliveryLog;
 import tern.words.story.InFlight;
 import tern.words.story.Node;
 
-/// Replays a trace on the kernel without some of its steps, until the wanted violations occur.
+/// Replays a trace on the kernel with some steps left out, to find out whether given violations
+/// still occur. The replay ends as soon as they do.
 ///
 /// An event that is not enabled in the shorter trace is skipped. An event that receives an MDS map
 /// names the map by its position among the maps in flight. Dropping steps can change that position,

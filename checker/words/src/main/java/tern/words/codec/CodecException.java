@@ -37,7 +37,8 @@ public final class CodecException extends RuntimeException {
     return path.replaceFirst("[.\\[].*", "");
   }
 
-  /// Returns a copy of this exception with `step` prepended to its path.
+  /// Returns a copy of this exception that also names the enclosing field or index, `step`. That
+  /// name is prepended to the path that locates the invalid part of the value.
   CodecException under(String step) {
     return new CodecException(
         step + (path.startsWith("[") || path.isEmpty() ? "" : ".") + path, problem, foreign);

@@ -9,8 +9,8 @@ import tern.words.codec.Anatomy.Component;
 
 /// One component of a Java record, with the codec for its type.
 ///
-/// @param absent the value at which the TLA+ record omits the field; null if the field is always
-///   present
+/// @param absent the default value of an optional field, or null if the field is required. The TLA+
+///   record omits a field that has its default value
 record Field(Component component, Codec codec, @Nullable Value absent) {
 
   String name() {

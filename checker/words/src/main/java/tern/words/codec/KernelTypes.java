@@ -56,8 +56,8 @@ final class KernelTypes {
     return codecs(names::known, names::known, names::known);
   }
 
-  /// Returns codecs for clusters, which accept only the ranks, dirfrags and clients in `names`, and
-  /// the placeholders for no rank and no dirfrag.
+  /// Returns codecs for cluster states that reject any rank, dirfrag or client outside `names`. The
+  /// placeholders that mean "no rank" and "no dirfrag" are accepted.
   static Codecs clustersAmong(Names names) {
     return codecs(
         rank -> rank.isSomebody() ? names.known(rank) : rank,

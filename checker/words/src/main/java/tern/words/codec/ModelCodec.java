@@ -28,9 +28,9 @@ import tern.tla.ReadOnly;
 import tern.tla.config.Excerpt;
 import tern.tla.config.Nearest;
 
-/// Builds a kernel [Model] from the constants of a TLC configuration. `Shape` is required.
-/// `KillExportAt`, `KillImportAt`, `Repairs`, and one bound `Max...` for each component of [Budget]
-/// have defaults.
+/// Builds a kernel [Model] from the constants of a TLC configuration. Only the constant `Shape` is
+/// required. The optional constants are `KillExportAt`, `KillImportAt`, `Repairs`, and the bounds
+/// named `Max...`, of which there is one for each component of [Budget].
 public final class ModelCodec {
   private static final String SHAPE = "Shape";
   private static final String KILL_EXPORT_AT = "KillExportAt";

@@ -22,14 +22,18 @@ final class RecordCodec implements Codec {
   private final Tag tag;
   private final Function<@Nullable Object[], Object> constructor;
 
-  /// The encoder of each field, in the order of the record's domain.
+  /// The encoder of each field, sorted by field name as the fields of a TLA+ record are.
   private final Map<Value, Function<Object, @Nullable Value>> sorted;
 
   /// The TLA+ record that was encoded last. The next record often has the same field names and can
   /// reuse them, which saves sorting the fields.
   private volatile @Nullable Fn lastRecord;
 
-  /// The tag of an alternative: the name of the tag field, and its value.
+  /// The extra field of a TLA+ record that tells which subtype of a sealed interface the record
+  /// encodes.
+  ///
+  /// @param field the name of the extra field
+  /// @param name the value of that field, which names the subtype
   record Tag(String field, String name) {
     static final Tag NONE = new Tag("", "");
 

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import tern.checker.value.Value;
 
-/// Converts one of the kernel's types to and from the spec's values. Equal parts of the decoded
-/// objects are shared, as they are in objects that the kernel computes.
+/// Converts objects of one kernel type to and from TLA+ values. Decoding reuses one instance for
+/// all equal parts, so decoded objects share memory as objects that the kernel computes do.
 public final class TypeCodec<T> {
   private final Class<T> type;
   private final Codec codec;

@@ -10,8 +10,8 @@ import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.tla.trace.Form;
 
-/// Encodes a sealed interface as the record of the actual alternative, with a tag field that names
-/// it.
+/// Encodes an instance of a sealed interface as a TLA+ record. The record has the fields of the
+/// instance's class, and a tag field that names that class.
 final class UnionCodec implements Codec {
   private final Codecs.Tagging tagging;
   private final Map<String, RecordCodec> alternatives;

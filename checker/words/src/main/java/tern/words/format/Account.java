@@ -45,7 +45,8 @@ public record Account(
             .toList());
   }
 
-  /// Returns the model and the protocol, such as `cancel (seed)`.
+  /// Returns the name of the trace's model, followed by the name of its protocol variant if known.
+  /// An example is `cancel (seed)`, for the model `cancel` without repairs.
   String title() {
     String model = head.model() == null ? "an unnamed model" : head.model();
     return head.protocol() == null ? model : model + " (" + inForce(head).word() + ")";

@@ -44,7 +44,8 @@ public final class Dot {
         : Optional.empty();
   }
 
-  /// Explores and draws the graph. Returns false if it has too many states.
+  /// Explores the model's states and draws each state and transition. Returns false if there are
+  /// too many states to draw.
   private boolean draw() {
     List<Cluster> found = new ArrayList<>(List.of(Cluster.initial(model)));
     numbers.put(found.getFirst(), 0);

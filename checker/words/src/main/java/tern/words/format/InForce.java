@@ -10,16 +10,16 @@ import tern.kernel.Repair;
 /// A set of enabled repairs (protocol fixes), with a label for printing. The label lists the
 /// enabled repairs, or the disabled repairs if those are fewer.
 public record InForce(EnumSet<Repair> repairs) {
-  /// Returns the set of the given repairs.
+  /// Returns an instance in which exactly the given repairs are enabled.
   public static InForce of(Iterable<Repair> repairs) {
     var set = EnumSet.noneOf(Repair.class);
     repairs.forEach(set::add);
     return new InForce(set);
   }
 
-  /// Returns the lists of repairs that `sound`, the fully repaired protocol, had in earlier
-  /// versions of Tern. The latest list comes first, and the list of the first release comes last.
-  /// New repairs are appended to [Repair], so each list is a prefix of that enum's names.
+  /// Returns each list of repairs that `sound`, the fully repaired protocol, stood for in an
+  /// earlier version of Tern. The lists are ordered from the newest to that of the first release.
+  /// Each is a prefix of the names in [Repair], because new repairs are appended to that enum.
   public static List<List<String>> formerlySound() {
     var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
     var former = new ArrayList<List<String>>();
@@ -43,8 +43,8 @@ public record InForce(EnumSet<Repair> repairs) {
     return missing().size() < repairs.size();
   }
 
-  /// Returns the label in the syntax of `tern diff`: `seed`, `sound`, `seed+MatchCancel`,
-  /// `sound-MatchCancel`.
+  /// Names this set of repairs in the syntax of `tern diff`. `seed` means no repairs and `sound`
+  /// means all of them; `seed+MatchCancel` adds one repair, and `sound-MatchCancel` removes one.
   public String word() {
     return isMost()
         ? String.join("-", names("sound", missing()))

@@ -15,9 +15,9 @@ import tern.words.story.Story;
 
 /// Writes a trace as a log for ShiViz, a tool that draws the causal order of events.
 ///
-/// The log's first line is the regular expression for ShiViz's parser. Its second line is empty:
-/// ShiViz reads a delimiter between executions there, and the log has only one execution. Each step
-/// then takes two lines, the second of which has the step's vector clock.
+/// The log's first line is the regular expression for ShiViz's parser. The second line is reserved
+/// for a delimiter between executions, and is empty because the log has only one execution. Each
+/// step then takes two lines, the second of which has the step's vector clock.
 final class ShiViz {
   static final String PARSER =
       "(?<step>\\d+) (?<event>.*)\\n(?<host>\\S+) (?<clock>\\{.*?\\}) (?<changes>.*)";

@@ -45,7 +45,8 @@ public final class TraceFile {
     return trace;
   }
 
-  /// Parses a partial log, in which a step may give any part of a state.
+  /// Parses a trace whose states may be incomplete: each step may give only part of its state, or
+  /// none of it.
   public static Trace parsePartial(String file, String text) {
     Trace trace = TraceReader.parseSteps(file, text, SPEC);
     trace.steps().forEach(step -> checkNames(trace, step, Set.of()));

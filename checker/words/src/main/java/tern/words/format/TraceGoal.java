@@ -34,7 +34,7 @@ record TraceGoal(
   enum Continuation {
     /// No further step.
     ENDS,
-    /// The loop of the trace, if it has one.
+    /// Only the steps of the trace's final loop, repeated forever, if the trace has such a loop.
     REPEATS,
     /// Any step of the spec.
     FREELY

@@ -10,8 +10,8 @@ import tern.tla.trace.Call;
 import tern.tla.trace.TraceHead;
 import tern.words.codec.ModelCodec;
 
-/// Writes a TLA+ module that restricts the spec to one trace, so that TLC can check the trace
-/// independently of the kernel.
+/// Writes a TLA+ module that allows the spec to take only the steps of one trace. With that module,
+/// TLC can check the trace independently of the Java kernel.
 public final class TraceModule {
   private static final int WIDTH = 77;
 

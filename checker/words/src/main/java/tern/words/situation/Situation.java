@@ -56,6 +56,8 @@ public record Situation(String text, Predicate<View> test) {
   public static final class BadSituation extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    /// Creates an exception whose message begins with the position of the error in the predicate.
+    ///
     /// @param before the number of characters before the error
     BadSituation(int before, String message) {
       super("character " + (before + 1) + " of the predicate: " + message);

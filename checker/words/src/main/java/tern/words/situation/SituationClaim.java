@@ -15,8 +15,8 @@ import tern.words.story.RankQueries;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
-/// Parses a claim, which is a condition without `and`, `or` or `not` in a state predicate
-/// ([Situation]).
+/// Parses one atomic condition, called a claim, of a state predicate ([Situation]). A predicate
+/// combines claims with `and`, `or` and `not`.
 final class SituationClaim {
   private static final List<String> VERBS =
       List.of(

@@ -62,8 +62,8 @@ final class SituationLexer {
         };
   }
 
-  /// Consumes the next word, which must be one of `texts`. Otherwise the error message lists the
-  /// expected words, introduced by the phrase in `what`.
+  /// Consumes and returns the next word if it is one of `texts`. Otherwise throws a syntax error
+  /// that lists `texts` after the introductory phrase `what`.
   String oneOf(Collection<String> texts, String what) {
     Optional<String> one = among(texts);
     if (one.isEmpty()) {
@@ -80,7 +80,8 @@ final class SituationLexer {
     return texts.stream().filter(next.text()::equalsIgnoreCase).findFirst();
   }
 
-  /// Records `texts` as possible completions if the lexer is at the end of the text.
+  /// Records the words in `texts` as suggestions for auto-completion. Does nothing unless the lexer
+  /// has reached the end of its input.
   void offer(Collection<String> texts) {
     if (next.text().isEmpty()) {
       expectedAtEnd.addAll(texts);

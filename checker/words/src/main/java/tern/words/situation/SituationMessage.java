@@ -41,9 +41,9 @@ public record SituationMessage(
     List<Component> subjects) {
   private static final Set<String> ANSWERS = Set.of("success", "pinned");
 
-  /// The names of the fields that a predicate's clause `about DIR` tests, for a message that has a
-  /// field `dir`. Other directories in such a message, such as nested subtree roots, only describe
-  /// the subtree.
+  /// The names of the fields that say which directories a message is about, as tested by the clause
+  /// `about DIR` of a predicate. This set applies only to messages that have a field `dir`. Any
+  /// other directories in such a message, such as nested subtree roots, only describe the subtree.
   private static final Set<String> MORE = Set.of("dir", "want", "wants", "pinned");
 
   private static final Map<String, SituationMessage> ALL = all();
@@ -93,7 +93,7 @@ public record SituationMessage(
     return fromClient || toClient;
   }
 
-  /// Returns the direction, such as `from a client to a rank`.
+  /// Describes who sends this type of message to whom, such as `from a client to a rank`.
   String way() {
     return "from a " + kind(fromClient) + " to a " + kind(toClient);
   }

@@ -35,8 +35,8 @@ final class SituationNames {
     return clients;
   }
 
-  /// Lists the ranks and the clients for a syntax error, such as `a rank (r0, r1, any), `. The
-  /// caller appends the other words that were expected.
+  /// Returns the part of a syntax error message that lists the valid ranks and clients, such as `a
+  /// rank (r0, r1, any), `. The caller appends the other words that were expected.
   String expected() {
     return "a rank ("
         + names.allRanks()
@@ -105,7 +105,7 @@ final class SituationNames {
     return ranks();
   }
 
-  /// Parses the bare number of a rank.
+  /// Parses a rank that is written as a plain number, such as `0` rather than `r0`.
   int number() {
     if (!NUMBER.matcher(words.peek().text()).matches()) {
       throw words.expected("a rank's number");

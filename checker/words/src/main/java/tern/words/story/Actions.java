@@ -43,9 +43,9 @@ public final class Actions {
       return parameters;
     }
 
-    /// Returns a sentence that says what happens and why.
+    /// Returns a sentence that says what this action does and why.
     ///
-    /// @param refused whether the step sends or receives a message that declines or cancels
+    /// @param refused whether the step sends or receives a refusal or a cancellation
     String reason(boolean refused) {
       return refused ? texts.refusal() : texts.reason();
     }
@@ -128,7 +128,8 @@ public final class Actions {
     return plain.isEmpty() ? action.reason(refused) : filled(plain, call);
   }
 
-  /// Replaces each `{name}` by that parameter of the call; returns "" if the call lacks one.
+  /// Replaces each placeholder `{name}` in `text` with the value of the call's parameter `name`.
+  /// Returns an empty string if the call lacks one of these parameters.
   private static String filled(String text, Call call) {
     var filled = new StringBuilder();
     int end = 0;

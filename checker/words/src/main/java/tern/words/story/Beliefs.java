@@ -10,11 +10,11 @@ import tern.kernel.Mds;
 import tern.kernel.journal.Replay;
 import tern.words.codec.ClusterCodec;
 
-/// The state of one rank, as the page shows it.
+/// The state of one rank, as the browser page shows it.
 ///
-/// @param state the rank's state in its own map, or `halted`
+/// @param state the rank's state in its own MDS map, or `halted`
 /// @param instance the rank's incarnation
-/// @param epoch the epoch of the rank's map
+/// @param epoch the epoch of the rank's MDS map
 /// @param died the assertion that has failed at the rank, or an empty string
 /// @param dirs the rank's view of each directory
 /// @param waiting the blocked requests and the queued exports, one per line

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> the part that is compared
 
 abstract class Changes<T> {
-  /// Receives a key whose value has changed. A value is null where the key is absent.
+  /// A callback for a changed entry of a map, which receives the key with its old and new values.
+  /// The old value is null for an added key, and the new value is null for a removed key.
   @FunctionalInterface
   interface Change<K, V> {
     void accept(K key, @Nullable V was, @Nullable V is);
@@ -65,7 +66,8 @@ abstract class Changes<T> {
     return some.foldLeft(all.toVector(), Vector::remove);
   }
 
-  /// Calls `change`, in the order of the keys, for each entry of a field that has changed.
+  /// Calls `change` for each entry that the step has added, removed or modified in the map that
+  /// `field` selects. The entries are visited in key order.
   final <K, V> void each(Function<T, TreeMap<K, V>> field, Change<K, V> change) {
     each(field.apply(before), field.apply(after), change);
   }

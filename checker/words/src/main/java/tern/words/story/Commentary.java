@@ -31,7 +31,7 @@ public final class Commentary {
     log = new DeliveryLog(initial);
   }
 
-  /// Creates the commentary of a run whose initial state is encoded as a TLA+ value.
+  /// Creates a commentary that starts at the state `initial`, which is given as a TLA+ value.
   public Commentary(Value initial) {
     this(CLUSTERS.decode(initial));
   }
@@ -76,8 +76,9 @@ public final class Commentary {
         fate(after, actor));
   }
 
-  /// Determines the node that took a step. This is the first node whose state changed or, failing
-  /// that, the sender of a new message, the node at which the event happened, or the monitor.
+  /// Returns the node that took a step. The candidates are, in order of preference: the first node
+  /// whose state changed, the sender of a new message, the node at which the event happened, and
+  /// the monitor.
   private static Node actor(Cluster before, Cluster after, DeliveryLog.Delivery delivery) {
     var nodes = Node.all(before);
     Predicate<Node> changed =
@@ -127,7 +128,8 @@ public final class Commentary {
     queue.addFirst(queue.getFirst());
   }
 
-  /// Removes and returns the message at the head of a channel. The loss counts as a step.
+  /// Simulates the loss of the oldest message in a channel, and returns that message. The loss
+  /// takes up one step number.
   public InFlight lose(Node from, Node to) {
     steps++;
     return log.queue(from, to).removeFirst();

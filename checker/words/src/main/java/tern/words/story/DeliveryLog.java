@@ -52,8 +52,9 @@ public final class DeliveryLog {
     return log;
   }
 
-  /// Records the step that leads to `next`. If `event` is null, the step is assumed to receive from
-  /// the first channel that has shrunk, unless a crash explains the loss.
+  /// Records which messages a step has sent, received and lost; `next` is the state after the step.
+  /// If `event` is null, the received message is guessed: it comes from the first channel that has
+  /// shrunk, unless a crash explains why that channel shrank.
   public Delivery follow(int step, @Nullable Event event, Cluster next) {
     InFlight taken = null;
     var lost = new ArrayList<InFlight>();
@@ -74,7 +75,8 @@ public final class DeliveryLog {
     return deliveries.getLast();
   }
 
-  /// Returns the largest number of messages that a step can have received from a channel.
+  /// Returns how many of the messages that left a channel in one step may have reached the
+  /// receiver. Any further messages that left the channel were lost.
   private int receives(Channel channel, @Nullable Event event, Cluster next) {
     if (event == null) {
       boolean crash =

@@ -26,8 +26,9 @@ import tern.words.codec.ClusterCodec;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 
-/// A model of the kernel as a [Machine] on which traces are replayed. Also converts between typed
-/// paths and behaviours, whose states are TLA+ values.
+/// An adapter that lets traces be replayed on a kernel model, through the interface [Machine]. It
+/// also converts between a `Path`, whose states are Java objects, and a `Behaviour`, whose states
+/// are TLA+ values.
 public final class KernelMachine implements Machine {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
@@ -47,8 +48,8 @@ public final class KernelMachine implements Machine {
     return moves(state, null);
   }
 
-  /// Returns the enabled steps that match `call`, or all enabled steps if `call` is null. Only the
-  /// resulting states of these steps are encoded as TLA+ values.
+  /// Returns the enabled steps that match `call`, or all enabled steps if `call` is null. Steps
+  /// that do not match are discarded before their states are encoded as TLA+ values.
   @Override
   public List<Behaviour.Move> moves(Value state, @Nullable Call call) {
     return CLUSTERS
@@ -59,13 +60,14 @@ public final class KernelMachine implements Machine {
         .toJavaList();
   }
 
-  /// Encodes a finite path.
+  /// Converts a finite path to a behaviour, whose states are TLA+ values.
   public Behaviour behaviour(Path<Cluster, Event> path) {
     return new Behaviour(CLUSTERS.encode(path.initial()), moves(path.steps().stream()));
   }
 
-  /// Encodes a path followed by steps that repeat forever. If `repeated` is empty, the last state
-  /// is final.
+  /// Converts an infinite trace to a behaviour: first the steps of `path`, then the steps of
+  /// `repeated` in an endless loop. If `repeated` is empty, the behaviour stays in its last state
+  /// forever.
   public Behaviour behaviour(Path<Cluster, Event> path, List<Step<Cluster, Event>> repeated) {
     var moves = moves(Stream.concat(path.steps().stream(), repeated.stream()));
     return new Behaviour(CLUSTERS.encode(path.initial()), moves, OptionalInt.of(repeated.size()));

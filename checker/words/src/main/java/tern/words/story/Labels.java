@@ -20,25 +20,25 @@ import tern.kernel.session.Cap;
 ///
 /// No switch here has a `default`, so a new kernel type does not compile until it has a label.
 public final class Labels {
-  /// The texts for an action. In `label`, `plain` and `plainRefusal`, `{r}` stands for the value of
-  /// the parameter `r`.
+  /// The texts that describe an action to a user. In `label`, `plain` and `plainRefusal`, a
+  /// placeholder such as `{r}` stands for the value of the action's parameter `r`.
   ///
   /// @param label the action in a few everyday words
   /// @param reason a sentence that says what happens and why
-  /// @param plain the reason without Ceph's terms; empty if there is no simpler sentence
-  /// @param refusal replaces `reason` in a step that declines or cancels
-  /// @param plainRefusal replaces `plain` in a step that declines or cancels
+  /// @param plain a version of `reason` without Ceph's terms; empty if there is no simpler sentence
+  /// @param refusal replaces `reason` if the step sends or receives a refusal or a cancellation
+  /// @param plainRefusal replaces `plain` in such a step
   record ActionLabel(
       String label, String reason, String plain, String refusal, String plainRefusal) {}
 
-  /// The texts for a message.
+  /// The texts that describe a message to a user.
   ///
-  /// @param name the type and number, such as `MExportDirPrep t1`
+  /// @param name the message's type and any export attempt number, such as `MExportDirPrep t1`
   /// @param dir the dirfrag that the message concerns, or [Dir#NONE]
-  /// @param brief the contents, as reports on waits print them
+  /// @param brief the contents, as the `--waiting` report prints them
   /// @param about the contents, as diagrams print them
   /// @param says the message in everyday words
-  /// @param refuses whether the message declines or cancels
+  /// @param refuses whether the message is a refusal or a cancellation
   public record MessageLabel(
       String name, Dir dir, String brief, String about, String says, boolean refuses) {
     /// Returns the name and the contents, such as `MExportDirPrep t1 (/a)`.
@@ -758,8 +758,9 @@ public final class Labels {
     return label(m, dir, says).with(dir + ": cap " + capId + more);
   }
 
-  /// Describes the other rank's cap in a cap migration, using `format`. Returns the text in `none`
-  /// if `peer` names no cap.
+  /// Describes the counterpart, at another rank, of a client capability (cap) that is migrating.
+  /// Returns `format` filled in with the counterpart's id and rank, or `none` if `peer` names no
+  /// cap.
   private static String peer(Cap.Peer peer, String format, String none) {
     return peer.capId() == 0
         ? none
@@ -933,7 +934,8 @@ public final class Labels {
     return contents.isEmpty() ? name : name + " (" + contents + ")";
   }
 
-  /// Returns `prefix` and the items, or an empty string if there are no items.
+  /// Joins the items with commas, and prepends `prefix`. Returns an empty string if there are no
+  /// items.
   private static String listed(String prefix, Traversable<?> items) {
     return items.isEmpty() ? "" : prefix + items.mkString(", ");
   }

@@ -34,8 +34,9 @@ import tern.words.codec.ClusterCodec;
 final class RankChanges extends Changes<Mds> {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
-  /// The fields of a rank whose changes are never printed on their own. Most steps remove a
-  /// callback from `contexts`, and `askedToStop` is already described as a request to the monitor.
+  /// The fields of a rank's state that are left out when changes are printed field by field.
+  /// `contexts` changes in most steps, `draining` is bookkeeping, and a change to `askedToStop` is
+  /// already described as a request to the monitor.
   private static final List<String> OMITTED = List.of("contexts", "draining", "askedToStop");
 
   private RankChanges(Mds before, Mds after) {
@@ -64,7 +65,8 @@ final class RankChanges extends Changes<Mds> {
     return changes.lines;
   }
 
-  /// Encodes a rank, so that a change for which there is no text can be printed field by field.
+  /// Returns a rank's state as a TLA+ value. Changes that have no hand-written description are
+  /// printed by comparing two such values field by field.
   private static Value encode(Cluster state, Node rank) {
     return Fields.at(Fields.field(CLUSTERS.encode(state), "mds"), rank.rank());
   }
@@ -163,7 +165,8 @@ final class RankChanges extends Changes<Mds> {
     queued.forEach(context -> say("ready to run: " + Labels.title(context)));
   }
 
-  /// Describes the journal entries, and then what a replay of the journal would conclude.
+  /// Describes the journal entries that the step has submitted or made durable. Then describes any
+  /// change in the subtrees that the rank would claim after replaying its journal.
   private void journal() {
     for (var entry : removed(Mds::journal)) {
       say(
@@ -202,9 +205,9 @@ final class RankChanges extends Changes<Mds> {
     removed(Mds::uncommitted).forEach(dir -> say(dir + " is committed"));
   }
 
-  /// Describes the changes to client sessions. An import marks sessions so that they stay open. A
-  /// change in the rank's total of such marks is described only if no single session's marks have
-  /// changed.
+  /// Describes the changes to client sessions, including the marks with which an import keeps
+  /// sessions open. The rank also keeps a total count of these marks. A change in that count gets
+  /// its own line only if no line already reports the marks of a particular session.
   private void sessions() {
     lines.addAll(SessionChanges.between(before.sessionMap(), after.sessionMap()));
     if (differs(Mds::importing)

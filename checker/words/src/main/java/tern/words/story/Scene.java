@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /// @param number the number of the step, from 1
 /// @param title the action with its parameters
 /// @param label the action in a few everyday words; empty if the action is unknown
-/// @param plainly the reason without Ceph's terms
+/// @param plainly a sentence that says what happens and why, without Ceph's terms
 /// @param reason a sentence that says what happens and why; empty if the action is unknown
 /// @param actor the node that takes the step
 /// @param arrival the message that the step received, or null
 /// @param changes the changes to the actor's state, one per line
 /// @param sent the messages that the step sent, one per line
-/// @param fate the condition of the actor after the step
+/// @param fate whether the actor is still running after the step, and if not, why
 
 public record Scene(
     int number,
@@ -27,7 +27,7 @@ public record Scene(
     List<String> changes,
     List<String> sent,
     Fate fate) {
-  /// The condition of a node after a step.
+  /// Whether a node is still running after a step, and if not, why.
   public enum Fate {
     /// The node keeps running.
     LIVES,

@@ -30,13 +30,14 @@ public enum Side {
     return this == EXPORT ? IMPORT : EXPORT;
   }
 
-  /// Returns the migrations of a rank on this side, ordered by dirfrag.
+  /// Returns a rank's exports if this is `EXPORT`, and otherwise its imports, ordered by dirfrag.
   public Vector<Migration> all(Mds mds) {
     var dirs = this == EXPORT ? mds.exports().keysIterator() : mds.imports().keysIterator();
     return dirs.map(dir -> of(mds, dir).orElseThrow()).toVector();
   }
 
-  /// Returns the migration of `dir` on this side, if the rank has one.
+  /// Returns a rank's export of `dir` if this is `EXPORT`, and otherwise its import of `dir`. The
+  /// result is empty if the rank has no such migration.
   public Optional<Migration> of(Mds mds, Dir dir) {
     var found =
         this == EXPORT

@@ -16,9 +16,8 @@ import tern.tla.trace.Behaviour;
 ///
 /// @param nodes every rank, and the monitor and the clients if they take part
 /// @param inFlight the messages in flight in the last state
-/// @param forEver for an infinite trace, the number of steps before the part that repeats forever.
-///   It equals the number of all steps if the trace stays in its last state. It is empty for a
-///   finite trace
+/// @param forEver the number of steps before the endless loop of an infinite trace, or empty for a
+///   finite trace. If the trace stays in its last state forever, this is the total number of steps
 public record Story(
     Value initial,
     List<Node> nodes,

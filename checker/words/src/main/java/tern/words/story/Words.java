@@ -7,15 +7,18 @@ import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cache.DirAuth;
 
-/// Formats small parts of a state.
+/// Formats small values, such as ranks, authorities and MDS maps, for use in descriptions.
 
 public final class Words {
-  /// The text for the authority of a dirfrag that is not a subtree root.
+  /// The text that is printed as the authority of a dirfrag that is not a subtree root. Such a
+  /// dirfrag inherits its authority from its parent.
   public static final String INHERITED = "inherited";
 
   private Words() {}
 
-  /// Formats a `dir_auth` pair: `(0)`, `(0,1)`, `(?)` or [#INHERITED].
+  /// Formats a dirfrag's authority, which Ceph stores as the pair `dir_auth`. The result is `(0)`
+  /// for a single rank, `(0,1)` if the authority is ambiguous, `(?)` if it is unknown, and
+  /// [#INHERITED] if the pair is not set.
   public static String auth(DirAuth pair) {
     var second = pair.isAmbiguous() ? "," + pair.second() : "";
     var first = pair.first().equals(Rank.UNKNOWN) ? "?" : pair.first().toString();

@@ -31,7 +31,8 @@ record Activity(
     GRANT("auth pins held for %2$s's request", "%1$s, which holds auth pins for %3$s's request,"),
     /// A deferred reply to a request from another rank. It appears only inside a [Chain].
     REPLY("reply to %2$s", "%1$s's reply to %3$s"),
-    /// A deferred discover request. It appears only inside a [Chain].
+    /// A request for a replica of an inode (`MDiscover`) that has been deferred. It appears only
+    /// inside a [Chain].
     DISCOVER("discover of the inode of %s", "%s's discover of the inode of %s"),
     /// An import that journal replay has left ambiguous: the rank does not know whether it has
     /// authority.
@@ -69,8 +70,7 @@ record Activity(
     return new Activity(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
   }
 
-  /// Returns the activity of replying to a request from rank `to`, for a rank that has deferred the
-  /// request.
+  /// Returns the activity in which rank `m` has yet to reply to a deferred request from rank `to`.
   static Activity ofReply(Mds m, Rank to) {
     return new Activity(Kind.REPLY, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
   }

@@ -26,7 +26,8 @@ sealed interface Blocker {
     return waits.stream().findFirst().map(Behind::new);
   }
 
-  /// Returns the first blocker that `blocker` finds for one of the items.
+  /// Applies the function `blocker` to the items in order, and returns the first result that is not
+  /// empty.
   static <T> Optional<Blocker> first(Iterable<T> items, Function<T, Optional<Blocker>> blocker) {
     for (var item : items) {
       var found = blocker.apply(item);

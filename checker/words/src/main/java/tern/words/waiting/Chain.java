@@ -46,7 +46,8 @@ record Chain(List<Wait> waits, Optional<Blocker.Pending> pending, List<Wait> cyc
         : Optional.of(waits.getLast().reason().get());
   }
 
-  /// Returns [#lines] followed by [#reason], for a wait that cannot end.
+  /// Returns the full explanation of a wait that cannot end: the description of the chain
+  /// ([#lines]), followed by the reason why its last wait is stuck ([#reason]).
   List<String> explanation() {
     return Stream.concat(lines().stream(), reason().stream()).toList();
   }

@@ -59,7 +59,7 @@ record ClusterView(Model model, Cluster cluster, History history) {
     return Instance.of(mds(r)) == Instance.RUNS;
   }
 
-  /// Whether the map of rank `to` has the current incarnation of rank `r`.
+  /// Whether rank `to` knows the current incarnation of rank `r` from its own MDS map.
   boolean isKnown(Rank r, Rank to) {
     return mds(to).map().incarnationOf(r) == mds(r).incarnation();
   }
@@ -123,7 +123,8 @@ record ClusterView(Model model, Cluster cluster, History history) {
                 : Optional.empty());
   }
 
-  /// Calls [#step(String, Iterable)] without an explanatory clause.
+  /// Returns, as a [Blocker], the first of `events` that is enabled and must eventually happen.
+  /// Unlike [#step(String, Iterable)], adds no explanation for the report.
   Optional<Blocker> step(Event... events) {
     return step("", List.of(events));
   }

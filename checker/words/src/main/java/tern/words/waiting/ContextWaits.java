@@ -19,10 +19,11 @@ record ContextWaits(ClusterView view) {
   /// resume it.
   static final String NO_CONTEXT = "no queued or waiting context can resume the operation";
 
-  /// Returns the things that an activity's callbacks are waiting for. The predicate `mine` selects
-  /// those callbacks among all callbacks at the activity's rank.
+  /// Returns the things that an activity's callbacks are waiting for. If the activity has no
+  /// callback, returns a single wait that nothing can end.
   ///
-  /// @param what the missing thing to report if there is no such callback
+  /// @param mine selects the activity's callbacks among all callbacks at its rank
+  /// @param what the description of that single wait, as the object of "waits for"
   List<Wait> waits(Activity activity, Predicate<Context> mine, String what) {
     return waits(activity, mine, new Wait(activity, what, Optional::empty, NO_CONTEXT));
   }
@@ -35,7 +36,9 @@ record ContextWaits(ClusterView view) {
   }
 
   /// Returns, as a [Blocker], the first thing that an activity's callbacks are waiting for. The
-  /// predicate `mine` selects those callbacks. The result is empty if it selects none.
+  /// result is empty if the activity has no callback.
+  ///
+  /// @param mine selects the activity's callbacks among all callbacks at its rank
   Optional<Blocker> blocker(Activity activity, Predicate<Context> mine) {
     return Blocker.behind(waits(activity, mine));
   }

@@ -32,8 +32,8 @@ record ExportPins(ClusterView view) {
         .toList();
   }
 
-  /// Returns a [Task] that lists what an export's internal request still waits for after the export
-  /// has ended.
+  /// Returns the [Task] of a request that has outlived its export, with everything that the request
+  /// waits for. An export starts such an internal request to take its auth pins.
   Task request(Rank r, int tid, AbortedRequest request) {
     int incarnation = view.mds(r).incarnation();
     var activity =

@@ -85,8 +85,9 @@ record Exports(ClusterView view, Activity activity, Migration m) {
     return notifyAcks(e.warningAckWaiting().remove(Rank.NONE), "warning", _ -> true);
   }
 
-  /// Returns the export's waits for clients to ack the session flush. The flush is outstanding
-  /// while the set of awaited acks contains [Rank#NONE], the placeholder for the clients.
+  /// Returns the export's waits for clients to ack a flush of their sessions. The export records an
+  /// unfinished flush by adding the placeholder [Rank#NONE] to the set of ranks whose acks it
+  /// awaits.
   private Stream<Wait> flushes(Export.Warned e) {
     return e.warningAckWaiting().contains(Rank.NONE)
         ? new ClientAcks(view, activity.at()).flushes(activity).stream()
@@ -118,7 +119,8 @@ record Exports(ClusterView view, Activity activity, Migration m) {
     return from.toJavaStream().map(q -> m.notifyAck(q, purpose, counts));
   }
 
-  /// Returns a dependency on the matching import, if the peer has it in one of the given phases.
+  /// Returns a dependency on the import that corresponds to this export. The result is empty unless
+  /// the importer has that import in a phase that satisfies `phases`.
   private Optional<Blocker> importer(Predicate<Import> phases) {
     var peer = activity.peer();
     var entry = view.mds(peer).imports().get(activity.dir()).filter(phases);

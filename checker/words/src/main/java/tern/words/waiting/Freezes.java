@@ -30,7 +30,8 @@ record Freezes(ClusterView view, Activity activity, Dir root) {
     return waits.isEmpty() ? List.of(pin("", Optional::empty)) : waits;
   }
 
-  /// Adds a wait for each auth pin on `d` that a request, a lock or an import of caps holds.
+  /// Adds a wait for each auth pin on `d` that is held by a client's request, by a lock, or by an
+  /// import of caps.
   private void requests(Dir d, List<Wait> waits) {
     var r = activity.at();
     var m = view.mds(r);
@@ -59,7 +60,8 @@ record Freezes(ClusterView view, Activity activity, Dir root) {
     }
   }
 
-  /// Adds a wait for each auth pin on `d` that another export, or its request, holds.
+  /// Adds a wait for each auth pin on `d` that is held by another export, or by the internal
+  /// request through which an export takes its pins.
   private void migrations(Dir d, List<Wait> waits) {
     var r = activity.at();
     var m = view.mds(r);
@@ -101,9 +103,9 @@ record Freezes(ClusterView view, Activity activity, Dir root) {
         .blocker(activity, c -> c instanceof Context.RetryRequest it && it.dir().equals(d));
   }
 
-  /// Finds what blocks a client's request that holds an auth pin on `d` and needs a second auth pin
-  /// at rank `q`. Either the pin request or its reply is in flight, or `q` has deferred the pin
-  /// request because the directory is frozen.
+  /// Finds what keeps a client's request from getting an auth pin at rank `q`, while it already
+  /// holds one on `d`. Either the message that asks for the pin is in flight, or the reply is, or
+  /// `q` has deferred the message because the directory is frozen.
   private Optional<Blocker> remotePin(Rank q, Dir d) {
     var r = activity.at();
     Predicate<Context> deferred =

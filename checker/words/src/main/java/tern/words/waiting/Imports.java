@@ -75,8 +75,9 @@ record Imports(ClusterView view, Activity activity, Migration m) {
             "replicas of the subtree's bounds");
   }
 
-  /// Returns the wait for `MExportDir`. With `mds_inject_migrator_session_race` set, the importer
-  /// defers that message until a client connects.
+  /// Returns the import's wait for the message `MExportDir`, which carries the subtree. If Ceph's
+  /// test option `mds_inject_migrator_session_race` is set, the importer defers that message until
+  /// a client connects.
   private Wait subtree() {
     Predicate<Message> subtree =
         x -> x instanceof Message.MExportDir it && it.dir().equals(activity.dir());

@@ -9,8 +9,8 @@ import tern.kernel.Rank;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
-/// Builds the kinds of [Wait] that exports and imports have in common: for a message from another
-/// rank, and for a journal entry.
+/// Builds the two kinds of [Wait] that exports and imports have in common: a wait for a message
+/// from another rank, and a wait for a journal entry to become durable.
 ///
 /// @param activity the export, import or request that waits
 record Migration(ClusterView view, Activity activity) {
@@ -25,10 +25,11 @@ record Migration(ClusterView view, Activity activity) {
     return peer.equals(activity.at()) && tid == activity.attempt();
   }
 
-  /// Returns the wait for a bystander's ack of an `MExportDirNotify`.
+  /// Returns the wait for bystander `q` to ack an `MExportDirNotify`.
   ///
   /// @param purpose the purpose of the notification, such as "warning"
-  /// @param counts selects the authorities that a valid ack may name
+  /// @param counts recognises the relevant notification and its ack by the new authority that they
+  ///   name
   Wait notifyAck(Rank q, String purpose, Predicate<DirAuth> counts) {
     return reply(
         q,
@@ -47,10 +48,10 @@ record Migration(ClusterView view, Activity activity) {
 
   /// Returns the wait for a message from rank `q`.
   ///
-  /// @param name the name of the message in the report
-  /// @param reply selects the message
-  /// @param request selects the message that asks for it
-  /// @param sender finds the work that `q` has to finish before it sends the message
+  /// @param name the name of the awaited message in the report
+  /// @param reply selects the awaited message
+  /// @param request selects the earlier message to `q` that the awaited message answers
+  /// @param sender finds the work that `q` has to finish before it sends the awaited message
   Wait reply(
       Rank q,
       String name,
@@ -69,7 +70,8 @@ record Migration(ClusterView view, Activity activity) {
         () -> whyNeverSent(q, reply, request));
   }
 
-  /// Explains why rank `q` never sends a reply.
+  /// Explains why a reply from rank `q` never arrives: for example, `q` is down, or the reply or
+  /// the request was lost.
   private String whyNeverSent(Rank q, Predicate<Message> reply, Predicate<Message> request) {
     var r = activity.at();
     var history = view.history();

@@ -41,7 +41,8 @@ record Recoveries(ClusterView view) {
     return isUnreported(q) ? blocker(q) : view.outdatedMap(r, q);
   }
 
-  /// Returns a dependency on the first rank that is down or in one of the given states.
+  /// Returns a dependency on the recovery of the first rank that has crashed, or that the monitor's
+  /// map shows as failed or in one of `states`.
   Optional<Blocker> late(State... states) {
     var early = List.of(states);
     return Blocker.first(
@@ -70,7 +71,7 @@ record Recoveries(ClusterView view) {
     return Activity.of(Activity.Kind.RECOVERY, view.mds(r), phase);
   }
 
-  /// Returns a task that waits for a single step.
+  /// Returns a [Task] in which `activity` waits only for `event` to happen.
   private Optional<Task> step(Activity activity, String what, Event event, String reason) {
     return Optional.of(Task.of(activity, what, () -> view.step(event), reason));
   }

@@ -43,8 +43,8 @@ record ReplicasToTrim(Stops stop) {
         "the cache entry is still in use");
   }
 
-  /// Finds what keeps the inode of `d` from being trimmed. If the dirfrag `d` is cached, it must
-  /// leave the cache first. Otherwise the result is the first other user of the inode.
+  /// Finds what keeps the inode of `d` from being trimmed from the cache. That is the dirfrag `d`
+  /// itself while it is cached, and otherwise the first other thing that needs the inode.
   private Optional<Blocker> inodeUser(Dir d) {
     if (!stop.m().holds(d)) {
       return Blocker.behind(users(d));

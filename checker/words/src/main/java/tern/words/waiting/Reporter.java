@@ -39,8 +39,8 @@ final class Reporter {
   private final ClusterView view;
   private final Search search;
 
-  /// The tasks of each rank after each earlier step. They are cached because the report searches
-  /// them for the step in which each wait began.
+  /// A cache of the tasks that each rank had after each earlier step. The report searches these
+  /// tasks to find the step in which a wait began.
   private final Map<Rank, Map<Integer, List<Task>>> earlier = new HashMap<>();
 
   Reporter(Model model, History history, Search search) {
@@ -187,14 +187,15 @@ final class Reporter {
     };
   }
 
-  /// Returns the report on a wait for which the search has found no end.
+  /// Builds the report entry for a wait that the search could not end. Its explanation consists of
+  /// the lines in `first`, followed by those in `then`.
   private OfWait endless(Wait wait, List<String> first, List<String> then, Ending ending) {
     var lines = Stream.concat(first.stream(), then.stream()).toList();
     return new OfWait(wait.what(), since(wait.key()), lines, ending, List.of());
   }
 
-  /// Returns the earliest step of a path that is in the causal past of the path's last step. The
-  /// result may be the last step itself.
+  /// Returns the first step of a path that contributes causally to the path's last step. If no
+  /// earlier step does, returns the last step itself.
   private static Event nextStep(Path<Cluster, Event> path) {
     var causality = Causality.of(path);
     int step = 1;
@@ -204,8 +205,8 @@ final class Reporter {
     return path.steps().get(step - 1).event();
   }
 
-  /// Looks up the wait identified by `key` in the last state of `path`. The path starts at the
-  /// reported state.
+  /// Returns the wait identified by `key` as it will be after the steps of `path`. The path starts
+  /// in the state that the report describes.
   private Wait later(Path<Cluster, Event> path, Wait.Key key) {
     return Tasks.waits(new ClusterView(model, path.last(), history.then(path)), key.activity().at())
         .stream()
@@ -214,8 +215,8 @@ final class Reporter {
         .orElseThrow();
   }
 
-  /// Returns the line "if the trace continues with ..., then:", which lists the steps of `path`.
-  /// Returns no line if the path is empty.
+  /// Returns the line of the report that introduces hypothetical further steps: "if the trace
+  /// continues with ..., then:". The result is an empty list if `path` has no steps.
   private List<String> continuation(Path<Cluster, Event> path) {
     var steps = new ArrayList<String>();
     for (var step : path.steps()) {

@@ -25,11 +25,12 @@ import tern.kernel.cluster.Model;
 
 /// Decides whether a wait can end, by a forward search over the steps that must eventually happen
 /// ([Cluster#isOwed]). A wait can end if such steps lead, without an assertion failure, to a state
-/// in which its rank does not have the wait.
+/// in which the rank is no longer waiting for that thing.
 ///
-/// In each new state the search first takes the step at the end of the wait's [Chain]. That step
-/// usually leads straight to the end, so a large cluster costs few states. The order affects only
-/// speed and the choice of path: the search tries every step before it calls a wait stuck.
+/// In each new state, the search first tries the step that the wait ultimately depends on, which is
+/// the end of its [Chain]. Such steps usually end the wait directly, so few states are visited even
+/// in a large cluster. The order affects only speed and the choice of path: the search tries every
+/// step before it calls a wait stuck.
 ///
 /// One instance caches states and transitions for all the waits that it decides.
 final class Search {
@@ -47,8 +48,8 @@ final class Search {
     ENDS,
     /// The wait cannot end. The result's path leads to a state that shows the reason.
     STUCK,
-    /// The wait cannot end, and the cluster cannot become quiescent without an assertion failure.
-    /// The result's path leads to a state that shows the reason.
+    /// The wait cannot end, and an assertion fails before the cluster runs out of steps that must
+    /// happen. The result's path leads to a state that shows why the wait is stuck.
     ABORTS,
     /// The wait cannot end, and the cluster keeps taking steps forever. The result's path is empty.
     LOOPS,
@@ -110,7 +111,7 @@ final class Search {
     }
   }
 
-  /// A vertex, with the steps by which one search has reached it.
+  /// A state of the cluster, with the steps by which the search for one wait has reached it.
   private record Visit(Vertex vertex, Vector<Step<Cluster, Event>> steps) {
     Optional<Visit> after(Event event) {
       return vertex
@@ -127,8 +128,8 @@ final class Search {
   private final int limit;
   private final Map<Hashed, Vertex> vertices = new HashMap<>();
 
-  /// The hash code of each rank's state. A step changes at most one rank, and hashing the caches of
-  /// all the others again would take most of the time in a large cluster.
+  /// A cache of the hash codes of rank states. A step changes at most one rank, and in a large
+  /// cluster, hashing all the unchanged ranks again would take most of the search's time.
   private final IdentityHashMap<Mds, Integer> hashes = new IdentityHashMap<>();
 
   Search(Model model, int limit) {
@@ -201,9 +202,9 @@ final class Search {
       return frontier.isEmpty() ? endless() : result(Answer.UNDECIDED, start);
     }
 
-    /// Searches greedily from a state: repeatedly takes the step that the wait ultimately depends
-    /// on, which is the end of its [Chain]. Returns the visit in which the wait has ended, or empty
-    /// if these steps do not end it.
+    /// Tries to end the wait by always taking the step that it ultimately depends on, which is the
+    /// end of its [Chain]. Starts at `first`, and returns the state in which the wait has ended, or
+    /// empty if these steps do not end it.
     private Optional<Visit> follow(Visit first) {
       var next = Optional.of(first);
       while (next.isPresent() && seen.size() < limit && seen.add(next.get().vertex())) {
@@ -223,8 +224,8 @@ final class Search {
       return Optional.empty();
     }
 
-    /// Decides why a wait never ends, once the search has found it in every reachable state. The
-    /// answer is `STUCK`, `ABORTS` or `LOOPS`.
+    /// Classifies a wait that cannot end as `STUCK`, `ABORTS` or `LOOPS`. The search must already
+    /// have found that the wait persists in every reachable state.
     private Result endless() {
       var atRest =
           visited.stream().filter(open -> successors(open).findAny().isEmpty()).findFirst();
@@ -248,9 +249,10 @@ final class Search {
           .map(Optional::get);
     }
 
-    /// Chooses the state in which to explain a stuck wait. Only a final state, such as `last`, is
-    /// sure to show the true reason, but a shorter path is easier to read. So this method returns
-    /// the visit with the shortest path that gives the same explanation as `last`.
+    /// Chooses the state in which the report explains a stuck wait: the nearest visited state that
+    /// gives the same explanation as `last`. Only a state in which the cluster can make no more
+    /// progress, such as `last`, is sure to show the true reason, but a shorter path is easier to
+    /// read.
     private Visit nearestLike(Open last) {
       var explanation = last.chain().explanation();
       return visited.stream()

@@ -64,8 +64,9 @@ final class Tasks {
     }
   }
 
-  /// Returns the [Task] of an import that journal replay has left ambiguous. The import is settled
-  /// at the end of the rank's `resolve` state, but a rank that recovers alone skips that state.
+  /// Returns the [Task] of an import whose outcome is unknown after journal replay. A rank learns
+  /// the outcome at the end of its `resolve` state. A rank that recovers alone skips that state, so
+  /// the import stays ambiguous.
   private static Task ambiguousImport(ClusterView view, Mds m, Dir d) {
     return Task.of(
         Activity.of(Activity.Kind.DOUBT, m, d),

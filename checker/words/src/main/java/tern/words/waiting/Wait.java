@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 /// One thing that an activity needs before it can continue.
 ///
 /// @param activity the activity that waits
-/// @param what the missing thing, as the object of "waits for"
+/// @param what the missing thing, phrased so that it can follow the words "waits for"
 /// @param blocker finds the step or other wait that this wait depends on, if there is one
-/// @param reason explains why the missing thing cannot come. The text is valid only if there is no
-///   blocker and [Search] has found that the wait cannot end
+/// @param reason explains why the wait can never end. The text is valid only if there is no blocker
+///   and [Search] has found that the wait cannot end
 record Wait(
     Activity activity, String what, Supplier<Optional<Blocker>> blocker, Supplier<String> reason) {
   /// The identity of a wait across states. A wait has ended when its key has disappeared.

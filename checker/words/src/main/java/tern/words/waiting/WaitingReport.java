@@ -65,11 +65,12 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
   /// @param cited a reference to the step, such as `step 3 (ExportDir)`
   public record Since(int step, String cited) {}
 
-  /// One thing that an activity waits for.
+  /// The report's entry for one thing that an activity waits for.
   ///
-  /// @param what the missing thing, as the object of "waits for"
+  /// @param what the missing thing, phrased so that it can follow the words "waits for"
   /// @param chain lines that explain the wait, from its direct cause to the underlying one
-  /// @param others other kinds of step that would end the wait immediately
+  /// @param others further steps that would end the wait immediately, and are of a different kind
+  ///   from the step in `ending`
   public record OfWait(
       String what, Since since, List<String> chain, Ending ending, List<Ending> others) {
     public OfWait {
@@ -78,14 +79,15 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     }
   }
 
-  /// The verdict on a wait, with the next step toward its end if it can end.
+  /// The verdict on whether a wait can end. If it can, this record also names the next step toward
+  /// its end.
   ///
-  /// @param kind the kind of actor that takes the step, such as `message`; empty if there is no
+  /// @param kind the category of that step, such as `message` for a delivery; empty if there is no
   ///   step
   /// @param event the step as a trace names it; empty if there is no step
   /// @param text the step or the verdict in plain words
-  /// @param circle the ranks of a deadlock, of which each waits for the next and the last for the
-  ///   first; empty for other verdicts
+  /// @param circle the ranks of a deadlock, in order: each waits for the next, and the last waits
+  ///   for the first. The list is empty for other verdicts
   public record Ending(
       Verdict verdict, String kind, String event, String text, List<String> circle) {
     public Ending {
@@ -98,8 +100,8 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     }
   }
 
-  /// Whether a wait can end by steps that must eventually happen. The JSON field `verdict` contains
-  /// a constant's name in lower case.
+  /// The possible answers to whether a wait can end. Only steps that must eventually happen are
+  /// taken into account. The JSON field `verdict` contains a constant's name in lower case.
   public enum Verdict {
     /// The wait can end, and a step toward its end is enabled.
     SOMEBODY,
@@ -107,7 +109,8 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     NOBODY,
     /// The wait cannot end, because it depends on waits that form a cycle.
     DEADLOCK,
-    /// The wait cannot end, and the cluster cannot become quiescent without an assertion failure.
+    /// The wait cannot end, and an assertion fails before the cluster runs out of steps that must
+    /// happen.
     ABORT,
     /// The search reached its state limit before it found an answer.
     UNDECIDED

@@ -21,7 +21,7 @@ public record Ending(
     fair = List.copyOf(fair);
   }
 
-  /// Creates an outcome that does not depend on fairness.
+  /// Creates the outcome of a trace for which no fairness conditions are assumed.
   public Ending(boolean bad, String headline, List<String> lines, List<String> violated) {
     this(bad, headline, lines, violated, List.of());
   }
@@ -31,7 +31,8 @@ public record Ending(
     this(bad, headline, List.of(), List.of());
   }
 
-  /// Returns the outcome of a replay that stopped at a step that the machine cannot take.
+  /// Returns the outcome of a replay that failed because the model cannot take one of the trace's
+  /// steps.
   public static Ending of(Trace trace, Replay.Divergence divergence) {
     var headline =
         trace.file()

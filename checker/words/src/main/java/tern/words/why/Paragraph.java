@@ -33,8 +33,8 @@ abstract class Paragraph {
     sentences.add(format.formatted(arguments));
   }
 
-  /// Returns the last step that changed the value of the function `reading` for a rank's state, or
-  /// 0 if the value never changed.
+  /// Returns the last step that changed one detail of a rank's state, or 0 if no step did. The
+  /// function `reading` extracts that detail.
   final int since(Mds rank, Function<Mds, ?> reading) {
     return trace.since(last, at(rank, reading));
   }

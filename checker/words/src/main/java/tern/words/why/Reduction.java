@@ -6,7 +6,8 @@ import tern.tla.trace.Behaviour;
 import tern.words.causality.Reducer;
 import tern.words.story.KernelMachine;
 
-/// A counterexample without the steps that its violation does not need.
+/// A counterexample that has been shortened to the steps that are needed to reproduce its
+/// violation.
 ///
 /// @param behaviour the remaining steps
 /// @param sentence a summary of the dropped steps, for the user

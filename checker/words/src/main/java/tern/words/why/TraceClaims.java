@@ -24,8 +24,9 @@ import tern.words.codec.EventCodec;
 import tern.words.codec.Names;
 import tern.words.story.KernelMachine;
 
-/// Checks the claims of a trace file: the ranks, clients and directories that it names, and the
-/// violation that its header declares. A failed check throws [BadTrace] with the line.
+/// Checks a trace file against its model. The ranks, clients and directories that the file names
+/// must exist, and the violation that its header declares must occur. A failed check throws a
+/// [BadTrace] that gives the line in the file.
 public final class TraceClaims {
   private static final String NO_ASSERTION = "NoAssertionInv";
 
@@ -37,8 +38,8 @@ public final class TraceClaims {
     requireNames(trace, model, Set.of());
   }
 
-  /// Checks the names like [#requireNames(Trace, Model)], but also accepts a violation named in
-  /// `more`.
+  /// Checks that a trace uses only valid names, as [#requireNames(Trace, Model)] does. In addition,
+  /// the violation that the trace declares may have one of the names in `more`.
   public static void requireNames(Trace trace, Model model, Set<String> more) {
     requireViolable(trace, more);
     Names names = Names.of(model.shape());

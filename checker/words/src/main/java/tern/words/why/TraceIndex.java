@@ -53,8 +53,8 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
     return steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
   }
 
-  /// Returns the last step that changed the value of the function `reading`, or 0 if no step did.
-  /// Only the first `steps` steps are considered.
+  /// Returns the last step that changed one detail of the cluster's state, or 0 if no step did. The
+  /// function `reading` extracts that detail. Only the first `steps` steps are considered.
   int since(int steps, Function<Cluster, ?> reading) {
     var now = reading.apply(state(steps));
     int since = steps;
