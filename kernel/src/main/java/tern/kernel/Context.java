@@ -35,7 +35,7 @@ public sealed interface Context {
   /// Retries a client's release of a cap. Ceph: `C_Locker_RetryCapRelease`.
   record RetryCapRelease(Client client, Call.CapRelease message) implements Context {}
 
-  /// Sends a request for replicas once the dirfrag has a single authority again. Ceph:
-  /// `C_MDC_RetryDiscoverPath2`.
+  /// Sends a request for replicas that was put off while the authority of `dir` was ambiguous.
+  /// Ceph: `C_MDC_RetryDiscoverPath2`.
   record RetryDiscoverPath(Dir dir, Dir want) implements Context {}
 }

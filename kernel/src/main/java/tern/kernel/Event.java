@@ -46,8 +46,8 @@ public sealed interface Event {
 
   /// An event in which a rank receives an MDS map from the monitor.
   sealed interface Seeing extends AtRank {
-    /// Returns the position of the received map among the rank's pending maps, from 1. The rank
-    /// skips the earlier ones.
+    /// Returns the position, counted from 1, of the received map among the rank's pending MDS maps.
+    /// The rank skips the maps before that position.
     int k();
   }
 
@@ -89,8 +89,8 @@ public sealed interface Event {
   /// `Migrator::handle_export_discover`.
   record ResumeExportDiscover(Rank r) implements RunsContext {}
 
-  /// The exporter learns that the importer has the inode, or declines the import. Ceph:
-  /// `Migrator::handle_export_discover_ack`.
+  /// The exporter receives the importer's first reply: the importer has either cached the subtree's
+  /// inode or declined the import. Ceph: `Migrator::handle_export_discover_ack`.
   record HandleExportDiscoverAck(Rank r, Rank p) implements Delivery {}
 
   /// The exporter continues once the last auth pin is gone and the subtree is frozen. Ceph:
@@ -171,8 +171,8 @@ public sealed interface Event {
   /// `MDCache::handle_discover_reply`.
   record HandleDiscoverReply(Rank r, Rank p) implements Delivery {}
 
-  /// A rank requests replicas of a dirfrag that has a single authority again. Ceph:
-  /// `C_MDC_RetryDiscoverPath2`.
+  /// A rank sends a request for replicas that it had put off while a dirfrag's authority was
+  /// ambiguous. Ceph: `C_MDC_RetryDiscoverPath2`.
   record RetryDiscoverPath(Rank r) implements RunsContext {}
 
   /// A rank learns that another rank has dropped a replica. Ceph: `MDCache::handle_cache_expire`.
@@ -238,8 +238,8 @@ public sealed interface Event {
   /// A stopping rank drops an unused replica of an inode. Ceph: `MDCache::shutdown_pass`.
   record ShutdownTrimInode(Rank r, Dir d) implements AtRank {}
 
-  /// A stopping rank exports an empty subtree to the authority of its inode. Ceph:
-  /// `MDCache::shutdown_pass`.
+  /// A stopping rank exports an empty subtree to the rank that owns the subtree's parent dirfrag.
+  /// Ceph: `MDCache::shutdown_pass`.
   record ShutdownTrimEmptyImport(Rank r, Dir d) implements AtRank {}
 
   /// A stopping rank that has no subtree left closes all client sessions. Ceph:
@@ -302,8 +302,9 @@ public sealed interface Event {
   /// `Migrator::handle_export_caps`.
   record HandleExportCaps(Rank r, Rank p) implements Delivery {}
 
-  /// A journal entry becomes durable at a file's authority. The entry opens sessions for clients
-  /// whose caps were handed over by the holder of a replica. Ceph: `Migrator::logged_import_caps`.
+  /// A file's authority finishes journalling the sessions that it opens for some clients. It needs
+  /// these sessions because a rank with a replica of the file has handed over the clients' caps.
+  /// Ceph: `Migrator::logged_import_caps`.
   record LoggedImportCaps(Rank r) implements Completes {}
 
   /// A journal entry becomes durable during a recovery. The entry opens sessions for clients whose
@@ -385,8 +386,8 @@ public sealed interface Event {
   /// A rank drops an unused replica of an inode. Ceph: `MDCache::trim`.
   record TrimInode(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A rank exports an empty subtree to the authority of its inode. Ceph: `MDCache::trim`,
-  /// `Migrator::export_empty_import`.
+  /// A rank exports an empty subtree to the rank that owns the subtree's parent dirfrag. Ceph:
+  /// `MDCache::trim`, `Migrator::export_empty_import`.
   record TrimEmptyImport(Rank r, Dir d) implements AtRank, Environment {}
 
   /// A rank starts a journal segment by writing its subtree map. Ceph: `MDLog::start_segment`.
@@ -413,11 +414,12 @@ public sealed interface Event {
   /// A client is blacklisted, which bars it from the cluster. Ceph: `MDSRank::evict_client`.
   record BlacklistClient(Client c) implements AtClient, Environment {}
 
-  /// A client's connection is reset, and a flush message is lost. Ceph: `ms_handle_reset`.
+  /// A client's connection is reset, and the rank's request to flush the session is lost. Ceph:
+  /// `ms_handle_reset`.
   record ResetSession(Client c, Rank r) implements Listening, Environment {}
 
-  /// After a change of quota, the authority asks all holders of a replica to hand over their caps.
-  /// Ceph: `MDCache::broadcast_quota_to_client`.
+  /// After a change of quota, a file's authority asks each rank with a replica to hand over the
+  /// caps that it has issued on the file. Ceph: `MDCache::broadcast_quota_to_client`.
   record GatherCaps(Rank r, Dir d) implements AtRank, Environment {}
 
   /// A rank announces a new, durable snapshot of a directory to all other ranks. Ceph:
@@ -438,9 +440,9 @@ public sealed interface Event {
   /// monitor). Ceph: `MDSRank::_advance_queues`.
   record AdvanceQueues(Rank r, Rank p) implements Delivery {}
 
-  /// The importer fails to look up the directory to import. The exporter has cancelled the export
-  /// and the directory has since been renamed, but the cancel message is still in flight. Ceph:
-  /// `Migrator::handle_export_discover`.
+  /// The importer cannot find the directory that it is asked to import, because the directory has
+  /// been renamed. The exporter cancelled the export before the rename, but its cancel message is
+  /// still in flight. Ceph: `Migrator::handle_export_discover`.
   record FailExportDiscover(Rank r, Rank p) implements Delivery {}
 
   /// The exporter receives an acknowledgement for a cancelled export whose dirfrag has since been

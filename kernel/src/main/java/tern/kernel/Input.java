@@ -14,14 +14,14 @@ public sealed interface Input {
   /// The first message in the event's channel. TLA+: `Head(net[p][r])`.
   record Mail(Message message) implements Input {}
 
-  /// The MDS map that the event selects. TLA+: `maps[r][k]`.
+  /// The MDS map that the rank receives in the event. TLA+: `maps[r][k]`.
   record Published(MdsMap map) implements Input {}
 
   /// The first message from the event's client. TLA+: `Head(calls[c][r].up)`.
   record Said(Call call) implements Input {}
 
-  /// Whether the client's lease has expired because the client has disappeared. TLA+:
-  /// `clients[c].gone`.
+  /// An input that reports whether the lease of the event's client has expired. A lease expires
+  /// only when its client has disappeared. TLA+: `clients[c].gone`.
   record Lease(boolean over) implements Input {}
 
   /// An input that reports that the event's client is blacklisted. TLA+:

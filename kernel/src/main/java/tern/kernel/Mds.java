@@ -194,8 +194,8 @@ public record Mds(
     return withInodes(inodes.put(d, pins(d).remove(pin)));
   }
 
-  /// Returns a copy with another result of journal replay: the components `durable`,
-  /// `durableImports` and `durableError` are taken from `next`.
+  /// Returns a copy that records `next` as the result of replaying the durable journal. This sets
+  /// the components `durable`, `durableImports` and `durableError`.
   public Mds withDurably(Durable next) {
     return withDurable(next.standing())
         .withDurableImports(next.imports())

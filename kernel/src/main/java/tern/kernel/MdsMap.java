@@ -28,7 +28,8 @@ public record MdsMap(
     STARTING,
     /// The rank replays the journal of its previous incarnation. Ceph: `STATE_REPLAY`.
     REPLAY,
-    /// The rank agrees with the others on the authority of each subtree. Ceph: `STATE_RESOLVE`.
+    /// The recovering rank and the other ranks determine which of them is the authority of each
+    /// subtree. Ceph: `STATE_RESOLVE`.
     RESOLVE,
     /// The rank waits for its clients to reconnect. Ceph: `STATE_RECONNECT`.
     RECONNECT,
@@ -139,9 +140,9 @@ public record MdsMap(
     return stateOf(r) == State.ACTIVE || stateOf(r) == State.STOPPING;
   }
 
-  /// Whether the messages of a migration are sent to rank `r`. They are if `r` is active or
-  /// stopping, or if no rank has failed or is recovering. A recovering rank learns the outcome of
-  /// the migration in the resolve phase instead. TLA+: `Serves`. Ceph:
+  /// Whether migration messages should be sent to rank `r`. This is true if `r` is active or
+  /// stopping, or if no rank has failed or is recovering. A recovering rank instead learns the
+  /// outcome of a migration in the resolve phase. TLA+: `Serves`. Ceph:
   /// `MDSRank::is_cluster_degraded`.
   public boolean serves(Rank r) {
     return isActiveOrStopping(r) || !isDegraded();

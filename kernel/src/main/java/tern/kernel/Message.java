@@ -414,9 +414,10 @@ public sealed interface Message {
     }
   }
 
-  /// The authority's reply to [MExportCaps]. It lists the clients that the authority could not
-  /// notify, so that the holder of the replica can redirect them to the authority. `capIds` holds
-  /// the ids that their caps had at the holder.
+  /// The authority's reply to [MExportCaps], by which a replica holder handed over its clients'
+  /// caps. The reply lists the clients that the authority could not notify, so that the replica
+  /// holder can redirect them to the authority. `capIds` gives the ids of those clients' caps at
+  /// the replica holder.
   record MExportCapsAck(
       int epoch,
       int sender,
@@ -459,9 +460,9 @@ public sealed interface Message {
     }
   }
 
-  /// A message of the rejoin phase of a recovery, which lists the sender's replicas of the
-  /// receiver's dirfrags. If `strong` is true, the sender did not fail, and includes the nonce
-  /// (version number) of each replica.
+  /// A message that lists the sender's replicas of the receiver's dirfrags, sent in the rejoin
+  /// phase of a recovery. `strong` is true if the sender has not failed, in which case the message
+  /// includes the nonce (version number) of each replica.
   record MMDSCacheRejoin(
       int epoch,
       int sender,

@@ -6,8 +6,8 @@ package tern.kernel;
 ///
 /// @param number 0 or more for a real rank, negative for a placeholder
 public record Rank(int number) implements Comparable<Rank> {
-  /// A placeholder for no rank. An export also adds it to `warningAckWaiting`, the set of ranks
-  /// that it waits for, while a flush of client sessions is pending. TLA+: `NoRank`. Ceph:
+  /// A placeholder for no rank. It also stands for a pending flush of client sessions in
+  /// `warningAckWaiting`, the set of ranks that an export waits for. TLA+: `NoRank`. Ceph:
   /// `MDS_RANK_NONE`.
   public static final Rank NONE = new Rank(-1);
 

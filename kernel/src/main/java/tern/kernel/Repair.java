@@ -206,7 +206,7 @@ public enum Repair {
     this.ceph = ceph;
   }
 
-  /// Returns a description of the change.
+  /// Returns a description of how this repair changes the protocol.
   public String sentence() {
     return sentence;
   }

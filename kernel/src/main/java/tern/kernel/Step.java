@@ -167,9 +167,9 @@ public record Step(
         });
   }
 
-  /// Postpones some continuations until `d` unfreezes. This applies to the continuations that were
-  /// waiting for a dentry in `d`, or for `d` to have a single authority. TLA+: `DeferToUnfreeze`.
-  /// Ceph: `Migrator::decode_import_dir`.
+  /// Makes two kinds of continuation wait for `d` to unfreeze instead: those that wait for a dentry
+  /// in `d`, and those that wait for `d` to have a single authority. TLA+: `DeferToUnfreeze`. Ceph:
+  /// `Migrator::decode_import_dir`.
   public Step deferToUnfreeze(Dir d) {
     return with(m -> m.withWaiting(m.waiting().map(w -> deferred(w, d))));
   }
@@ -196,8 +196,9 @@ public record Step(
     };
   }
 
-  /// Updates each [Waiter] after its condition has occurred at the dirfrags that `met` returns for
-  /// it. A waiter with no dirfrag left to wait for has its continuation queued. TLA+: `Strike`.
+  /// Removes from each [Waiter] the dirfrags at which its condition has now occurred. The function
+  /// `met` returns those dirfrags for a waiter. If a waiter has no dirfrag left, its continuation
+  /// is queued. TLA+: `Strike`.
   private Step strike(Function<Waiter, TreeSet<Dir>> met) {
     if (mds.waiting().isEmpty()) {
       return this;
@@ -210,9 +211,9 @@ public record Step(
     });
   }
 
-  /// Returns the dirfrag that stores a waiter for the condition `on` at `d`. This is the parent of
-  /// `d` if the condition concerns a dentry, an inode or an inode's lock, and otherwise `d` itself.
-  /// TLA+: `Site`.
+  /// Returns the dirfrag to which a continuation is attached while it waits for the condition `on`
+  /// at `d`. This is the parent of `d` if the condition concerns a dentry, an inode or an inode's
+  /// lock, and otherwise `d` itself. TLA+: `Site`.
   private Dir site(Waiter.On on, Dir d) {
     return switch (on) {
       case Dentry, Dir, Lock -> tree().parentOf(d);

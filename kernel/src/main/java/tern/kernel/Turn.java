@@ -8,11 +8,13 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
-/// Checks the guards of an event at one rank, and runs the event's handler if they all hold.
+/// An attempt to perform one event at one rank. It checks the event's guards, and runs the event's
+/// handler if they all hold.
 ///
-/// If continuations are queued after a message has been handled, the rank runs them all before it
-/// does anything else. Once begun, the queue always runs to its end. TLA+: module `Network`. Ceph:
-/// `MDSRank::ms_dispatch`, `MDSRank::ProgressThread`.
+/// If the rank's queue holds continuations after a message has been handled, the rank runs them all
+/// before it does anything else. Likewise, once the rank has run one continuation, it runs the rest
+/// of the queue first. TLA+: module `Network`. Ceph: `MDSRank::ms_dispatch`,
+/// `MDSRank::ProgressThread`.
 ///
 /// @param rules the model's constants
 /// @param mds the rank's state
@@ -25,8 +27,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
     Step handle(Step t, Rank from, M message);
   }
 
-  /// Returns a [Turn] to which no guards have been added yet. The spec's guard `Alive` also
-  /// requires that no other rank has failed an assertion, which the caller must check.
+  /// Returns a [Turn] that has no guards yet. A turn sees only one rank, so the caller must check
+  /// that no other rank has failed an assertion (the spec's guard `Alive`).
   public static Turn of(Rules rules, Mds m) {
     return new Turn(rules, m, null);
   }

@@ -3,7 +3,7 @@ package tern.kernel;
 import io.vavr.collection.TreeSet;
 import lombok.With;
 
-/// A continuation that waits until a condition has occurred at each of some dirfrags.
+/// A continuation that waits until a condition has occurred at every dirfrag in a set.
 ///
 /// TLA+: a record of `waiting`. Ceph: `MDSCacheObject::add_waiter`, gathers.
 ///

@@ -21,7 +21,8 @@ import tern.kernel.Waiter.On;
 public final class Answering {
   /// The possible answers to a request for replicas.
   private sealed interface Answer {
-    /// The dirfrags and inodes to replicate, from the request's base towards its target.
+    /// The request can be answered with replicas of these dirfrags and inodes. They cover the
+    /// requested path, or an initial part of it.
     record Done(TreeSet<Dir> dirs, TreeSet<Dir> inodes) implements Answer {}
 
     /// The request must wait, because the dirfrag at which the requested path starts is frozen.

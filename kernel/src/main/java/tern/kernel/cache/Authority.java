@@ -122,11 +122,11 @@ public final class Authority {
         .then(x -> tryMergeAt(x, d).foldDown(bounds(x.tree(), x.mds(), d), Authority::tryMergeAt));
   }
 
-  /// Makes `d` the root of a subtree with the given authority, whose nested subtree roots are
-  /// exactly `bounds`. A member of `bounds` that was not a subtree root becomes one, and keeps its
-  /// old authority. Any other subtree between `d` and `bounds` is merged into the subtree of `d`,
-  /// which requires an unambiguous authority. TLA+: `AdjustBoundedSubtreeAuth`. Ceph:
-  /// `MDCache::adjust_bounded_subtree_auth`.
+  /// Makes `d` the root of a subtree with the authority `auth` and with exactly the given bounds
+  /// (nested subtree roots). A member of `bounds` that was not a subtree root becomes one, and
+  /// keeps its old authority. Any other subtree between `d` and `bounds` is merged into the subtree
+  /// of `d`; such a merge fails an assertion if `auth` is ambiguous. TLA+:
+  /// `AdjustBoundedSubtreeAuth`. Ceph: `MDCache::adjust_bounded_subtree_auth`.
   public static Step adjustBoundedSubtreeAuth(Step t, Dir d, TreeSet<Dir> bounds, DirAuth auth) {
     return t.then(x -> adjustBounded(x, d, bounds, auth));
   }

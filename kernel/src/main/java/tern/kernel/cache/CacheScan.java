@@ -8,7 +8,8 @@ import tern.kernel.Mds;
 /// The fast path of a [Walk] over a large part of the cache: one pass in name order instead of a
 /// look-up for each dirfrag. `WalkProperties` compares the two.
 final class CacheScan {
-  /// The approximate cost of a look-up in a large cache, in steps of a scan.
+  /// The approximate cost of one look-up in a large cache, as a multiple of the cost of scanning
+  /// one entry.
   private static final int LOOK_UP = 16;
 
   private CacheScan() {}
@@ -29,9 +30,10 @@ final class CacheScan {
     return size;
   }
 
-  /// Returns the dirfrags below `d` that `walk` selects, in one pass over the cache. Names must be
-  /// paths, so that the descendants of a dirfrag are adjacent in name order and come after it. The
-  /// local stack `closed` holds the path prefixes to skip, with the next prefix on top.
+  /// Returns the dirfrags below `d` that `walk` selects, in one pass over the cache. Each dirfrag's
+  /// name must be its path, so that its descendants are adjacent in name order and come after it.
+  /// The local stack `closed` holds the path prefixes to skip, with the prefix that the pass
+  /// reaches next on top.
   static Region below(Walk walk, Mds m, Dir d) {
     var inside = d.equals(Dir.ROOT) ? "/" : d.path() + "/";
     List<Tuple2<Dir, Dirfrag>> all = List.empty();

@@ -9,11 +9,12 @@ import tern.kernel.Rank;
 /// @param first the authority, or [Rank#NONE] to inherit
 /// @param second the other rank while the authority is ambiguous, or [Rank#UNKNOWN]
 public record DirAuth(Rank first, Rank second) {
-  /// The pair of a dirfrag that is not a subtree root and inherits its parent's authority. TLA+:
-  /// `Inherit`. Ceph: `CDIR_AUTH_DEFAULT`.
+  /// The authority pair of a dirfrag that is not a subtree root, and so inherits its parent's
+  /// authority. TLA+: `Inherit`. Ceph: `CDIR_AUTH_DEFAULT`.
   public static final DirAuth INHERIT = new DirAuth(Rank.NONE, Rank.UNKNOWN);
 
-  /// The pair of a subtree root whose authority is unknown. TLA+: `Undef`. Ceph: `CDIR_AUTH_UNDEF`.
+  /// The authority pair of a subtree root whose authority is unknown. TLA+: `Undef`. Ceph:
+  /// `CDIR_AUTH_UNDEF`.
   public static final DirAuth UNDEF = new DirAuth(Rank.UNKNOWN, Rank.UNKNOWN);
 
   /// Returns the pair that names `r` as the only authority. TLA+: `Sole`.

@@ -62,15 +62,16 @@ public final class Discovery {
     return tree.parentOf(tree.path(d).find(x -> !m.inodes().containsKey(x)).get());
   }
 
-  /// Returns the authority to ask for the first missing part of the path to an uncached inode.
-  /// TLA+: `GapAuthority`.
+  /// Returns the authority that this rank must ask next in order to fetch the uncached inode of
+  /// `d`. This is the authority of the first uncached part of the path from the root to `d`. TLA+:
+  /// `GapAuthority`.
   public static DirAuth gapAuthority(Tree tree, Mds m, Dir d) {
     var gap = gap(tree, m, d);
     return m.holds(gap) ? authorityOf(tree, m, gap) : inodeAuthority(tree, m, gap);
   }
 
-  /// Requests the missing part of the path to an uncached inode, and makes the continuation wait
-  /// for it. TLA+: `PathTraverse`. Ceph: `MDCache::path_traverse`.
+  /// Requests replicas of the uncached part of the path to the inode of `d`. The continuation
+  /// `context` waits for them. TLA+: `PathTraverse`. Ceph: `MDCache::path_traverse`.
   public static Step pathTraverse(Step t, Dir d, Context context) {
     var m = t.mds();
     var gap = gap(t.tree(), m, d);
@@ -125,10 +126,10 @@ public final class Discovery {
     return t.send(to, new Message.MDiscover(d, true, Dir.NONE));
   }
 
-  /// Caches the received replicas from the top down, and wakes the continuations that waited for
-  /// them. If the reply has only an error or a hint at another rank, the request is repeated. It
-  /// goes to the hinted rank, or else to the authority that this rank has on record. TLA+:
-  /// `HandleDiscoverReply`. Ceph: `MDCache::handle_discover_reply`.
+  /// Handles the reply to a request for replicas. Caches the replicas, parents first, and wakes the
+  /// continuations that waited for them. If the reply reports an error or suggests another rank,
+  /// repeats the request. The new request goes to the suggested rank, or else to the authority that
+  /// this rank has on record. TLA+: `HandleDiscoverReply`. Ceph: `MDCache::handle_discover_reply`.
   public static Step handleDiscoverReply(Step t, Rank from, Message.MDiscoverReply message) {
     var m = t.mds();
     var base = message.base();
@@ -168,9 +169,9 @@ public final class Discovery {
     return askForDir(t, helps ? hint : inodeAuthority(t.tree(), m, d).first(), d);
   }
 
-  /// Requests again the next inode on the path from `d` to `want`, if a continuation still waits
-  /// for it. If this rank owns `d` or has cached the inode meanwhile, wakes the continuation
-  /// instead. TLA+: `AskForDentryAgain`.
+  /// Repeats the request for the next inode on the path from `d` to `want`, if a continuation still
+  /// waits for that inode. If this rank owns `d` or has cached the inode meanwhile, wakes the
+  /// continuation instead. TLA+: `AskForDentryAgain`.
   private static Step askForDentryAgain(Step t, Dir d, Dir want) {
     var m = t.mds();
     var next = t.tree().toward(d, want);
@@ -182,8 +183,9 @@ public final class Discovery {
         : askForPath(t, d, next);
   }
 
-  /// Requests a path for which a continuation is already waiting. TLA+: `AskForPath`. Ceph:
-  /// `MDCache::discover_path`.
+  /// Asks the authority of `d` for replicas of the path from `d` to `want`. While that authority is
+  /// ambiguous, the request is put off. A continuation must already be waiting for the replicas.
+  /// TLA+: `AskForPath`. Ceph: `MDCache::discover_path`.
   private static Step askForPath(Step t, Dir d, Dir want) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, d);
@@ -195,8 +197,8 @@ public final class Discovery {
         : t.send(auth.first(), new Message.MDiscover(d, false, want));
   }
 
-  /// Repeats a request for a path once the dirfrag has a single authority again. TLA+:
-  /// `RetryDiscoverPath`. Ceph: `C_MDC_RetryDiscoverPath2`.
+  /// Sends a request for replicas that was put off while the authority of the path's first dirfrag
+  /// was ambiguous. TLA+: `RetryDiscoverPath`. Ceph: `C_MDC_RetryDiscoverPath2`.
   public static Step retryDiscoverPath(Step t, Context.RetryDiscoverPath c) {
     return t.mds().holds(c.dir()) ? askForPath(t, c.dir(), c.want()) : t;
   }

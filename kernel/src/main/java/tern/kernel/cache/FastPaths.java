@@ -25,8 +25,12 @@ public final class FastPaths {
     return m.holds(x) && Authority.subtreeRoot(tree, m, x).equals(root);
   }
 
-  /// Sets the cache entry of each dirfrag in `dirs` to `entry(input(name, value))`. Consecutive
-  /// dirfrags usually have equal inputs, and then share one entry.
+  /// Creates or replaces the cache entry of each dirfrag in `dirs`. Consecutive dirfrags usually
+  /// have equal inputs, and then share one entry object.
+  ///
+  /// @param dirs the name of each dirfrag, with a value for `input`
+  /// @param input extracts from a name and its value the data that determines the entry
+  /// @param entry builds an entry from that data
   public static <V, I> Mds putAll(
       Mds m,
       Iterable<Tuple2<Dir, V>> dirs,

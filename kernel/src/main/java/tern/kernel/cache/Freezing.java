@@ -106,8 +106,9 @@ public final class Freezing {
   }
 
   /// Updates the root of a subtree that has just been unfrozen. If the subtree was still freezing,
-  /// drops the auth pin that the freeze held. If it was fully frozen, its owner becomes its single
-  /// authority again.
+  /// drops the auth pin that the freeze held. If it was fully frozen and this rank owns it,
+  /// restores this rank as the single authority, since a freeze names the owner twice in the
+  /// authority pair.
   private static Step settle(Step thawed, Dir d, Dirfrag before) {
     if (!before.frozen()) {
       return authUnpinOn(

@@ -97,8 +97,8 @@ public record Tree(
     return false;
   }
 
-  /// Returns the path from `d` down to `x`, without `d` and with `x`. `x` must be within `d`. TLA+:
-  /// `Path[x] \cap Below[d]`.
+  /// Returns the path from `d` (exclusive) down to `x` (inclusive). `x` must be `d` or a descendant
+  /// of `d`. TLA+: `Path[x] \cap Below[d]`.
   public Vector<Dir> way(Dir d, Dir x) {
     Vector<Dir> way = Vector.empty();
     for (var y = x; !y.equals(d); y = parentOf(y)) {

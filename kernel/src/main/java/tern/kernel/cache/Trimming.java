@@ -75,7 +75,8 @@ public final class Trimming {
     return dropped.with(m -> m.withInodes(m.inodes().remove(d)));
   }
 
-  /// Whether no migration, child, cap or waiter keeps a dirfrag in the cache. TLA+: `Unused`.
+  /// Whether nothing keeps the dirfrag `d` in the cache. A migration, a cached child, a cap or a
+  /// waiting continuation can keep it there. TLA+: `Unused`.
   private static boolean isUnused(Tree tree, Mds m, Dir d) {
     var busy = TreeSet.of(Flag.EXPORTBOUND, Flag.IMPORTING, Flag.IMPORTBOUND);
     return !m.dirfrag(d).state().exists(busy::contains)
@@ -88,8 +89,9 @@ public final class Trimming {
         && !m.waits(On.Unfreeze, d);
   }
 
-  /// Whether the migrator still waits for a flush, a journal sync or a journal entry that refers to
-  /// a dirfrag. TLA+: `IsAwaited`. Ceph: `CDir::PIN_PTRWAITER`.
+  /// Whether unfinished work of a migration refers to the dirfrag `d`, and so keeps it in the
+  /// cache. Such work is a flush of client sessions, a journal sync or a journal write. TLA+:
+  /// `IsAwaited`. Ceph: `CDir::PIN_PTRWAITER`.
   private static boolean isAwaited(Mds m, Dir d) {
     return m.flushes().exists(f -> f.dir().equals(d))
         || m.sessionMap().owesFlush(d)
@@ -112,9 +114,10 @@ public final class Trimming {
     };
   }
 
-  /// Sends a cache expire message to the authorities of the subtree `container`. A rank that is
-  /// importing the subtree sends none, since it is about to become the authority. TLA+:
-  /// `SendExpire`. Ceph: `MDCache::trim_dirfrag`.
+  /// Sends a cache expire message, which reports that this rank has dropped its replica of `d`. The
+  /// message goes to the authority of the enclosing subtree `container`, or to both authorities
+  /// during a migration. A rank that is importing the subtree sends none, since it is about to
+  /// become the authority. TLA+: `SendExpire`. Ceph: `MDCache::trim_dirfrag`.
   private static Step sendExpire(Step t, Dir container, Dir d) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, container);
@@ -129,9 +132,9 @@ public final class Trimming {
         new Message.MCacheExpire(container, d, m.dirfrag(d).nonce()));
   }
 
-  /// Whether rank `q` must be notified when this rank drops a replica. That is unnecessary if this
-  /// rank has yet to send `q` a rejoin message, which lists all its replicas anyway. TLA+:
-  /// `TakesExpires`.
+  /// Whether rank `q` must be notified when this rank drops a replica. No notice is needed while
+  /// `q` is recovering and this rank has yet to send it a rejoin message. That message will list
+  /// the replicas that this rank still holds. TLA+: `TakesExpires`.
   private static boolean takesExpires(Mds m, Rank q) {
     return switch (m.map().stateOf(q)) {
       case REPLAY, RESOLVE, RECONNECT -> false;
@@ -144,9 +147,10 @@ public final class Trimming {
     return t.with(m -> m.withCache(m.cache().remove(d)));
   }
 
-  /// Removes the sender from a replica map, unless the sender has since been given a newer replica.
-  /// A recovering rank that has not reached rejoin ignores the message. TLA+: `HandleCacheExpire`.
-  /// Ceph: `MDCache::handle_cache_expire`.
+  /// Handles the message that rank `from` has dropped its replica of a dirfrag. Removes `from` from
+  /// the dirfrag's replica holders, unless `from` has since been given a newer replica. If this
+  /// rank is recovering and has not reached `REJOIN`, it ignores the message. TLA+:
+  /// `HandleCacheExpire`. Ceph: `MDCache::handle_cache_expire`.
   public static Step handleCacheExpire(Step t, Rank from, Message.MCacheExpire message) {
     return t.mds().state().isAtLeast(State.REJOIN) ? expire(t, from, message) : t;
   }
@@ -176,9 +180,9 @@ public final class Trimming {
         && !isFrozenRoot(t.mds(), container);
   }
 
-  /// Whether a cache expire message must be put off. It must if this rank is not the subtree's
-  /// authority. It also must if this rank is exporting the subtree, and the sender already knows
-  /// that the authority is changing. TLA+: `Defers`.
+  /// Whether this rank must put off a cache expire message from rank `from` about the subtree
+  /// `container`. There are two cases: this rank is not the subtree's authority, or it is exporting
+  /// the subtree and `from` already knows that the authority is changing. TLA+: `Defers`.
   private static boolean defers(Mds m, Dir container, Rank from) {
     return !m.dirfrag(container).auth() || m.exports().get(container).exists(e -> defers(e, from));
   }
@@ -233,10 +237,10 @@ public final class Trimming {
     return t.with(m -> m.withDelayedExpires(m.delayedExpires().remove(d)));
   }
 
-  /// Handles a cache expire message that this rank put off while it was out of touch with the
-  /// monitor (laggy). The sender has gone down since. To check the sender's incarnation, Ceph
-  /// Nautilus looks up the sender's address, which fails an assertion. TLA+: `AdvanceQueues`. Ceph:
-  /// `MDSRank::_advance_queues`.
+  /// Handles a cache expire message from a rank that is now down. This rank had put the message off
+  /// while it was laggy (out of touch with the monitor). Ceph Nautilus looks up the sender's
+  /// address to check its incarnation, and that look-up fails an assertion for a rank that is down.
+  /// TLA+: `AdvanceQueues`. Ceph: `MDSRank::_advance_queues`.
   public static Transition advanceQueues(Turn turn, Rank p, Input input) {
     return turn.when("Tree.settings.laggy", _ -> turn.rules().settings().laggy())
         .when("Head(net[p][r]).type = \"MCacheExpire\"", _ -> expire(input).isDefined())

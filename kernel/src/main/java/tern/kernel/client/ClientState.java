@@ -59,8 +59,8 @@ public record ClientState(
     /// The client failed an assertion because it found no address for the rank when opening the
     /// session.
     NO_ADDRESS,
-    /// The client failed an assertion on a late message about an imported cap. The message's cap id
-    /// differed from the id of the cap that the client holds.
+    /// The client failed an assertion on an out-of-date `CapImport` message, which named a
+    /// different cap id from that of the client's cap.
     OTHER_CAP;
 
     @Override
@@ -131,8 +131,8 @@ public record ClientState(
     return pushes.getOrElse(r, 0);
   }
 
-  /// Returns a copy with another count of cap messages from a rank, if this client counts them.
-  /// TLA+: `WithPushes`.
+  /// Returns a copy in which the number of cap messages received from rank `r` is `count`. Changes
+  /// nothing if this client does not count cap messages. TLA+: `WithPushes`.
   ClientState withPushesOf(Rank r, int count) {
     return pushes.isEmpty() ? this : withPushes(pushes.put(r, count));
   }
@@ -185,8 +185,8 @@ public record ClientState(
     return counts(d, r) ? left.withAuthCap(authCap.remove(d)) : left;
   }
 
-  /// Returns a copy without the cap in `d` from rank `r`. The client gives this cap up because it
-  /// has migrated to an incarnation of a rank that has since been replaced.
+  /// Returns a copy that has given up the cap in `d` from rank `r`. A client does this when the cap
+  /// has migrated to another rank, and that rank has since restarted with a new incarnation.
   ClientState giveUp(Dir d, Rank r) {
     return remove(d, r).withUnheard(unheard.add(d));
   }
@@ -213,7 +213,8 @@ public record ClientState(
     return capIds(r).foldLeft(this, (k, cap) -> k.put(cap._1, r, new Held(cap._2, 0, 0)));
   }
 
-  /// Returns a copy without the session with a rank and its caps. TLA+: `Closed`.
+  /// Returns a copy without the session with rank `r`, and without the caps that `r` issued. TLA+:
+  /// `Closed`.
   ClientState closed(Rank r) {
     var left =
         caps.filterValues(from -> from.containsKey(r))
@@ -237,14 +238,14 @@ public record ClientState(
     return this;
   }
 
-  /// Whether `peer` names an incarnation of a rank that this client does not know yet. A client
-  /// learns of an incarnation when it is asked to reconnect. TLA+: `Awaits`.
+  /// Whether this client has yet to learn of the incarnation of a rank that `peer` names. A client
+  /// learns of a new incarnation when that incarnation asks it to reconnect. TLA+: `Awaits`.
   boolean isUnknownIncarnation(Cap.Peer peer) {
     return peer.instance() > instances.getOrElse(peer.rank(), 1);
   }
 
-  /// Whether the client knows of a later incarnation than the one that `peer` names. TLA+:
-  /// `Replaced_`.
+  /// Whether this client knows that the rank of `peer` has restarted since the incarnation that
+  /// `peer` names. TLA+: `Replaced_`.
   boolean isReplaced(Cap.Peer peer) {
     return instances.get(peer.rank()).exists(known -> peer.instance() < known);
   }

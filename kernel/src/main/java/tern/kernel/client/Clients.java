@@ -67,10 +67,10 @@ public final class Clients {
         : take(k, x -> !x.gone(), () -> handleCaps(rules, k, r, said, down));
   }
 
-  /// Whether the client must delay a message because its cap has moved to an incarnation of a rank
-  /// that the client does not know yet. This happens only with the repair `AwaitInstance`. In Ceph
-  /// Nautilus the client contacts the old incarnation instead, and the new incarnation then denies
-  /// its reconnect. TLA+: `Awaits`.
+  /// Whether the client must put off a `CapExport` message until it learns of the importing rank's
+  /// new incarnation. The client waits only with the repair `AwaitInstance`. In Ceph Nautilus it
+  /// contacts the old incarnation instead, and the new incarnation then refuses to let it
+  /// reconnect. TLA+: `Awaits`.
   private static boolean awaits(Rules rules, ClientState k, Call.OfCap call) {
     return rules.repairs(Repair.AwaitInstance)
         && call instanceof Call.CapExport(_, _, _, var peer)
@@ -140,16 +140,17 @@ public final class Clients {
         : new Reaction.Taken(next, said);
   }
 
-  /// Adds the client to the blacklist in the OSD map. The client need not notice. TLA+:
-  /// `BlacklistClient`. Ceph: `MDSRank::evict_client`.
+  /// Bars the client from the cluster, as Ceph does through the blacklist in the object store's OSD
+  /// map. The client does not necessarily notice. TLA+: `BlacklistClient`. Ceph:
+  /// `MDSRank::evict_client`.
   private static Reaction blacklistClient(ClientState k) {
     return k.blacklisted()
         ? new Reaction.Disabled("~IsBlacklisted(clients[c])")
         : take(k, x -> !x.gone(), () -> taken(k.withBlacklisted(true)));
   }
 
-  /// Resets the client's connection, which loses a flush message. TLA+: `ResetSession`. Ceph:
-  /// `ms_handle_reset`.
+  /// Resets the client's connection to rank `r`, so that the rank's request to flush the session is
+  /// lost. TLA+: `ResetSession`. Ceph: `ms_handle_reset`.
   private static Reaction resetSession(ClientState k, Rank r, @Nullable Call call) {
     return call instanceof Call.FlushMsg
         ? take(k, x -> !x.gone(), () -> say(k, r, new Call.Accept()))
@@ -220,8 +221,9 @@ public final class Clients {
     };
   }
 
-  /// Returns the replies of an unmounting client to a cap message. It repeats its close request
-  /// with the new message count, and releases an imported cap, since it has no inodes left. TLA+:
+  /// Returns an unmounting client's replies to a cap message. The client repeats its request to
+  /// close the session, with the updated count of cap messages received. If the message brings a
+  /// cap, the client also releases that cap, since it caches no inodes any more. TLA+:
   /// `AnswerUnmounting`. Ceph: `Client::got_mds_push`.
   private static Vector<Say> answerUnmounting(ClientState k, Rank r, Call.OfCap call) {
     var again = Vector.of(requestClose(k, r));
@@ -230,9 +232,9 @@ public final class Clients {
         : again;
   }
 
-  /// Returns the message that releases the client's old cap, if the import message asks for that,
-  /// and otherwise no message. The release goes to the replica holder that issued the old cap.
-  /// TLA+: `GivesBack`.
+  /// Returns the release of the old cap that a `CapImport` message replaces. The release goes to
+  /// the rank that issued the old cap on its replica. The result is empty unless `message` asks for
+  /// a release and the client still holds the old cap. TLA+: `GivesBack`.
   private static Vector<Say> givenBack(Rules rules, ClientState k, Call.CapImport message) {
     var d = message.dir();
     var from = message.peer().rank();
@@ -268,15 +270,16 @@ public final class Clients {
         : say(moved.with(to, Standing.OPENING).remove(d, r), to, new Call.RequestOpen());
   }
 
-  /// Whether the client fails to find a rank's address. To open a session, it looks up the address
-  /// in its MDS map without checking that the rank is up. TLA+: `HasNoAddress`. Ceph:
-  /// `Client::_open_mds_session`.
+  /// Whether the client fails to find the address of rank `r` when it opens a session. Without the
+  /// repair `OpenWhenUp`, the client looks up the address in its MDS map even if the rank is down.
+  /// TLA+: `HasNoAddress`. Ceph: `Client::_open_mds_session`.
   private static boolean hasNoAddress(Rules rules, Rank r, TreeSet<Rank> down) {
     return down.contains(r) && !rules.repairs(Repair.OpenWhenUp);
   }
 
-  /// Returns the client's state with a provisional cap from the importing rank, which that rank's
-  /// import message will confirm.
+  /// Returns the client's state after it learns that its cap from rank `r` has moved to another
+  /// rank. The client records a provisional cap from the importing rank, which that rank later
+  /// confirms with a `CapImport` message.
   private static ClientState moved(Rules rules, ClientState k, Rank r, Call.CapExport message) {
     var d = message.dir();
     var peer = message.peer();
@@ -291,7 +294,8 @@ public final class Clients {
     return rules.repairs(Repair.ReplaceStaleCap) ? theirs(k, r, message, known) : k;
   }
 
-  /// Whether the client's cap from the importing rank is left over from an earlier migration.
+  /// Whether the cap that the client already holds from the importing rank is left over from an
+  /// earlier migration. Always false without the repair `ReplaceStaleCap`.
   private static boolean isStale(Rules rules, ClientState k, Rank r, Call.CapExport message) {
     var peer = message.peer();
     return rules.repairs(Repair.ReplaceStaleCap)
@@ -306,9 +310,10 @@ public final class Clients {
     return k.counts(d, r) ? added.withAuthCap(d, to) : added;
   }
 
-  /// Whether the exporting rank has restarted and issued the client a new cap since it exported the
-  /// cap in `message`. A cap that the client merely kept by reconnecting does not count as new.
-  /// Always false without the repair `MatchCapImport`. TLA+: `OfAnother`.
+  /// Whether the client's cap from the exporting rank is newer than the cap that `message`
+  /// replaces. This happens if that rank has restarted since the export and has issued a new cap. A
+  /// cap that the client merely kept by reconnecting does not count as new. Always false without
+  /// the repair `MatchCapImport`. TLA+: `OfAnother`.
   private static boolean isOfAnother(Rules rules, ClientState k, Call.CapImport message) {
     var cap = k.cap(message.dir(), message.peer().rank());
     return rules.repairs(Repair.MatchCapImport)
@@ -331,8 +336,9 @@ public final class Clients {
     return k.has(message.dir(), r) && message.seq() <= k.cap(message.dir(), r).seq();
   }
 
-  /// Whether an import message is out of date, and also has a different cap id from the client's
-  /// cap from rank `r`. TLA+: `AboutOtherCap`. Ceph: `Client::add_update_cap`.
+  /// Whether a `CapImport` message from rank `r` is out of date and concerns a different cap. The
+  /// cap is different if its id is not that of the client's current cap from `r`. TLA+:
+  /// `AboutOtherCap`. Ceph: `Client::add_update_cap`.
   private static boolean isAboutOtherCap(ClientState k, Rank r, Call.CapImport message) {
     return isLate(k, r, message) && k.cap(message.dir(), r).capId() != message.capId();
   }

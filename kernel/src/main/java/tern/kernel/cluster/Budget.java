@@ -102,7 +102,7 @@ public record Budget(
     TRIMS,
     /// Ranks that the monitor tells to stop; see [Budget#stops].
     STOPS,
-    /// Passes in which a stopping rank exports its subtrees; see [Budget#drains].
+    /// Attempts by a stopping rank to export its subtrees; see [Budget#drains].
     DRAINS,
     /// MDS maps in which only the epoch changes; see [Budget#epochs].
     EPOCHS,
@@ -147,8 +147,9 @@ public record Budget(
   /// Returns the kind of budget that an event uses, or null if the event is free. TLA+: the `Spend`
   /// of an action.
   ///
-  /// @param failing whether the event is the second half of a failure, which is free because the
-  ///   first half used the budget
+  /// @param failing whether the event completes a rank's failure. A failure consists of the crash
+  ///   and the monitor's marking of the rank as failed, and only the earlier of the two uses the
+  ///   budget
   public static @Nullable Kind spentBy(Event event, boolean failing) {
     return event instanceof Event.Failing && failing ? null : spentBy(event);
   }

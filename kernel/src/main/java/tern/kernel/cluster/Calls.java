@@ -31,7 +31,8 @@ public final class Calls {
       return up.isEmpty() && down.isEmpty();
     }
 
-    /// Whether a new incarnation's request to reconnect is still in flight to the client.
+    /// Whether the rank has restarted, and its request that the client reconnect is still in
+    /// flight.
     boolean hasPendingReconnect() {
       return down.exists(Call.Reconnect.class::isInstance);
     }
@@ -83,9 +84,9 @@ public final class Calls {
     return put(calls, c, r, new Line(line.up(), line.down().tail()));
   }
 
-  /// Returns the connections with a client's messages appended. A message is lost if the client has
-  /// yet to receive the rank's request to reconnect, since it goes to the old incarnation. TLA+:
-  /// `Speak`.
+  /// Returns the connections with a client's messages appended. A message to a restarted rank is
+  /// lost if the client has yet to receive that rank's request to reconnect. Until then, the client
+  /// still sends to the rank's old incarnation. TLA+: `Speak`.
   static TreeMap<Client, TreeMap<Rank, Line>> say(
       TreeMap<Client, TreeMap<Rank, Line>> calls, Client c, Vector<Say> said) {
     return said.foldLeft(

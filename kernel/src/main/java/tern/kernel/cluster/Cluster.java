@@ -148,7 +148,7 @@ public record Cluster(
             .forAll(instance -> instance == Instance.RUNS || instance == Instance.STOPPED);
   }
 
-  /// Returns the blacklisted clients, whether or not any rank knows of them.
+  /// Returns the blacklisted clients, including those whose blacklisting no rank has learnt of yet.
   public TreeSet<Client> blacklisted() {
     return clients.foldLeft(TreeSet.empty(), (all, k) -> k._2.blacklisted() ? all.add(k._1) : all);
   }

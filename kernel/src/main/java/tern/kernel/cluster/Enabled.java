@@ -196,8 +196,8 @@ public final class Enabled {
     };
   }
 
-  /// Returns the candidate events that consume the first message from each client to rank `r`. It
-  /// omits the reconnect time-outs that [#timeouts] already lists.
+  /// Returns the candidate events in which rank `r` receives the next message from a client. Omits
+  /// the `ReconnectTick` events that [#timeouts] already lists.
   public static Vector<Event.AtRank> hearings(Cluster cluster, Rank r) {
     var sessions = cluster.mds().get(r).get().sessionMap().sessions();
     return cluster
@@ -222,7 +222,8 @@ public final class Enabled {
     };
   }
 
-  /// Returns the optional events that a client may start within the budget.
+  /// Returns the optional events of client `c` that the budget allows: connecting, disappearing,
+  /// unmounting and being blacklisted.
   public static Vector<Event.AtClient> wishes(Rules rules, Client c, Budget budget) {
     var ranks = rules.firstMap().state().keySet().toVector();
     Vector<Event.AtClient> all =
@@ -277,7 +278,9 @@ public final class Enabled {
         : new Event.BootStart(m.rank(), k);
   }
 
-  /// Returns the event in which a rank crashes, if it is running and may fail.
+  /// Returns the event in which a rank crashes, or no event if it has already crashed or may not
+  /// fail. A rank may fail if the budget allows another failure, or if the monitor has already
+  /// marked it as failed.
   ///
   /// @param standing the rank's state in the monitor's map
   public static Vector<Event.AtRank> halt(Mds m, MdsMap.State standing, Budget budget) {

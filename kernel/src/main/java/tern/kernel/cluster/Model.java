@@ -40,17 +40,17 @@ public record Model(Shape shape, Budget bounds, Rules rules) {
     return new Model(shape, bounds, rules);
   }
 
-  /// Returns a copy with other bounds.
+  /// Returns a copy whose bounds are `other`.
   public Model within(Budget other) {
     return of(shape, kills(), other, repairs());
   }
 
-  /// Returns a copy with other repairs enabled.
+  /// Returns a copy in which exactly the repairs in `other` are enabled.
   public Model repairedBy(TreeSet<Repair> other) {
     return of(shape, kills(), bounds, other);
   }
 
-  /// Returns a copy with other kill points.
+  /// Returns a copy in which exactly the kill points in `other` are enabled.
   public Model killingAt(TreeSet<KillPoint> other) {
     return of(shape, other, bounds, repairs());
   }

@@ -67,10 +67,11 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return may ? publish(map.withState(r, State.STOPPED)) : new Publication.Disabled("MayStop(r)");
   }
 
-  /// Assigns a failed rank to a standby daemon, once the old daemon has halted. Waiting for the
-  /// halt hides no behaviour from the model. Only ranks without the new map still exchange messages
-  /// with the old daemon, so its later steps would commute with all steps of the new daemon. TLA+:
-  /// `PublishReplay`.
+  /// Assigns a failed rank to a standby daemon, once the old daemon has halted.
+  ///
+  /// The model loses no behaviour by waiting for the halt. The old daemon could exchange messages
+  /// only with ranks that lack the new map, so the order of its steps relative to those of the new
+  /// daemon makes no difference. TLA+: `PublishReplay`.
   private Publication publishReplay(Rank r, Instance instance) {
     if (map.stateOf(r) != State.FAILED) {
       return new Publication.Disabled("monitor.map.state[r] = \"failed\"");
@@ -81,7 +82,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
   }
 
   /// Moves a rank to the next state of recovery or start-up, as the rank has requested. A rank that
-  /// recovers alone skips `RESOLVE`. TLA+: `PublishWanted`.
+  /// recovers alone skips `RESOLVE`. If `holdsStarting` is true, a starting rank must wait while
+  /// any rank has failed or is recovering. TLA+: `PublishWanted`.
   private Publication publishWanted(Rank r, boolean holdsStarting) {
     var wanted = asked.get(r).getOrElse(State.STOPPED);
     boolean held = holdsStarting && map.stateOf(r) == State.STARTING && map.isDegraded();
@@ -135,8 +137,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
                 + " \\/ (q < r /\\ map.state[q] = \"active\")");
   }
 
-  /// Starts a stopped rank again with an empty daemon, as when the cluster grows. This waits while
-  /// any rank is stopping, has failed or is recovering. TLA+: `PublishStarting`.
+  /// Restarts a stopped rank with a new daemon, as when the cluster grows. The event is disabled
+  /// unless every rank is active or stopped. TLA+: `PublishStarting`.
   private Publication publishStarting(Rank r, Instance instance) {
     if (map.stateOf(r) != State.STOPPED) {
       return new Publication.Disabled("map.state[r] = \"stopped\"");
@@ -150,8 +152,9 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : new Publication.Disabled("mds[r].halted \\/ State(mds[r]) = \"stopped\"");
   }
 
-  /// Adds `p` to the export targets of `r`. In Ceph this follows from the periodic reports in which
-  /// `r` names the ranks that it sends load to. TLA+: `PublishTarget`.
+  /// Allows rank `r` to export to rank `p`. In Ceph the monitor learns these export targets from
+  /// the periodic reports in which `r` names the ranks that it sends load to. TLA+:
+  /// `PublishTarget`.
   private Publication publishTarget(Rank r, Rank p) {
     if (r.equals(p)) {
       return new Publication.Disabled("r # p");
@@ -170,8 +173,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return published(changed, map.up());
   }
 
-  /// Publishes a map that gives rank `r` a new incarnation. The map is sent to all ranks that it
-  /// lists as up.
+  /// Publishes an MDS map that gives rank `r` a new incarnation. Every rank that is up in the new
+  /// map is sent a copy.
   private Publication begin(Rank r, State state) {
     var changed = map.withInstance(r, state);
     return published(changed, changed.up());

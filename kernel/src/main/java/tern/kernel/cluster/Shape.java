@@ -154,8 +154,8 @@ public record Shape(
     return TreeSet.rangeClosed(0, ranks - 1).map(Rank::new);
   }
 
-  /// Returns the ranks that have issued a cap on their replica of `d` in the initial state. TLA+:
-  /// `OnReplica`.
+  /// Returns the ranks that, in the initial state, hold a replica of `d` and have issued a client a
+  /// cap in it. TLA+: `OnReplica`.
   public TreeSet<Rank> onReplica(Dir d) {
     return clients.foldLeft(
         TreeSet.empty(),

@@ -83,14 +83,16 @@ record ShapeValidator(int ranks, TreeMap<Dir, Dir> parent) {
         "rank " + r + " is " + what + ", but the ranks are 0 to " + (ranks - 1));
   }
 
-  /// Checks that both ranks exist and are different.
+  /// Checks that the ranks `from` and `to` exist and are different. `what` names the pair in an
+  /// error message.
   void requireLink(Rank from, Rank to, String what) {
     requireRank(from, "the source of " + what);
     requireRank(to, "the target of " + what);
     require(!from.equals(to), "rank " + from + " is both source and target of " + what);
   }
 
-  /// Checks that exactly the tree's dirfrags have a size, and that no size or limit is negative.
+  /// Checks that `sizing` gives a size to every dirfrag of the tree and to no other. Also checks
+  /// that no size or size limit is negative.
   void requireSizes(Sizing sizing) {
     if (!parent.corresponds(
         sizing.size(), (link, size) -> link._1.equals(size._1) && size._2 >= 0)) {

@@ -35,8 +35,8 @@ final class Why {
     return String.join(" ", sentences);
   }
 
-  /// Describes the violating state, and the step in which the violation began. `begin` is the
-  /// number of that step.
+  /// Describes how the last state violates the properties in `breaches`. Also describes step number
+  /// `begin`, in which the violation began.
   private static List<String> broken(
       Model model, TraceIndex trace, List<Breach> breaches, int begin) {
     var facts = new ArrayList<String>();

@@ -16,9 +16,9 @@ import tern.words.story.Node;
 import tern.words.story.Side;
 import tern.words.story.Words;
 
-/// Explains a failed assertion. The explanation covers the message that triggered it, why and when
-/// the message was sent, and the state of the failing node. It also lists the failing node's steps
-/// that the sender could not have known about.
+/// An explanation of a failed assertion. It describes the message that triggered the assertion, why
+/// and when that message was sent, and the state of the failing node (a rank or a client). It also
+/// lists the failing node's steps that the message's sender could not have known about.
 
 final class WhyAborted extends Paragraph {
   /// The largest number of steps that one sentence cites.
@@ -27,13 +27,14 @@ final class WhyAborted extends Paragraph {
   /// The rank or client at which the assertion fails.
   private final Node node;
 
-  /// The message that the last step receives, or null.
+  /// The message that the failing node receives in the trace's last step, or null.
   private final @Nullable InFlight fatal;
 
   /// The dirfrag that the last step concerns, or [Dir#NONE].
   private final Dir dir;
 
-  /// The failing node before the last step. Valid only if that node is a rank.
+  /// The history of the failing node, up to the state before the trace's last step. It is valid
+  /// only if that node is a rank.
   private final RankHistory history;
 
   WhyAborted(TraceIndex trace) {
@@ -105,17 +106,18 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Whether the explanation should say that the failing rank has no export, or no import, of the
-  /// dirfrag. It should if the rank once had such a migration. A missing import is also mentioned
-  /// if the rank never exported the dirfrag.
+  /// Whether it is worth reporting that the failing rank has no migration of `dir` on the given
+  /// side (export or import). This is true if the rank had such a migration earlier. For the import
+  /// side, it is also true if the rank never exported `dir`.
   private boolean absenceMatters(Side side) {
     return history.everHad(side, dir)
         || (side == Side.IMPORT && !history.everHad(Side.EXPORT, dir));
   }
 
-  /// Describes the step that led up to the failure. If the failing step receives a message, this is
-  /// the receipt of the previous message from the same sender about the same dirfrag. Otherwise it
-  /// is the last step in which the failing node sent a migration message.
+  /// Describes one earlier step of the failing node that led up to the failure. If a message
+  /// triggered the failure, chooses the step that received the previous message from the same
+  /// sender about the same dirfrag. Otherwise chooses the last step in which the node sent a
+  /// migration message.
   private void earlier() {
     var steps =
         fatal != null
@@ -144,8 +146,8 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Describes the journal entry that the last step completes, and the failing node's state when it
-  /// submitted the entry.
+  /// Describes the journal entry that becomes durable in the failing step. Also says which state
+  /// the failing rank was in when it submitted the entry, if that state has changed since.
   private void journal(TraceIndex.Written entry) {
     say(
         "The last step makes %s durable. %s had submitted that entry in %s.",
@@ -202,9 +204,11 @@ final class WhyAborted extends Paragraph {
     return dir.equals(Dir.NONE) && !trace.scene(sentIn).actor().isMonitor();
   }
 
-  /// Describes the steps of the failing node that the sender could not have known about when it
-  /// sent its message. `known` is the failing node's last step in the causal past of the sending
-  /// step, `sentIn`.
+  /// Lists the failing node's steps that were unknown to the sender of the message that triggered
+  /// the assertion.
+  ///
+  /// @param sentIn the step in which the message was sent
+  /// @param known the failing node's last step that causally precedes `sentIn`
   private void crossing(int sentIn, int known) {
     var sender = trace.scene(sentIn).actor();
     var unknown =
@@ -222,7 +226,8 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Whether a step of the failing node changed its state in the map, its exports or its imports.
+  /// Whether the given step changed the failing rank's exports, its imports or its own state in its
+  /// MDS map. Always true if the failing node is a client.
   private boolean progresses(int step) {
     Function<Mds, Object> progress = mds -> List.of(mds.state(), mds.exports(), mds.imports());
     return node.isClient() || trace.since(step, state -> progress.apply(node.mds(state))) == step;

@@ -29,8 +29,8 @@ final class WhyCaps extends Paragraph {
       return !equals(NONE);
     }
 
-    /// Formats this cap, such as `cap 1` or `no cap`. If `other`, the other side's record, is also
-    /// a cap, the text adds how often this cap has migrated.
+    /// Formats this record, such as `cap 1` or `no cap`. If the other side's record `other` also
+    /// holds a cap, the text adds how often this cap has migrated.
     String name(Copy other) {
       var migrated = other.exists() ? " (migrated " + Words.times(mseq) + ")" : "";
       return exists() ? "cap " + capId + migrated : "no cap";
@@ -113,7 +113,8 @@ final class WhyCaps extends Paragraph {
     history(Node.of(it.client()), it::atClient, "from " + it.rank());
   }
 
-  /// Describes how a rank and a client came to have no cap, if either ever had one.
+  /// Describes when a rank and a client each lost their record of a cap, if they ever had one. Also
+  /// says if the rank is the authority but has no session with the client.
   private void loss(Issue it) {
     var rank = it.rank().mds(end);
     Function<Mds, Boolean> session = mds -> mds.sessionMap().sessions().containsKey(it.client());
@@ -136,8 +137,8 @@ final class WhyCaps extends Paragraph {
     }
   }
 
-  /// Describes the step in which a rank's or a client's record of a cap last changed, and the cap
-  /// that this node had before.
+  /// Describes the last change to one node's record of a cap: the step that changed it, and the cap
+  /// that the node had before. The node is a rank or a client.
   private void history(Node node, Function<Cluster, Copy> cap, String whose) {
     Function<Cluster, Integer> id = state -> cap.apply(state).capId();
     int step = trace.since(last, id);

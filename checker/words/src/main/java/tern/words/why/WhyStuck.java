@@ -55,7 +55,8 @@ final class WhyStuck extends Paragraph {
     return new RankHistory(trace, Node.of(rank), last);
   }
 
-  /// Describes what a recovering rank waits for, and whether a rank is delaying its resolves.
+  /// Describes which messages a recovering rank waits for. Also says if the rank, whether
+  /// recovering or not, delays its resolve messages until its migrations end.
   private void recovery(Mds mds) {
     var rank = mds.rank();
     var recovery = mds.recovery();
@@ -126,7 +127,8 @@ final class WhyStuck extends Paragraph {
         mds.sessionMap().sessions().filterValues(it -> it.flushes().exists(ofExport)).keySet());
   }
 
-  /// Describes since when an export has waited for a client, and the last message to that client.
+  /// Says how long the export of `dir` has waited for `client` to acknowledge a session flush. Also
+  /// describes the exporter's last message to that client.
   private void flush(Mds rank, Dir dir, Client client) {
     int since = since(rank, mds -> flushing(mds, Side.EXPORT, dir).contains(client));
     say(
@@ -189,9 +191,9 @@ final class WhyStuck extends Paragraph {
     messages(Node.of(other), Node.of(rank.rank()), dir);
   }
 
-  /// Lists the messages about the migration of `dir` that node `to` dropped as stale. If it dropped
-  /// none, describes the last such message that it received. Only messages from node `from` are
-  /// considered.
+  /// Describes what became of the messages from node `from` to node `to` about the migration of
+  /// `dir`. Lists the messages that `to` dropped as stale or, if there are none, the last message
+  /// that it received.
   private void messages(Node to, Node from, Dir dir) {
     var received =
         trace

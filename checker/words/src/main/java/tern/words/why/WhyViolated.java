@@ -55,9 +55,9 @@ final class WhyViolated extends Paragraph {
     return since == 0 ? never : "since " + trace.cause(since);
   }
 
-  /// Describes miscounted import marks. Each import marks the client sessions that it needs, so a
-  /// session's count of marks should equal the number of such imports in progress. If every
-  /// session's count is right, checks the rank's total count instead.
+  /// Describes each client session whose count of import marks is wrong. An import marks the
+  /// sessions that it needs, to keep them open, so a session should have one mark for each such
+  /// import in progress. If every session's count is right, checks the rank's total count instead.
   private void marks(Mds rank) {
     int told = sentences.size();
     for (var client : rank.sessionMap().sessions().keySet()) {
@@ -106,14 +106,16 @@ final class WhyViolated extends Paragraph {
                 });
   }
 
-  /// Counts the imports whose start is being journalled or has been acknowledged.
+  /// Counts a rank's imports that should have marked client sessions. These are the imports whose
+  /// `EImportStart` journal entry is pending, and those in the `ACKING` phase.
   private static int started(Mds mds) {
     return mds.journal().count(it -> it instanceof Entry.EImportStart)
         + mds.imports().count(it -> it._2 instanceof Import.Acking);
   }
 
-  /// Describes each file whose pin count is wrong. A file should have one pin for each import in
-  /// progress that brings caps on the file.
+  /// Describes each file whose count of import pins is wrong at a rank. An import pins a file while
+  /// it transfers caps on that file, so a file should have one pin for each such import in
+  /// progress.
   private void files(Mds rank) {
     for (var pins : rank.sessionMap().importingCaps()) {
       var imports = at(rank, mds -> bringing(mds, pins._1));
@@ -162,8 +164,8 @@ final class WhyViolated extends Paragraph {
     }
   }
 
-  /// Describes each session that a rank still keeps for a blacklisted client, although no import
-  /// has marked the session to keep it open.
+  /// Describes each session that a rank still keeps for a blacklisted client. Omits the sessions
+  /// that an import is keeping open.
   private void blacklisted(Mds rank) {
     for (var client : rank.sessionMap().blacklist()) {
       if (rank.sessionMap().sessions().containsKey(client) && marked(rank, client) == 0) {
@@ -192,7 +194,8 @@ final class WhyViolated extends Paragraph {
     }
   }
 
-  /// Describes exports that are queued although no export is in progress.
+  /// Describes a rank's export queue, if the queue is not empty although the rank has no export in
+  /// progress.
   private void queue(Mds rank) {
     var queued = rank.exportQueue().entries().map(it -> it.dir() + " to r" + it.dest());
     if (!queued.isEmpty() && rank.exports().isEmpty()) {
@@ -206,14 +209,16 @@ final class WhyViolated extends Paragraph {
     }
   }
 
-  /// Returns every dirfrag that is a key of `field` at some rank in some state of the trace.
+  /// Returns every dirfrag that ever occurs as a key of one of the ranks' maps during the trace.
+  /// `field` selects that map from a rank's state.
   private TreeSet<Dir> dirs(Function<Mds, TreeMap<Dir, ?>> field) {
     var ranks = Vector.rangeClosed(0, last).flatMap(step -> trace.state(step).mds().values());
     return TreeSet.ofAll(ranks.flatMap(mds -> field.apply(mds).keySet()));
   }
 
-  /// If no rank is the authority of a dirfrag, describes when each rank lost the authority, and
-  /// which ranks see the authority as ambiguous.
+  /// Explains why `dir` has no authority in the last state. Says when each former authority ceased
+  /// to own `dir`, and which ranks see its authority as ambiguous. Does nothing if some rank is the
+  /// authority.
   private void owner(Dir dir) {
     Function<Mds, Boolean> owns =
         mds -> !mds.halted() && RankQueries.authority(mds, dir).equals("(" + mds.rank() + ")");
@@ -237,7 +242,9 @@ final class WhyViolated extends Paragraph {
     }
   }
 
-  /// If no durable journal claims a dirfrag, describes when each journal stopped claiming it.
+  /// Explains why no rank would own `dir` after replaying its durable journal. Says in which step
+  /// each rank's journal ceased to record the rank as the owner. Does nothing if some journal still
+  /// does.
   private void durable(Dir dir) {
     if (end.mds().values().exists(mds -> mds.durable().containsKey(dir))) {
       return;
