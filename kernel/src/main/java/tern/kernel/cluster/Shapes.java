@@ -123,8 +123,8 @@ public final class Shapes {
         plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0)).withHolds(replicas(3, 2)));
   }
 
-  /// Returns the shapes in which a subtree can take a detour: it reaches the importer of an earlier
-  /// export attempt by way of a third rank.
+  /// Returns the shapes in which a subtree can take a detour. After an attempt to export it
+  /// directly to some rank, the subtree reaches that rank by way of a third one.
   private static TreeMap<String, Shape> detours() {
     var away = owned("/a", 2);
     return TreeMap.of(
@@ -198,8 +198,8 @@ public final class Shapes {
         .withRequests(TreeSet.of(new Request(rank(1), dir("/a/b"), dir("/a"))));
   }
 
-  /// Returns a shape in which two ranks export subtrees to each other while requests work in both
-  /// subtrees. TLA+: `Crossing`.
+  /// Returns a shape in which two ranks export subtrees to each other, while a client request in
+  /// each subtree needs an auth pin in the other. TLA+: `Crossing`.
   private static Shape crossing() {
     return plain(2, PAIR, owned("/b", 1), wish(0, "/a", 1), wish(1, "/b", 0))
         .withHolds(replicas(2, 1))
@@ -295,13 +295,14 @@ public final class Shapes {
                     TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(2)))));
   }
 
-  /// Returns the initial caps of a client that has just one cap, in `/a`. The given rank issued
-  /// that cap on its replica.
+  /// Returns the initial caps of a client whose only cap is on the file in `/a`, and was issued by
+  /// the given rank on its replica of that file.
   private static Holding elsewhere(int rank) {
     return new Holding(TreeSet.empty(), TreeSet.empty(), from(rank));
   }
 
-  /// Returns a cap in `/a` from each of the given ranks. TLA+: `From`.
+  /// Returns a client's initial caps by issuing rank: each of the given ranks has issued one on the
+  /// file in `/a`. TLA+: `From`.
   private static TreeMap<Rank, TreeSet<Dir>> from(int... ranks) {
     return Vector.ofAll(ranks)
         .foldLeft(TreeMap.empty(), (all, r) -> all.put(rank(r), TreeSet.of(dir("/a"))));
@@ -399,7 +400,8 @@ public final class Shapes {
     return Shape.plain(ranks, parent, owner, nobody(ranks), TreeSet.of(exports));
   }
 
-  /// Returns a placement in which the given rank owns the named subtree, and rank 0 the rest.
+  /// Returns a map from subtree roots to owners, in which the given rank owns the named subtree and
+  /// rank 0 owns the rest.
   private static TreeMap<Dir, Rank> owned(String name, int rank) {
     return ROOT_AT_0.put(dir(name), rank(rank));
   }
@@ -409,7 +411,8 @@ public final class Shapes {
         .foldLeft(TreeMap.empty(), (holds, r) -> holds.put(rank(r), TreeSet.empty()));
   }
 
-  /// Returns a placement in which the given ranks hold a replica of `/a`. TLA+: `Replicas`.
+  /// Returns the extra replicas of each of `ranks` ranks: `/a` for the ranks in `holders`, and none
+  /// for the others. TLA+: `Replicas`.
   private static TreeMap<Rank, TreeSet<Dir>> replicas(int ranks, int... holders) {
     return Vector.ofAll(holders)
         .foldLeft(nobody(ranks), (holds, r) -> holds.put(rank(r), TreeSet.of(dir("/a"))));

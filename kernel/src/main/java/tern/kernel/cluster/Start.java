@@ -57,7 +57,8 @@ record Start(
         model.bounds());
   }
 
-  /// Returns `others` plus `d` and all dirfrags that inherit its owner. TLA+: `OwnerAtStart`.
+  /// Adds to `others` the dirfrags of the initial subtree at `d`: `d` itself, and each descendant
+  /// that inherits its owner from `d`. TLA+: `OwnerAtStart`.
   private static List<Dir> region(Shape shape, Tree tree, Dir d, List<Dir> others) {
     var all = others.prepend(d);
     for (var child : tree.childrenOf(d)) {

@@ -49,8 +49,9 @@ public final class RemotePins {
         });
   }
 
-  /// Adds two guards. The model must allow a client request in `d` that needs an auth pin in `x`,
-  /// and no request may already be waiting in `d`. TLA+: `MayWant`.
+  /// Adds the guards for a client request that has an auth pin on `d` and needs another on `x`. The
+  /// model must list such a request, and no other request that has pinned `d` may be waiting. TLA+:
+  /// `MayWant`.
   static Turn wanting(Turn turn, Dir d, Dir x) {
     var requests = turn.rules().requests();
     return turn.serving()
@@ -96,9 +97,10 @@ public final class RemotePins {
     return up ? handleSlaveAuthPin(t, c.from(), c.message()) : t;
   }
 
-  /// Ends the client request that waited for another rank's reply about an auth pin. The request
-  /// has either been granted the pin, or starts again at another rank. TLA+:
-  /// `HandleSlaveAuthPinAck`. Ceph: `Server::handle_slave_auth_pin_ack`.
+  /// Handles another rank's reply to a client request that asked it for an auth pin. The model ends
+  /// the request whatever the reply says: in Ceph the request would either have the pin now, or
+  /// start again at another rank. TLA+: `HandleSlaveAuthPinAck`. Ceph:
+  /// `Server::handle_slave_auth_pin_ack`.
   public static Step handleSlaveAuthPinAck(Step t, Rank from, Message.MMDSSlaveAuthPinAck message) {
     return t.mds().requests().get(message.dir()).contains(from) ? end(t, message.dir()) : t;
   }
@@ -110,7 +112,8 @@ public final class RemotePins {
     return t.foldDown(theirs, RemotePins::end);
   }
 
-  /// Ends the client request that works in `d`, and drops its auth pin. TLA+: `EndRequest`.
+  /// Ends the waiting client request that has auth-pinned `d`, and drops that pin. TLA+:
+  /// `EndRequest`.
   static Step end(Step t, Dir d) {
     return authUnpinOn(t.with(m -> m.withRequests(m.requests().remove(d))), d);
   }

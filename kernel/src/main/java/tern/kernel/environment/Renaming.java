@@ -16,17 +16,18 @@ import tern.kernel.cache.Freezing;
 import tern.kernel.importing.Abandon;
 import tern.kernel.importing.Import;
 
-/// Late messages of a cancelled export, which arrive after its unlocked directory has been renamed
-/// or split.
+/// The handling of messages that arrive after their export was cancelled and its directory was
+/// renamed or split. Such a change is possible because a cancelled export no longer locks the
+/// directory.
 ///
 /// TLA+: module `Renaming`.
 public final class Renaming {
   private Renaming() {}
 
-  /// Makes the importer's look-up of a directory fail. The exporter has cancelled the export and
-  /// the directory has been renamed, but the cancel message is still in flight. This cannot happen
-  /// if the look-up would next ask the exporter, because the cancel message would arrive before the
-  /// exporter's reply. TLA+: `FailExportDiscover`. Ceph: `Migrator::handle_export_discover`.
+  /// Fails the importer's look-up of a directory that has been renamed. The exporter cancelled the
+  /// export before the rename, but its cancel message is still in flight. The look-up cannot fail
+  /// if its next request would go to the exporter, because the cancel message would arrive before
+  /// the reply. TLA+: `FailExportDiscover`. Ceph: `Migrator::handle_export_discover`.
   public static Transition failExportDiscover(Turn turn, Event.FailExportDiscover e, Input input) {
     return renames(turn)
         .when(

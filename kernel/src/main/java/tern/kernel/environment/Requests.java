@@ -103,8 +103,9 @@ public final class Requests {
         });
   }
 
-  /// Records that a freezing export blocks another rank's request for an auth pin. TLA+:
-  /// `RemoteWaiter`. Ceph: `Migrator::export_freeze_inc_num_waiters`.
+  /// Records that the subtree at `d`, which is freezing for an export, blocks another rank's
+  /// request for an auth pin. TLA+: `RemoteWaiter`. Ceph:
+  /// `Migrator::export_freeze_inc_num_waiters`.
   public static Transition remoteWaiter(Turn turn, Dir d) {
     return turn.idle()
         .when("d \\in DOMAIN m.exports", m -> m.exports().containsKey(d))

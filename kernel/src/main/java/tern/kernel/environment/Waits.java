@@ -19,10 +19,10 @@ import tern.kernel.Waiter.On;
 public final class Waits {
   private Waits() {}
 
-  /// Makes a client request with an auth pin in `d` wait for `x`, which this rank owns and has
-  /// frozen. At all other places where a Ceph request waits for a frozen subtree, it drops its pins
-  /// first. TLA+: `WaitWithPin`. Ceph: `Server::validate_dentry_dir`,
-  /// `Server::try_open_auth_dirfrag`.
+  /// Suspends a client request until dirfrag `x`, which this rank owns and has frozen, is unfrozen.
+  /// While it waits, the request keeps its auth pin on dirfrag `d`. Everywhere else in Ceph, a
+  /// request drops its pins before it waits for a frozen subtree. TLA+: `WaitWithPin`. Ceph:
+  /// `Server::validate_dentry_dir`, `Server::try_open_auth_dirfrag`.
   public static Transition waitWithPin(Turn turn, Dir d, Dir x) {
     return RemotePins.wanting(turn, d, x)
         .when("d \\in m.clientPins", m -> m.clientPins().contains(d))
@@ -46,8 +46,8 @@ public final class Waits {
         : RemotePins.end(t, c.dir());
   }
 
-  /// Makes the client request that works in `d` wait until the subtree that contains `x` unfreezes.
-  /// TLA+: `AwaitThaw`.
+  /// Suspends a client request until the subtree that contains `x` unfreezes. The request is
+  /// identified by `d`, the dirfrag that it has auth-pinned. TLA+: `AwaitThaw`.
   private static Step awaitThaw(Step t, Dir d, Dir x) {
     return t.waitFor(
         On.Unfreeze, TreeSet.of(freezeRoot(t.mds(), x)), new Context.RetryRequest(d, x));

@@ -48,8 +48,9 @@ public final class Wishes {
     return active(turn).act(t -> t.with(m -> m.withExportQueue(m.exportQueue().emptied())));
   }
 
-  /// Changes the size limit of an export. Ceph Nautilus does not then check whether a queued export
-  /// can start. TLA+: `HandleConfChange`. Ceph: `Migrator::handle_conf_change`.
+  /// Changes the size limit for exports. The new limit may allow a queued export to start, but Ceph
+  /// Nautilus does not check for that. TLA+: `HandleConfChange`. Ceph:
+  /// `Migrator::handle_conf_change`.
   public static Transition handleConfChange(Turn turn, int maxSize) {
     return turn.idle()
         .when("n # mds[r].exportQueue.maxSize", m -> m.exportQueue().maxSize() != maxSize)

@@ -25,9 +25,9 @@ import tern.kernel.cache.Dirfrag.Flag;
 public final class Cancel {
   private Cancel() {}
 
-  /// Cancels an export whose freeze has timed out while it blocks another rank's request or an
-  /// enclosing freeze, since that may be a deadlock. TLA+: `FindStaleExportFreeze`. Ceph:
-  /// `Migrator::find_stale_export_freeze`.
+  /// Cancels an export whose subtree takes too long to freeze, since that may be a deadlock. This
+  /// happens only if the subtree blocks another rank's request, or if an enclosing subtree is also
+  /// freezing. TLA+: `FindStaleExportFreeze`. Ceph: `Migrator::find_stale_export_freeze`.
   public static Transition findStaleExportFreeze(Turn turn, Dir d) {
     var tree = turn.rules().tree();
     return turn.when("State(m) = \"active\"", m -> m.state() == MdsMap.State.ACTIVE)
@@ -70,8 +70,8 @@ public final class Cancel {
     return t.with(m -> m.withExportQueue(m.exportQueue().countLocked()));
   }
 
-  /// Tries to merge the subtree at `d` into the subtree above it, if `d` is a subtree root. It may
-  /// not be one if the export was cancelled while still freezing.
+  /// Tries to merge the subtree at `d` into the subtree above it. Does nothing if `d` is not a
+  /// subtree root, which is possible if the export was cancelled while still freezing.
   private static Step mergeRoot(Step t, Dir d) {
     return t.then(x -> x.mds().dirfrag(d).isSubtreeRoot() ? trySubtreeMerge(x, d) : x);
   }
@@ -105,8 +105,9 @@ public final class Cancel {
         : t;
   }
 
-  /// Ends a cancelled export once all bystanders have acknowledged. Ceph Nautilus does not then
-  /// check whether a queued export can start. TLA+: `CancelHeard`.
+  /// Ends a cancelled export once all bystanders have acknowledged the cancellation. A queued
+  /// export might be able to start now, but Ceph Nautilus does not check for that. TLA+:
+  /// `CancelHeard`.
   public static Step cancelHeard(Step t, Dir d) {
     var ended = exportCancelFinish(t, d);
     return t.rules().repairs(Repair.ResumeAfterCancel)

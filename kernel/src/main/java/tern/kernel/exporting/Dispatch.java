@@ -32,8 +32,8 @@ import tern.kernel.queue.Split;
 /// The exporter's first steps: it acquires its locks (`LOCKING`) and contacts the importer
 /// (`DISCOVERING`).
 public final class Dispatch {
-  /// The limit on the retries of an export that waits for the MDS map to list its importer as an
-  /// export target. An export with a higher retry count is cancelled.
+  /// The highest retry count at which an export still waits for the MDS map to list its importer as
+  /// an export target. Above this count, the export is cancelled.
   private static final int LOOKS_FOR_TARGET = 3;
 
   private Dispatch() {}
@@ -51,9 +51,9 @@ public final class Dispatch {
     };
   }
 
-  /// Retries the exports that wait for a lock that has just been released, immediately rather than
-  /// through the queue. Only exports wait for locks. TLA+: `FinishWaiters`. Ceph:
-  /// `SimpleLock::finish_waiters`.
+  /// Retries the exports that wait for the lock on the inode of `d`, which has just been released.
+  /// They run in this step, without passing through the queue of continuations. Only exports wait
+  /// for locks. TLA+: `FinishWaiters`. Ceph: `SimpleLock::finish_waiters`.
   public static Step finishWaiters(Step t, Dir d) {
     var parts = t.mds().waiting().partition(w -> w.waits(On.Lock, d));
     return parts._1.foldLeft(
@@ -117,8 +117,9 @@ public final class Dispatch {
         : acquireLocks(t, d, e);
   }
 
-  /// Drops the export's auth pins and waits for the next MDS map, in which the importer may be an
-  /// export target. Cancels the export on the fifth try. TLA+: `AwaitTarget`.
+  /// Suspends an export until the next MDS map, because the current map does not list the importer
+  /// as an export target. The export drops the auth pins for its locks while it waits, and is
+  /// cancelled on the fifth try. TLA+: `AwaitTarget`.
   private static Step awaitTarget(Step t, Dir d, Export.Locking e, int count) {
     if (count > LOOKS_FOR_TARGET) {
       return Cancel.exportTryCancel(t, d, true);
@@ -126,19 +127,19 @@ public final class Dispatch {
     return waitUnpinned(t, d, e, On.Map, d, again(d, e, count + 1));
   }
 
-  /// Drops the auth pins of the export's request, and makes the continuation wait. TLA+:
-  /// `WaitUnpinned`.
+  /// Drops the auth pins that an export has taken for its locks, and schedules `context` to run
+  /// when the condition `on` is signalled for dirfrag `where`. TLA+: `WaitUnpinned`.
   private static Step waitUnpinned(
       Step t, Dir d, Export.Locking e, On on, Dir where, Context context) {
     return authUnpinAll(t.with(m -> m.withExport(d, e.withPins(TreeSet.empty()))), e.pins())
         .waitFor(on, TreeSet.of(where), context);
   }
 
-  /// Acquires an export's auth pins and then its locks. If an auth pin at this rank is not
-  /// available, the export is cancelled. If a lock is held by someone else, the export waits for
-  /// the first such lock. If that lock is on a replica, the export first waits for the inode to
-  /// have a single authority, and asks that rank for an auth pin. TLA+: `AcquireLocks`. Ceph:
-  /// `Locker::acquire_locks`.
+  /// Acquires an export's auth pins and then its locks. The export is cancelled if an auth pin at
+  /// this rank is not available. If client requests hold some of the locks, the export waits for
+  /// the first of them. If such a lock is on a replica of an inode, the export first waits for that
+  /// inode to have a single authority, and asks that authority for an auth pin. TLA+:
+  /// `AcquireLocks`. Ceph: `Locker::acquire_locks`.
   private static Step acquireLocks(Step t, Dir d, Export.Locking e) {
     var missing = Locks.pinSet(t, d).diff(e.pins());
     if (missing.exists(p -> !canAuthPin(t.mds(), p))) {
@@ -167,8 +168,8 @@ public final class Dispatch {
         : held.waitFor(On.Lock, TreeSet.of(busy.head()), again(d, e, 0));
   }
 
-  /// Continues an export that holds all its locks, with the whole subtree or with parts of it.
-  /// TLA+: `Locked`.
+  /// Decides whether to export a subtree whole or in parts, once the export holds all its locks,
+  /// and proceeds accordingly. TLA+: `Locked`.
   private static Step locked(Step t, Dir d, Export.Locking e) {
     var queue = t.mds().exportQueue();
     var split =
@@ -182,8 +183,9 @@ public final class Dispatch {
             });
   }
 
-  /// Starts a separate export for each part, and cancels the export of the whole subtree. The parts
-  /// bypass the checks of [Refusals]. TLA+: `SplitExport`.
+  /// Replaces the export of `d` with a separate export of each of its descendants in `parts`. The
+  /// original export is cancelled, and the new ones bypass the checks of [Refusals]. TLA+:
+  /// `SplitExport`.
   private static Step splitExport(Step t, Dir d, Export.Locking e, Vector<Dir> parts) {
     int split = t.mds().exportQueue().parents().getOrElse(d, e.tid());
     return parts
@@ -235,10 +237,10 @@ public final class Dispatch {
         ExportQueue::countLocking);
   }
 
-  /// Models Ceph's debug option `mds_thrash_exports`. If the option is set, makes `d` a subtree of
-  /// its own, provided that `d` has a nested dirfrag that is neither freezing nor frozen. `d` stays
-  /// a subtree even if the export fails. Ceph's option is meant to do this to the nested dirfrag
-  /// instead. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
+  /// Makes `d` the root of a separate subtree if Ceph's debug option `mds_thrash_exports` is set.
+  /// This requires that `d` has a nested dirfrag that is neither freezing nor frozen. `d` stays a
+  /// subtree root even if its export fails. The option is meant to make the nested dirfrag a
+  /// subtree root, but Ceph applies it to `d`. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
   private static Step thrash(Step t, Dir d) {
     var nested = new HeldTree(t.rules(), t.mds()).nested(d);
     return t.rules().settings().thrashExports()

@@ -35,8 +35,9 @@ public final class EmptyImport {
         && mayGoHome(rules, m, d);
   }
 
-  /// Whether `d` is not a candidate for being exported as an empty subtree. TLA+: `Stays`. Ceph:
-  /// `Migrator::export_empty_import`.
+  /// Whether `d` must stay at this rank instead of being exported as an empty subtree. It stays if
+  /// it is the root, has entries, is freezing or frozen, or is only a replica, or if this rank owns
+  /// its inode. TLA+: `Stays`. Ceph: `Migrator::export_empty_import`.
   private static boolean stays(Tree tree, Mds m, Dir d) {
     var f = m.dirfrag(d);
     boolean inodeIsMine = Authority.isInodeAuth(tree, m, d);

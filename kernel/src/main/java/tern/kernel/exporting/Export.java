@@ -63,7 +63,7 @@ public sealed interface Export {
   /// A phase in which the export can hold auth pins at other ranks, through the internal request
   /// that acquires its locks.
   sealed interface Requested extends Export {
-    /// Returns the request's auth pins at other ranks, both granted and pending.
+    /// Returns the auth pins that the export holds or has requested at other ranks.
     Remote remote();
 
     /// Returns a copy with another value of [#remote].
@@ -73,7 +73,7 @@ public sealed interface Export {
   /// The exporter is acquiring its locks. Ceph: `EXPORT_LOCKING`.
   record Locking(Rank peer, int tid, @With TreeSet<Dir> pins, @With Remote remote)
       implements Requested {
-    /// Creates the phase for an export that has asked no other rank for auth pins.
+    /// Creates a `LOCKING` export that has asked no other rank for auth pins.
     public Locking(Rank peer, int tid, TreeSet<Dir> pins) {
       this(peer, tid, pins, Remote.NONE);
     }
@@ -84,7 +84,7 @@ public sealed interface Export {
   record Discovering(
       Rank peer, int tid, TreeSet<Dir> pins, @With Remote remote, @With boolean remoteWaiters)
       implements Freezable, Requested {
-    /// Creates the phase for an export that has asked no other rank for auth pins.
+    /// Creates a `DISCOVERING` export that has asked no other rank for auth pins.
     public Discovering(Rank peer, int tid, TreeSet<Dir> pins, boolean remoteWaiters) {
       this(peer, tid, pins, Remote.NONE, remoteWaiters);
     }
@@ -130,7 +130,7 @@ public sealed interface Export {
       @With TreeSet<Rank> notifyAckWaiting,
       TreeMap<Dir, TreeMap<Client, Cap.Imported>> peerImported)
       implements Acked {
-    /// Creates the phase for a subtree without caps.
+    /// Creates a `LOGGINGFINISH` export of a subtree in which no client holds a cap.
     public LoggingFinish(Rank peer, int tid, TreeSet<Dir> pins, TreeSet<Rank> notifyAckWaiting) {
       this(peer, tid, pins, notifyAckWaiting, TreeMap.empty());
     }
@@ -157,7 +157,7 @@ public sealed interface Export {
       @With TreeSet<Rank> notifyAckWaiting,
       TreeMap<Dir, TreeMap<Client, Cap.Imported>> peerImported)
       implements Acked {
-    /// Creates the phase for a subtree without caps.
+    /// Creates a `NOTIFYING` export of a subtree in which no client holds a cap.
     public Notifying(Rank peer, int tid, TreeSet<Dir> pins, TreeSet<Rank> notifyAckWaiting) {
       this(peer, tid, pins, notifyAckWaiting, TreeMap.empty());
     }

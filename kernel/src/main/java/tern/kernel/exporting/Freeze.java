@@ -37,9 +37,9 @@ public final class Freeze {
     };
   }
 
-  /// Moves an export to `FREEZING`. The auth pins that were taken for its locks are dropped before
-  /// its auth pin on the subtree's root, so an enclosing subtree may freeze first. TLA+:
-  /// `DiscoverAcked`.
+  /// Moves an export to `FREEZING`, and drops its auth pins. The pins for its locks are dropped
+  /// first and the pin on the subtree's root last, so an enclosing subtree may freeze before this
+  /// one. TLA+: `DiscoverAcked`.
   private static Step discoverAcked(Step t, Dir d, Export.Discovering e) {
     var freezing = new Export.Freezing(e.peer(), e.tid(), TreeSet.empty(), e.remoteWaiters());
     return authUnpinOn(

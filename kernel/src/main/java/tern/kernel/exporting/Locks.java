@@ -29,8 +29,8 @@ final class Locks {
   }
 
   /// Returns the inodes for which an export of `d` must still request an auth pin from another
-  /// rank. These are the replicas whose lock the export needs and a client request holds. TLA+:
-  /// `AcquireLocks`.
+  /// rank. The export needs such a pin if it must lock an inode that another rank owns, and a
+  /// client request holds that lock. TLA+: `AcquireLocks`.
   static TreeSet<Dir> wanted(Step t, Dir d, Remote remote) {
     return blocked(t, d).filter(x -> !isInodeAuth(t.tree(), t.mds(), x) && !remote.hasPinned(x));
   }

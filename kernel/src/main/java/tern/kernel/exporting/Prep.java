@@ -104,9 +104,9 @@ public final class Prep {
 
   /// Asks each client with caps in the subtree to confirm that it has received all earlier messages
   /// (a flush). Until the flush ends, the export's `warningAckWaiting` contains the placeholder
-  /// [Rank#NONE]. For clients that the model does not name, the flush is only a delay. TLA+:
-  /// `FlushClientSessions`. Ceph: `Server::flush_client_sessions`,
-  /// `Migrator::get_export_client_set`.
+  /// [Rank#NONE]. A model can also declare caps without modelling their clients; flushing those
+  /// sends no message and only delays the export. TLA+: `FlushClientSessions`. Ceph:
+  /// `Server::flush_client_sessions`, `Migrator::get_export_client_set`.
   private static Step flushClientSessions(Step t, Dir d, Export.Prepping e) {
     Predicate<Dir> inTree = x -> FastPaths.isInSubtree(t.tree(), t.mds(), d, x);
     boolean others = t.rules().caps().exists(inTree);

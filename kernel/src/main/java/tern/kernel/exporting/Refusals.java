@@ -11,9 +11,9 @@ import tern.kernel.cache.Dirfrag.Flag;
 public final class Refusals {
   private Refusals() {}
 
-  /// Whether an export of `d` to `dest` may start. The conditions are not checked again later. One
-  /// condition scans all ranks, so it is evaluated last. TLA+: `MayExport`. Ceph:
-  /// `Migrator::export_dir`.
+  /// Whether an export of `d` to `dest` may start. The conditions are not checked again once it has
+  /// started. The test for a degraded cluster comes last, because it scans all ranks. TLA+:
+  /// `MayExport`. Ceph: `Migrator::export_dir`.
   public static boolean mayExport(Rules rules, Mds m, Dir d, Rank dest) {
     return !pinnedElsewhere(rules, m, d, dest)
         && !servesNobody(m)

@@ -64,9 +64,9 @@ public final class Transfer {
     return new Message.MExportDir(d, tid, bounds(t.tree(), m, d), replicas, empty, caps);
   }
 
-  /// Journals the export, once the importer has journalled the subtree. From now on the authority
-  /// pair names the importer first, as the journal does. TLA+: `HandleExportAck`. Ceph:
-  /// `Migrator::handle_export_ack`.
+  /// Submits the export's journal entry when the importer acknowledges that it has journalled the
+  /// subtree. From now on the subtree's authority pair names the importer first, in agreement with
+  /// the journal. TLA+: `HandleExportAck`. Ceph: `Migrator::handle_export_ack`.
   public static Step handleExportAck(Step t, Rank from, Message.MExportDirAck message) {
     var m = t.mds();
     var d = message.dir();

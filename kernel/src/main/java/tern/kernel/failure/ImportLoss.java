@@ -19,10 +19,10 @@ import tern.kernel.importing.Import;
 final class ImportLoss {
   private ImportLoss() {}
 
-  /// Updates the import of `d` after rank `who` has failed or stopped. If the import was waiting
-  /// for the lost exporter to commit, it now waits to learn the outcome from the exporter's resolve
-  /// message during recovery. A rank that has stopped never sends that message. TLA+:
-  /// `ImportWithout`.
+  /// Updates the import of `d` after rank `who` has failed or stopped. If `who` is the exporter and
+  /// the import was waiting for it to commit, the import's outcome is now unknown. The importer
+  /// learns it from the resolve message that the exporter sends when it recovers. An exporter that
+  /// has stopped never sends that message. TLA+: `ImportWithout`.
   static Step importWithout(Step t, Dir d, Rank who) {
     var e = t.mds().importOf(d);
     return e.peer().equals(who) ? withoutExporter(t, d, e) : withoutBystander(t, d, e, who);

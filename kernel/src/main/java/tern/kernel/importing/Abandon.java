@@ -79,8 +79,9 @@ public final class Abandon {
     return t.with(m -> m.withImports(m.imports().remove(d)));
   }
 
-  /// Ends an import that is still looking up its inode. The continuation of the look-up keeps
-  /// waiting. TLA+: `ImportReverseDiscovering`. Ceph: `Migrator::import_reverse_discovering`.
+  /// Ends an import that is still looking up its inode. The look-up itself is not cancelled, so its
+  /// continuation stays registered. TLA+: `ImportReverseDiscovering`. Ceph:
+  /// `Migrator::import_reverse_discovering`.
   public static Step importReverseDiscovering(Step t, Dir d) {
     return t.rules().repairs(Repair.SendPendingResolves) ? importReverseFinal(t, d) : erase(t, d);
   }

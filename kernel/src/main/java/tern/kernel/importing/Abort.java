@@ -37,10 +37,10 @@ public final class Abort {
   }
 
   /// Aborts an import whose data has arrived, and journals the abort. This happens if the exporter
-  /// was lost before the data was acknowledged, or has recovered and claims the subtree. For an
-  /// acknowledged import, the client sessions should be released here. Ceph Nautilus never does
-  /// that, because it tests the phase after setting it to `ABORTING`. TLA+: `ImportReverse`. Ceph:
-  /// `Migrator::import_reverse`.
+  /// failed or stopped before the data was acknowledged, or if it has recovered and claims the
+  /// subtree. An acknowledged import should also stop keeping its clients' sessions open here. Ceph
+  /// Nautilus misses that step, because it tests the import's phase only after setting it to
+  /// `ABORTING`. TLA+: `ImportReverse`. Ceph: `Migrator::import_reverse`.
   public static Step importReverse(Step t, Dir d, Import.Taken e) {
     var bounds = bounds(t.tree(), t.mds(), d);
     var aborting = t.with(m -> m.withImport(d, aborting(e)));
@@ -54,10 +54,10 @@ public final class Abort {
     return importNotifyAbort(reversed, d, aborting(e), bounds);
   }
 
-  /// Cleans up an aborted import as Ceph Nautilus intends to, by unpinning the files whose caps
-  /// were being imported. If the import was acknowledged, also removes its caps and decrements the
-  /// import count of its sessions. Otherwise the callback of the import's journal entry decrements
-  /// the counts.
+  /// Releases what an aborted import holds for its clients, as Ceph Nautilus intends to. The files
+  /// whose caps were being imported are unpinned. If the import was acknowledged, its caps are also
+  /// removed, and the import counts of its clients' sessions are decremented. Otherwise those
+  /// counts are decremented when the import's journal entry becomes durable.
   private static Step release(Step t, Import.Taken e) {
     var unpinned = Caps.unpin(t, e.peerExports());
     return e instanceof Import.Acking acking
@@ -91,7 +91,8 @@ public final class Abort {
     return told.bystanders().isEmpty() ? notified : notified.killAt(KillPoint.ImportAborting);
   }
 
-  /// Stores the aborting import, and ends it if no acknowledgement is outstanding.
+  /// Stores `e` as the import of `d`, and ends that import if every bystander has acknowledged the
+  /// abort.
   private static Step endUnlessAwaited(Step t, Dir d, Import.Aborting e) {
     var noted = t.with(m -> m.withImport(d, e));
     return e.bystanders().isEmpty() ? importReverseUnfreeze(noted, d) : noted;

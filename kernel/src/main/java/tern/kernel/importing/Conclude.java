@@ -24,9 +24,9 @@ import tern.kernel.session.Caps;
 public final class Conclude {
   private Conclude() {}
 
-  /// Handles a finish message from the exporter, which may send two. The first is sent while
-  /// bystanders are still being notified, and lets this rank serve clients. The last ends the
-  /// import. TLA+: `HandleExportFinish`. Ceph: `Migrator::handle_export_finish`.
+  /// Handles a finish message from the exporter. The exporter may send two: an early one while it
+  /// is still notifying bystanders, which lets this rank serve clients, and a last one, which ends
+  /// the import. TLA+: `HandleExportFinish`. Ceph: `Migrator::handle_export_finish`.
   public static Step handleExportFinish(Step t, Rank from, Message.MExportDirFinish message) {
     var m = t.mds();
     var d = message.dir();
@@ -41,9 +41,9 @@ public final class Conclude {
         : t.die(Assertion.HandleExportFinishTid);
   }
 
-  /// Takes over the subtree and, if `last`, ends the import. With `notify` it also notifies the
-  /// bystanders, in place of an exporter that cannot. TLA+: `ImportFinish`. Ceph:
-  /// `Migrator::import_finish`.
+  /// Makes this rank the only authority of an imported subtree, and ends the import if `last` is
+  /// true. If `notify` is true, this rank also notifies the bystanders, because the exporter no
+  /// longer can. TLA+: `ImportFinish`. Ceph: `Migrator::import_finish`.
   public static Step importFinish(Step t, Dir d, boolean notify, boolean last) {
     return switch (t.mds().importOf(d)) {
       case Import.Acking e when last -> conclude(takeOver(t, d, e), d, e, notify);

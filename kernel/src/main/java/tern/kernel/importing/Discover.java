@@ -34,9 +34,9 @@ public final class Discover {
         .then(x -> findInode(x, from, message));
   }
 
-  /// Continues the look-up of the inode. A rank that is no longer active declines before it checks
-  /// the attempt id, so it replies even to an attempt that has ended. TLA+: `ResumeExportDiscover`.
-  /// Ceph: `Migrator::handle_export_discover`.
+  /// Continues an import's look-up of the subtree's inode. A rank that is no longer active declines
+  /// the import without checking the attempt id, so it replies even if that attempt has ended.
+  /// TLA+: `ResumeExportDiscover`. Ceph: `Migrator::handle_export_discover`.
   public static Step resumeExportDiscover(Step t, Context.ResumeExportDiscover c) {
     var d = c.message().dir();
     boolean current = Attempt.isCurrent(t.mds(), d, c.from(), c.message().tid());

@@ -67,7 +67,7 @@ public sealed interface Import {
       @With TreeSet<Rank> bystanders,
       TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports)
       implements Taken {
-    /// Creates the phase for a subtree without caps.
+    /// Creates a `LOGGINGSTART` import of a subtree in which no client holds a cap.
     public LoggingStart(Rank peer, int tid, TreeSet<Dir> bounds, TreeSet<Rank> bystanders) {
       this(peer, tid, bounds, bystanders, TreeMap.empty());
     }
@@ -87,7 +87,7 @@ public sealed interface Import {
       TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports,
       TreeMap<Client, Integer> sessions)
       implements Taken {
-    /// Creates the phase for a subtree without caps.
+    /// Creates an `ACKING` import of a subtree in which no client holds a cap.
     public Acking(Rank peer, int tid, TreeSet<Dir> bounds, TreeSet<Rank> bystanders) {
       this(peer, tid, bounds, bystanders, TreeMap.empty(), TreeMap.empty());
     }
@@ -104,7 +104,7 @@ public sealed interface Import {
       @With TreeSet<Rank> bystanders,
       TreeMap<Dir, TreeMap<Client, Cap.Exported>> peerExports)
       implements Taken {
-    /// Creates the phase for a subtree without caps.
+    /// Creates a `FINISHING` import of a subtree in which no client holds a cap.
     public Finishing(Rank peer, int tid, TreeSet<Dir> bounds, TreeSet<Rank> bystanders) {
       this(peer, tid, bounds, bystanders, TreeMap.empty());
     }

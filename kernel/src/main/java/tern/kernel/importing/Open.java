@@ -24,10 +24,10 @@ import tern.kernel.cache.Pin;
 public final class Open {
   private Open() {}
 
-  /// Caches the replicas of the subtree's root and of the paths to its bounds (nested subtree
-  /// roots), and requests the missing bounds. If none is missing, the import moves straight to
-  /// `PREPPED`. The message's attempt id is not checked. TLA+: `HandleExportPrep`. Ceph:
-  /// `Migrator::handle_export_prep`.
+  /// Handles the exporter's prep message. This rank caches the replicas in it, which cover the
+  /// subtree's root and the paths to its bounds (nested subtree roots), and requests each bound
+  /// that it lacks. If it lacks none, the import moves straight to `PREPPED`. The message's attempt
+  /// id is not checked. TLA+: `HandleExportPrep`. Ceph: `Migrator::handle_export_prep`.
   public static Step handleExportPrep(Step t, Rank from, Message.MExportDirPrep message) {
     var d = message.dir();
     if (!t.mds().imports().containsKey(d)) {

@@ -31,9 +31,10 @@ public final class Take {
 
   private Take() {}
 
-  /// Imports the subtree's data. With `mds_inject_migrator_session_race`, the message first waits
-  /// until a client without a session connects. The model assumes that the option is unset by then;
-  /// otherwise the message would wait again. TLA+: `HandleExportDir`. Ceph: `Migrator::dispatch`.
+  /// Handles the message with the subtree's data. If Ceph's debug option
+  /// `mds_inject_migrator_session_race` is set, the message first waits until a client without a
+  /// session connects. The model assumes that the option is unset by then; otherwise the message
+  /// would wait again. TLA+: `HandleExportDir`. Ceph: `Migrator::dispatch`.
   public static Step handleExportDir(Step t, Rank from, Message.MExportDir message) {
     return t.rules().settings().injectSessionRace()
         ? t.waitFor(
@@ -115,8 +116,8 @@ public final class Take {
 
   /// One imported dirfrag: its previous cache entry, and the data that the exporter sent for it.
   private record Arrival(Dirfrag here, TreeMap<Rank, Integer> holders, boolean empty) {
-    /// Returns the authoritative cache entry. It is frozen, even if the dirfrag was not cached
-    /// before.
+    /// Returns the dirfrag's new cache entry at the importer `by`. The entry is authoritative and
+    /// frozen, even if the dirfrag was not cached before.
     Dirfrag taken(Rank by, Rank from, Dir root) {
       var taken =
           here.withFreeze(here.inFreeze() ? here.freeze() : root, true)
@@ -135,10 +136,10 @@ public final class Take {
         arrival -> arrival.taken(m.rank(), from, message.dir()));
   }
 
-  /// Acknowledges an import to the exporter once its journal entry is durable. Ceph Nautilus does
-  /// not check which attempt the entry belongs to. If the import has been aborted meanwhile, this
-  /// only stops it from keeping its clients' sessions open. TLA+: `ImportLoggedStart`. Ceph:
-  /// `Migrator::import_logged_start`.
+  /// Acknowledges an import to the exporter once the import's journal entry is durable. Ceph
+  /// Nautilus does not check which attempt the entry belongs to. If the import has been aborted
+  /// meanwhile, nothing is acknowledged: the clients' sessions are still opened, but the import no
+  /// longer keeps them open. TLA+: `ImportLoggedStart`. Ceph: `Migrator::import_logged_start`.
   public static Step importLoggedStart(Step t, Entry.EImportStart entry) {
     var d = entry.dir();
     var durable = t.replay(entry);
@@ -190,9 +191,10 @@ public final class Take {
         .then(x -> Abandon.unmarkReversed(x, start.sessions()));
   }
 
-  /// Whether the journal entry that has just become durable belongs to an earlier import of `d`, as
-  /// shown by a pending entry for a later import. To know this, Ceph would have to store the
-  /// journal position of each import's entry. TLA+: `IsOfEarlier`.
+  /// Whether the journal entry that has just become durable belongs to an earlier import of `d`
+  /// than the current one. It does if another entry that starts an import of `d` is still pending.
+  /// To know this, Ceph would have to store the journal position of each import's entry. TLA+:
+  /// `IsOfEarlier`.
   private static boolean isOfEarlier(Step t, Dir d) {
     return t.mds()
         .journal()

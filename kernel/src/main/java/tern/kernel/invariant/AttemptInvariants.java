@@ -6,8 +6,8 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.pinning.Remote;
 
-/// Invariants on the attempt numbers, peers and cached objects to which one rank's migrations
-/// refer.
+/// The invariants that a rank's migrations are well formed: their attempt numbers are distinct, no
+/// rank has two roles in one migration, and the objects that they refer to are cached.
 final class AttemptInvariants {
   private AttemptInvariants() {}
 

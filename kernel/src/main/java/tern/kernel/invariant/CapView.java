@@ -16,7 +16,7 @@ import tern.kernel.session.Session;
 /// @param active whether the rank is active
 /// @param caps the caps that the rank has issued
 /// @param held the cached dirfrags in which the rank has issued caps
-/// @param auth the part of `held` whose auth bit the rank has
+/// @param auth the dirfrags in `held` of which the rank has the authoritative copy
 /// @param unsettled the clients whose session has queued messages or is being killed
 record CapView(
     boolean up,

@@ -10,8 +10,8 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 
-/// The test of a [Property], typed by the part of the state that it reads. An explorer can then
-/// evaluate the test once for a part that many states share.
+/// The test that decides a [Property]. Each subtype reads a different part of the system's state,
+/// so an explorer can evaluate a test just once for a part that many states share.
 public sealed interface Check {
   /// A test of one rank at a time.
   record OfRank(BiPredicate<Model, Mds> test) implements Check {}

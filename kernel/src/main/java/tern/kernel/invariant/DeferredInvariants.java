@@ -6,7 +6,8 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
-/// The invariant on work that one rank defers until a migration ends or a journal entry is durable.
+/// The invariant that a rank's deferred work can still be done. Such work waits for a migration to
+/// end, or for a journal entry to become durable.
 final class DeferredInvariants {
   private DeferredInvariants() {}
 

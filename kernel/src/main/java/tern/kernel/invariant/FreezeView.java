@@ -53,9 +53,9 @@ record FreezeView(
             TreeSet.empty(), (all, d) -> all.addAll(Authority.region(model.rules().tree(), m, d)));
   }
 
-  /// Whether no request at this rank works in a subtree that the exporter `r` has frozen. If this
-  /// rank's MDS map shows `r` as failed, exports that `r` has durably committed are exempt, since
-  /// `r` can only finish them or halt.
+  /// Whether this rank's client requests hold no auth pin in any subtree that rank `r` has frozen
+  /// for export. `exporter` is the view of `r`. If this rank's MDS map shows `r` as failed, exports
+  /// that `r` has durably committed are exempt, since `r` can only finish them or halt.
   boolean runsNoRequestIn(FreezeView exporter, Rank r) {
     var frozen =
         failed.contains(r) ? exporter.region().diff(exporter.handedOver()) : exporter.region();

@@ -57,8 +57,8 @@ final class PinInvariants {
             .concat(roots));
   }
 
-  /// Returns the dirfrag of each pending journal entry that imports caps from a replica holder,
-  /// with repetitions. TLA+: `Gathered`.
+  /// Returns the dirfrags whose caps this rank is taking over from the holder of a replica. A
+  /// dirfrag appears once for each pending journal entry that carries such caps. TLA+: `Gathered`.
   private static Iterator<Dir> gathered(Mds m) {
     return m.journal()
         .iterator()

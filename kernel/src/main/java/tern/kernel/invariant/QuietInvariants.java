@@ -38,8 +38,8 @@ public final class QuietInvariants {
             .forAll(lines -> lines.forAll(line -> isDrained(cluster, line._1, line._2)));
   }
 
-  /// Whether a client's connection to rank `r` is empty, apart from messages to a stopped rank,
-  /// which are never handled.
+  /// Whether no message is in flight between a client and rank `r`. Messages to a stopped rank do
+  /// not count, since they are never handled.
   private static boolean isDrained(Cluster cluster, Rank r, Calls.Line line) {
     boolean stopped = cluster.mds().get(r).get().state() == MdsMap.State.STOPPED;
     return line.down().isEmpty() && (line.up().isEmpty() || stopped);
@@ -97,7 +97,8 @@ public final class QuietInvariants {
     return !merged.containsValue(false);
   }
 
-  /// Whether a rank is not serving, or has merged every subtree that it can merge.
+  /// Whether a rank has merged its subtrees into their enclosing subtrees wherever it can. True for
+  /// a rank that is not active or stopping.
   static boolean hasMerged(Model model, Mds m) {
     var tree = model.rules().tree();
     return !Up.isUp(m)

@@ -13,7 +13,8 @@ import tern.kernel.cluster.Model;
 ///
 /// @param holds the dirfrags in the rank's cache
 /// @param replicas for each dirfrag that the rank owns, the ranks in its replica map
-/// @param undeclared whether the rank restarted without having to declare its replicas
+/// @param undeclared whether the rank has restarted and has not reported its replicas to every
+///   other rank in a rejoin message
 record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean undeclared) {
   static Option<ReplicaView> of(Model model, Mds m) {
     return Option.when(
@@ -27,9 +28,9 @@ record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boo
                 isUndeclared(m)));
   }
 
-  /// Whether a rank has restarted without reporting its replicas to every other rank in a rejoin
-  /// message. That happens if this rank, or the other rank, was started again after an orderly
-  /// stop. TLA+: `Undeclared`.
+  /// Whether this rank has restarted, and some other rank that is up has not been sent its rejoin
+  /// message, which lists its replicas. That happens if either of the two ranks was started again
+  /// after an orderly stop. TLA+: `Undeclared`.
   private static boolean isUndeclared(Mds m) {
     return m.incarnation() > 1
         && m.map()

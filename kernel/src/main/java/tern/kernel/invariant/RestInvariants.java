@@ -56,8 +56,8 @@ public final class RestInvariants {
             && m.imports().keySet().forAll(m.ambiguousImports()::containsKey));
   }
 
-  /// Whether `mds_inject_migrator_session_race` makes an import at this rank wait for a client to
-  /// connect. TLA+: `Injected`.
+  /// Whether an import at this rank is waiting for a client to connect, a delay that Ceph's debug
+  /// option `mds_inject_migrator_session_race` causes. TLA+: `Injected`.
   public static boolean isInjected(Mds m) {
     return Up.isUp(m)
         && m.imports()
@@ -75,8 +75,8 @@ public final class RestInvariants {
         .exists(e -> cluster.isOwed(e) && happens(model, cluster, e));
   }
 
-  /// Returns the events at a rank that may be subject to weak fairness. The caller checks which of
-  /// them really are, and which are enabled.
+  /// Returns the candidates for the weakly fair events at a rank, that is, the events that must
+  /// happen if they stay enabled. The caller checks which candidates really are fair and enabled.
   private static Iterator<Event> owedAt(Cluster cluster, Mds m) {
     var r = m.rank();
     var deliveries =

@@ -10,9 +10,9 @@ import tern.kernel.session.Session;
 /// The part of a rank's state that the invariant `SessionsAgreeInv` reads. It is empty for a rank
 /// that is not active or stopping.
 ///
-/// @param clients the clients with an open session, unless an import is being journaled for the
-///   session
-/// @param queued the part of `clients` for which messages are queued until the client connects
+/// @param clients the clients with an open session, except those named in an import's journal entry
+///   that is not durable yet
+/// @param queued those of `clients` that have messages queued until they connect
 record SessionView(TreeSet<Client> clients, TreeSet<Client> queued) {
   private static final SessionView NONE = new SessionView(TreeSet.empty(), TreeSet.empty());
 

@@ -12,8 +12,8 @@ import tern.kernel.cache.Tree;
 ///
 /// TLA+: module `Journal`. Ceph: `LogEvent::replay` of each entry.
 public final class Replay {
-  /// A rank's ownership of a dirfrag according to its journal. Dirfrags of other ranks have no
-  /// value.
+  /// A rank's ownership of a dirfrag according to its journal. There is no constant for a dirfrag
+  /// of another rank; such a dirfrag is simply not recorded.
   public enum Standing {
     /// The rank owns the dirfrag.
     OWNED,

@@ -24,8 +24,9 @@ import tern.kernel.Step;
 public final class RemotePinning {
   private RemotePinning() {}
 
-  /// Sends one request to the authority of each wanted inode. The request also repeats the pins
-  /// already held at that rank. TLA+: `AskOwners`. Ceph: `Locker::acquire_locks`.
+  /// Asks the authorities of the inodes in `wanted` for auth pins on them, with one message to each
+  /// rank. Each message also lists the pins that the export already holds at that rank. TLA+:
+  /// `AskOwners`. Ceph: `Locker::acquire_locks`.
   ///
   /// @param d the root of the subtree to export
   /// @param wanted the inodes to pin, all of which belong to other ranks
@@ -71,8 +72,9 @@ public final class RemotePinning {
         pins);
   }
 
-  /// Ends the request of an export that has ended, or keeps it as an [AbortedRequest] until all
-  /// ranks have replied. TLA+: `RequestKill`. Ceph: `MDCache::request_kill`.
+  /// Ends the internal request for auth pins that belonged to a finished or cancelled export. If
+  /// some rank has yet to reply, the request is instead kept as an [AbortedRequest] until all have
+  /// replied. TLA+: `RequestKill`. Ceph: `MDCache::request_kill`.
   public static Step requestKill(Step t, Dir d, int tid, TreeSet<Dir> pins, Remote remote) {
     return remote.waitingOnSlave().isEmpty()
         ? requestCleanup(t, d, tid, pins, remote)
@@ -158,9 +160,9 @@ public final class RemotePinning {
     return authPinOn(with(t, all -> all.grant(pin)), t.tree().parentOf(pin.dir()));
   }
 
-  /// Removes the failed rank `who` from the ranks that each [AbortedRequest] waits for. A request
-  /// that waited for no other rank continues when `who` is active again. TLA+: `ForgetSlave`. Ceph:
-  /// `MDCache::handle_mds_failure`.
+  /// Stops each [AbortedRequest] from waiting for a reply from the failed rank `who`. A request
+  /// that has no other reply outstanding continues when `who` is active again. TLA+: `ForgetSlave`.
+  /// Ceph: `MDCache::handle_mds_failure`.
   public static Step forgetSlave(Step t, Rank who) {
     return with(t, all -> all.withAborted(all.aborted().mapValues(r -> without(r, who))));
   }
@@ -173,8 +175,8 @@ public final class RemotePinning {
     return less.remote().waitingOnSlave().isEmpty() ? less.withAwaited(who) : less;
   }
 
-  /// Queues the aborted requests that waited for the given ranks to become active again. TLA+:
-  /// `RetryAborted`. Ceph: `MDSRank::handle_mds_recovery`.
+  /// Queues a retry of each aborted request that waited for one of `ranks` to become active again.
+  /// TLA+: `RetryAborted`. Ceph: `MDSRank::handle_mds_recovery`.
   public static Step retryAborted(Step t, TreeSet<Rank> ranks) {
     return t.mds()
         .remoteRequests()

@@ -9,7 +9,8 @@ import lombok.With;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 
-/// A rank's records of multi-rank requests, apart from those stored in its exports.
+/// A rank's records of the auth pins that exports request across ranks. The requests of this rank's
+/// running exports are not here; each is stored in its export.
 ///
 /// TLA+: `remoteRequests`. Ceph: `MDCache::active_requests`.
 ///

@@ -70,8 +70,8 @@ public record ExportQueue(
     return withEntries(entries.tail());
   }
 
-  /// Returns a copy without queued exports, in the next generation. TLA+: `EmptyQueue`. Ceph:
-  /// `Migrator::clear_export_queue`.
+  /// Returns a copy with no queued exports, and with its generation number `gen` incremented. TLA+:
+  /// `EmptyQueue`. Ceph: `Migrator::clear_export_queue`.
   public ExportQueue emptied() {
     return withEntries(Vector.empty()).withGen(gen + 1);
   }
@@ -92,7 +92,8 @@ public record ExportQueue(
     return withLocking(locking - 1);
   }
 
-  /// Returns a copy that counts the size of an export that has acquired its locks. TLA+:
+  /// Returns a copy that adds `size`, the size of the export of `d`, to the total size of the
+  /// exports in progress. That size is known once the export has acquired its locks. TLA+:
   /// `CountSize`.
   public ExportQueue countSize(Dir d, int size) {
     return size == 0 ? this : withExporting(exporting + size).withSizes(sizes.put(d, size));

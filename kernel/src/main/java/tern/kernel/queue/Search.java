@@ -9,17 +9,18 @@ import tern.kernel.Dir;
 /// @param tree the tree to search
 /// @param maxSize the size at which a subtree is too large to be exported whole
 record Search(Nesting tree, int maxSize) {
-  /// The search's totals so far, and its state in the current dirfrag. TLA+: the `s` of `Look`.
-  /// Ceph: `LevelData`.
+  /// The state of the search: its totals so far, and what it knows of the dirfrag that it is
+  /// visiting. TLA+: the `s` of `Look`. Ceph: `LevelData`.
   ///
   /// @param found the total size of the complete dirfrags visited
   /// @param skipped the total size of the other dirfrags visited
-  /// @param results the dirfrags that will be exported separately in any case
+  /// @param results the dirfrags already chosen to be exported separately
   /// @param stopped whether the search has found enough for one export
   /// @param complete whether nothing below the current dirfrag is busy
-  /// @param parts the largest complete subtrees in the current dirfrag; once stopped, also those in
-  ///   its unfinished descendants
-  /// @param size the size of the current dirfrag plus its parts
+  /// @param parts the roots of the largest complete subtrees below the current dirfrag; once the
+  ///   search has stopped, this includes those below the descendants that it had only partly
+  ///   visited
+  /// @param size the size of the current dirfrag plus the sizes of its complete child subtrees
   record Seen(
       int found,
       int skipped,

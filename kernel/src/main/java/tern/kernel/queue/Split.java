@@ -16,12 +16,14 @@ public sealed interface Split {
   /// every dirfrag is either being exported already, or has a descendant that is.
   record Parts(Vector<Dir> dirs) implements Split {}
 
-  /// Searches a subtree depth first until it has found enough for one export. A dirfrag with a
-  /// descendant that is being exported is not taken whole, since it could not freeze until that
-  /// export ends. TLA+: `MaybeSplitExport`. Ceph: `Migrator::maybe_split_export`.
+  /// Decides whether to export the subtree at `d` whole or in parts. A depth-first search collects
+  /// parts until they are large enough for one export. A dirfrag is not exported whole if one of
+  /// its descendants is being exported, since it could not freeze until that export ends. TLA+:
+  /// `MaybeSplitExport`. Ceph: `Migrator::maybe_split_export`.
   ///
   /// @param maxSize the size at which a subtree is too large to be exported whole
-  /// @param nullOkay whether the result may be empty, as it may for a part of an earlier split
+  /// @param nullOkay whether the result may have no parts; true if `d` is itself a part of an
+  ///   earlier split
   static Split maybeSplitExport(Nesting tree, Dir d, int maxSize, boolean nullOkay) {
     var end = new Search(tree, maxSize).look(d, Search.Seen.NOTHING);
     var dirs = end.stopped() ? end.results().appendAll(end.parts()) : end.results();

@@ -52,9 +52,10 @@ public final class Boot {
   }
 
   /// Replays the journal and asks the monitor for the state `RESOLVE`. If no other rank takes part
-  /// in the recovery, the rank skips that state, and the outcome of its unfinished imports stays
-  /// unknown. Ceph Nautilus does not skip the state while another rank is starting, although the
-  /// two have nothing to resolve. Ceph: `MDSRank::replay_start`, `replay_done`.
+  /// in the recovery, the rank skips `RESOLVE`, and the outcome of its unfinished imports stays
+  /// unknown. As an exception, Ceph Nautilus enters `RESOLVE` if another rank is in `STARTING`,
+  /// although there is nothing to resolve with that rank. Ceph: `MDSRank::replay_start`,
+  /// `replay_done`.
   private static Step replay(Step t) {
     var error = t.mds().durableError();
     if (error != null) {

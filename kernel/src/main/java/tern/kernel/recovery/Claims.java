@@ -83,7 +83,7 @@ public final class Claims {
   }
 
   /// Makes `owner` the only authority of the subtree at `d`. The subtree ends at the nested subtree
-  /// roots in `bounds`, as far as they are cached.
+  /// roots in `bounds`; those that are not cached are ignored.
   static Step assign(Step t, Dir d, TreeSet<Dir> bounds, Rank owner) {
     var have = bounds.filter(t.mds()::holds);
     return trySubtreeMerge(adjustBoundedSubtreeAuth(t, d, have, DirAuth.sole(owner)), d);

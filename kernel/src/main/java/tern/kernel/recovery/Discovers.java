@@ -17,10 +17,10 @@ import tern.kernel.Waiter.On;
 final class Discovers {
   private Discovers() {}
 
-  /// Repeats the pending requests that may have gone to the recovered ranks in `back`. A request
-  /// about the root went to rank 0, since the root never migrates. For any other request the model
-  /// does not record the receiver, so it is repeated to the current authority. TLA+:
-  /// `KickDiscovers`. Ceph: `MDCache::kick_discovers`.
+  /// Repeats the pending requests for replicas that may have been lost at the ranks in `back`,
+  /// which have just recovered. A request about the root went to rank 0, since the root never
+  /// migrates. The model does not record where any other request went, so it sends each one again,
+  /// to the current authority. TLA+: `KickDiscovers`. Ceph: `MDCache::kick_discovers`.
   static Step kickDiscovers(Step t, TreeSet<Rank> back) {
     var m = t.mds();
     Predicate<Dir> mayBeLost = base -> !base.equals(Dir.ROOT) || back.contains(Rank.ROOT);

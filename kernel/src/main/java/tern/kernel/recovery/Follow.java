@@ -51,9 +51,9 @@ public final class Follow {
         : TreeSet.empty();
   }
 
-  /// With the repair `ForgetStopped`, adds all failed and recovering ranks to the set of ranks that
-  /// this recovering rank waits for. A rank that was stopped or starting is missing from that set,
-  /// and must be waited for again if it later fails. TLA+: `Recall`.
+  /// Adds all failed and recovering ranks to the set of ranks that this recovering rank waits for,
+  /// if the repair `ForgetStopped` is enabled. That set omits ranks that were stopped or starting,
+  /// so such a rank must be added if it later fails. TLA+: `Recall`.
   private static Step recall(Step t) {
     var m = t.mds();
     if (!forgets(t) || !m.state().isRecovering()) {

@@ -70,10 +70,10 @@ public final class Rejoins {
         : unsent.filter(q -> m.map().stateOf(q) == State.REJOIN);
   }
 
-  /// Asserts that every subtree has a known authority. For a subtree with an ambiguous authority,
-  /// also asserts that its exporter is in `to` and its importer is not; `to` holds the ranks about
-  /// to be sent a rejoin message. In Ceph Nautilus this fails if the exporter was already sent its
-  /// message before another rank failed. TLA+: `CheckSubtrees`.
+  /// Checks the subtrees' authorities before rejoin messages are sent to the ranks in `to`. Every
+  /// subtree must have a known authority. If a subtree's authority is ambiguous, its exporter must
+  /// be in `to` and its importer must not. In Ceph Nautilus this assertion fails if the exporter
+  /// was sent its rejoin message earlier, before another rank failed. TLA+: `CheckSubtrees`.
   private static Step checkSubtrees(Step t, TreeSet<Rank> to) {
     boolean counts = t.rules().repairs(Repair.CountSentRejoins);
     var rejoining = counts ? to.addAll(t.mds().recovery().rejoinSent()) : to;
@@ -88,9 +88,10 @@ public final class Rejoins {
         .check(!pairs.contains(DirAuth.UNDEF), Assertion.RejoinSendRejoinsOwner);
   }
 
-  /// Sends a rejoin message to rank `q`. A rank that did not fail (`strong`) includes each
-  /// replica's nonce (version number), which it got from the previous incarnation of `q`. A
-  /// recovering rank knows only the replicas' names.
+  /// Sends rank `q` a rejoin message that lists this rank's replicas of the dirfrags of `q`. If
+  /// this rank did not fail, `strong` is true, and the message includes the nonce (version number)
+  /// that the previous incarnation of `q` gave each replica. A recovering rank knows only the
+  /// replicas' names.
   private static Step sendRejoin(Step t, Rank q, boolean strong) {
     var replicas = replicasOf(t, q);
     return with(
@@ -111,8 +112,8 @@ public final class Rejoins {
   }
 
   /// Returns this rank's replicas of the dirfrags of rank `q`, with their nonces (version numbers).
-  /// Subtrees with an ambiguous authority are left out: they belong to a rank that did not fail,
-  /// and whose message has yet to arrive.
+  /// Subtrees with an ambiguous authority are left out. Such a subtree belongs to a rank that did
+  /// not fail, and this rank is still waiting for a message from that rank.
   private static TreeMap<Dir, Integer> replicasOf(Step t, Rank q) {
     var m = t.mds();
     return m.cache()
@@ -121,9 +122,9 @@ public final class Rejoins {
   }
 
   /// Updates the replica maps to match another rank's rejoin message. If this rank is recovering,
-  /// it acknowledges only when all rejoin messages have arrived. A sender that is also recovering
-  /// may have sent an earlier rejoin message before it failed. TLA+: `HandleCacheRejoin`. Ceph:
-  /// `MDCache::handle_cache_rejoin`.
+  /// it acknowledges the message only when all rejoin messages have arrived. This may be the
+  /// sender's second rejoin message, if it failed after sending the first and is now recovering.
+  /// TLA+: `HandleCacheRejoin`. Ceph: `MDCache::handle_cache_rejoin`.
   public static Step handleCacheRejoin(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return switch (t.mds().state()) {
       case ACTIVE, STOPPING -> checkCaps(t, message).then(x -> survive(x, from, message));
@@ -167,8 +168,8 @@ public final class Rejoins {
             clientsWithSession(t.mds()));
   }
 
-  /// Records that the rejoin message of rank `to` has been acknowledged. This rank may still have
-  /// acknowledgements to send from its own recovery, and must not repeat this one then. TLA+:
+  /// Records that this rank has acknowledged the rejoin message of rank `to`. The record prevents a
+  /// second acknowledgement when this rank later sends those left over from its own recovery. TLA+:
   /// `NoteAnswer`.
   private static Step noteAnswer(Step t, Rank to) {
     boolean owes = t.mds().recovery().rejoinAckGather().contains(t.mds().rank());
@@ -225,10 +226,10 @@ public final class Rejoins {
   }
 
   /// Continues a recovery once all rejoin messages have arrived. The rank first opens sessions for
-  /// the clients that have reconnected or whose caps have arrived. It acknowledges the messages,
-  /// and can end the rejoin phase, only when those sessions are durable. If a further failure makes
-  /// this method run again, Ceph Nautilus opens no further sessions. TLA+: `RejoinGatherFinish`.
-  /// Ceph: `MDCache::rejoin_gather_finish`.
+  /// the clients that have reconnected or whose caps have arrived. Only when those sessions are
+  /// durable does it acknowledge the messages, after which it can end the rejoin phase. Another
+  /// failure can make this method run a second time; Ceph Nautilus then opens no more sessions.
+  /// TLA+: `RejoinGatherFinish`. Ceph: `MDCache::rejoin_gather_finish`.
   static Step rejoinGatherFinish(Step t) {
     var rejoin = t.mds().sessionMap().rejoin();
     boolean again = t.rules().repairs(Repair.OpenSessionsAgain);
@@ -259,9 +260,10 @@ public final class Rejoins {
     return recovery.recoverySet().diff(recovery.rejoinAckSent());
   }
 
-  /// Acknowledges rejoin messages, with the replicas' nonces (replica version numbers) and the
-  /// imported caps. Only the caps of the clients in `met` are imported. TLA+: `SendAcks`. Ceph:
-  /// `MDCache::rejoin_send_acks`.
+  /// Imports the caps from rejoin messages (`came`), and sends an acknowledgement to each rank in
+  /// `to`. An acknowledgement lists the nonces (version numbers) of that rank's replicas, and the
+  /// caps imported from it. Only the caps of the clients in `met`, which have a session here, are
+  /// imported. TLA+: `SendAcks`. Ceph: `MDCache::rejoin_send_acks`.
   private static Step answer(Step t, TreeSet<Rank> to, Rejoin came, TreeSet<Client> met) {
     var imported = RejoinedCaps.importRejoinedCaps(t, came, met);
     return to.foldLeft(
@@ -279,10 +281,10 @@ public final class Rejoins {
         .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, m.dirfrag(d).replicas().get(q).get()));
   }
 
-  /// Continues a recovery once the sessions for the caps in rejoin messages are durable. If all
-  /// rejoin messages have arrived, acknowledges them. In Ceph Nautilus this fails an assertion if
-  /// the rank is already active. It also fails one if the rank has already acknowledged the
-  /// messages, because another rank failed and rejoined again. TLA+: `RejoinOpenSessionsFinish`.
+  /// Continues a recovery once the sessions that the rejoin phase has opened are durable. If all
+  /// rejoin messages have arrived, the rank acknowledges them. Ceph Nautilus fails an assertion
+  /// here in two cases: the rank is already active, or it has already acknowledged the messages
+  /// because another rank failed and rejoined in the meantime. TLA+: `RejoinOpenSessionsFinish`.
   /// Ceph: `MDCache::rejoin_open_sessions_finish`.
   public static Step rejoinOpenSessionsFinish(Step t, Entry.ERejoinSessions entry) {
     var opened = Sessions.openedByForce(t.replay(entry), entry.sessions());
@@ -321,9 +323,10 @@ public final class Rejoins {
             clientsWithSession(t.mds()));
   }
 
-  /// Acknowledges the rejoin messages that are still unacknowledged when this rank becomes active,
-  /// because it was waiting for one more. This needs the repair `AnswerWhenActive`; Ceph Nautilus
-  /// never sends these acknowledgements. TLA+: `AnswerOwed`.
+  /// Acknowledges the rejoin messages that are still unacknowledged when this rank becomes active.
+  /// They are left over if the rank was waiting for another rejoin message before answering them
+  /// all. This needs the repair `AnswerWhenActive`; Ceph Nautilus never sends these
+  /// acknowledgements. TLA+: `AnswerOwed`.
   static Step answerOwed(Step t) {
     if (!t.rules().repairs(Repair.AnswerWhenActive) || owed(t).isEmpty()) {
       return t;

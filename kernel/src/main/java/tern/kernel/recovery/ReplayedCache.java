@@ -37,7 +37,8 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
         .foldLeft(TreeMap.empty(), (all, d) -> all.put(d, bounds(TreeSet.empty(), d)));
   }
 
-  /// Adds to `found` the bounds (nested subtree roots) of the ambiguous import below `d`.
+  /// Adds to `found` the bounds (nested subtree roots) that lie below `d`, where `d` is a dirfrag
+  /// of an ambiguous import.
   private TreeSet<Dir> bounds(TreeSet<Dir> found, Dir d) {
     var all = found;
     for (var x : tree.childrenOf(d)) {
@@ -70,7 +71,8 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
     return durable.standing().get(d).equals(around) ? DirAuth.INHERIT : DirAuth.sole(rank);
   }
 
-  /// Returns the authority pair of another rank's dirfrag, whose owner the journal does not record.
+  /// Returns the authority pair of a dirfrag that this rank does not own. The journal does not
+  /// record its owner, so the pair is either undefined or inherited from the parent.
   private DirAuth otherAuth(Dir d) {
     return d.equals(Dir.ROOT) || isOwn(tree.parentOf(d)) ? DirAuth.UNDEF : DirAuth.INHERIT;
   }

@@ -19,8 +19,9 @@ public final class Resolves {
   private Resolves() {}
 
   /// Sends resolve messages, or puts that off until this rank has no migration in progress. A
-  /// recovering rank sends to all ranks in the recovery, and a surviving rank to those in resolve.
-  /// TLA+: `SendSubtreeResolves`. Ceph: `MDCache::send_subtree_resolves`.
+  /// recovering rank sends them to all ranks that take part in the recovery. A rank that did not
+  /// fail sends them only to the ranks in the state `RESOLVE`. TLA+: `SendSubtreeResolves`. Ceph:
+  /// `MDCache::send_subtree_resolves`.
   public static Step sendSubtreeResolves(Step t) {
     return t.then(x -> {
       var m = x.mds();

@@ -46,8 +46,8 @@ public final class Segment {
         || m.imports().get(root).exists(Segment::isJournaled);
   }
 
-  /// Whether an import has submitted its start to the journal, and has not been aborted. TLA+:
-  /// `Journaled`.
+  /// Whether an import has submitted its `EImportStart` entry to the journal, and has not been
+  /// aborted. TLA+: `Journaled`.
   private static boolean isJournaled(Import entry) {
     return switch (entry) {
       case Import.LoggingStart _, Import.Acking _, Import.Finishing _ -> true;

@@ -71,11 +71,12 @@ public sealed interface Call {
   /// @param seq the sequence number of the latest message that the client has about the cap
   record CapRelease(Dir dir, int capId, int seq) implements FromClient {}
 
-  /// A client's reconnect to a new incarnation, with the ids of the caps that it holds from that
-  /// rank. Ceph: `MClientReconnect`.
+  /// A client's message to resume its session with a rank that has restarted. It lists the ids of
+  /// the caps that the client holds from that rank. Ceph: `MClientReconnect`.
   record ClientReconnect(TreeMap<Dir, Integer> caps) implements FromClient {}
 
-  /// A placeholder that a client without a session sends instead of a reconnect message. Its
-  /// delivery models the rank timing out while it waits for that client.
+  /// A pseudo-message that models the absence of a reconnect message. A client that knows of no
+  /// session with a restarted rank sends it, and its delivery stands for the rank giving up waiting
+  /// for that client.
   record Silence() implements FromClient {}
 }

@@ -21,13 +21,15 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     return new Cap(capId, seq + 1, mseq, importing);
   }
 
-  /// Returns this cap as updated when another rank hands it over in a rejoin message. A cap that
-  /// this rank had already issued is returned unchanged. TLA+: `sent` of `ImportCap`.
+  /// Returns a copy that counts as migrated and sent once, for a cap that another rank has handed
+  /// over in a rejoin message. A cap that this rank had already issued is returned unchanged. TLA+:
+  /// `sent` of `ImportCap`.
   Cap migrated() {
     return seq == 0 ? new Cap(capId, 1, mseq + 1, importing) : this;
   }
 
-  /// Returns this cap after it has taken over from the exporter's cap. TLA+: `merged`. Ceph:
+  /// Returns the importer's cap as it is once the exporter has committed. It takes its migration
+  /// count from the exporter's cap `from`, and counts as sent once more. TLA+: `merged`. Ceph:
   /// `Capability::merge`.
   Cap merged(Exported from) {
     return new Cap(capId, seq + 1, from.mseq, false);
@@ -44,9 +46,9 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     return new Imported(capId, seq + 1, from.mseq, instance);
   }
 
-  /// Returns the description of this cap for the reply to the rank that handed it over. That rank
-  /// either held a replica of the file, or sent the cap in a rejoin message. TLA+: `imported` of
-  /// `LoggedImportCaps`, of `RejoinedCaps`.
+  /// Describes this cap for the acknowledgement to the rank that handed it over outside a
+  /// migration. That rank either held a replica of the file, or sent the cap in a rejoin message.
+  /// TLA+: `imported` of `LoggedImportCaps`, of `RejoinedCaps`.
   Imported taken(int instance) {
     return new Imported(capId, seq, mseq, instance);
   }
@@ -68,8 +70,8 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
   /// @param issueSeq the sequence number that the importer's first message to the client will have
   /// @param instance the importer's incarnation
   public record Imported(int capId, int issueSeq, int mseq, int instance) {
-    /// Returns the placeholder for a client that has no session at the importer. TLA+:
-    /// `NoImportedCap`.
+    /// Returns the placeholder that the importer reports instead of a cap when the cap's client has
+    /// no session there. TLA+: `NoImportedCap`.
     static Imported none(int instance) {
       return new Imported(0, 0, 0, instance);
     }
@@ -81,8 +83,9 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     }
   }
 
-  /// The cap at the other rank of a migration, as described in a message to a client. TLA+: `peer`
-  /// of a `CapExport` or `CapImport`.
+  /// The counterpart of a migrating cap, as a message to a client describes it. An export message
+  /// describes the importer's cap, and an import message the exporter's. TLA+: `peer` of a
+  /// `CapExport` or `CapImport`.
   ///
   /// @param instance the incarnation of `rank`
   public record Peer(int capId, int seq, int mseq, Rank rank, int instance) {}

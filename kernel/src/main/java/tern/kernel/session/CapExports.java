@@ -25,9 +25,10 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap.Exported;
 import tern.kernel.session.Cap.Imported;
 
-/// Transfers caps from a rank that issued them on a replica to the file's authority. Ceph also
-/// checks a flag for caps that are already being exported. The model omits that check, since the
-/// flag is set only in subtrees where the rank still holds the authoritative copy.
+/// The transfer of caps to a file's authority from a rank that issued them on its replica of the
+/// file. Ceph also checks a flag for caps that are already being exported. The model omits that
+/// check, since the flag is set only in subtrees where the sending rank still holds the
+/// authoritative copy.
 ///
 /// TLA+: module `CapExports`. Ceph: the functions of `Migrator` with `export_caps` or `import_caps`
 /// in their name.
@@ -60,8 +61,9 @@ public final class CapExports {
         : t;
   }
 
-  /// Sends the caps in `d` to its authority. Nothing is recorded, so a second request sends the
-  /// same caps again. TLA+: `ExportCaps`. Ceph: `Migrator::export_caps`.
+  /// Sends this rank's caps on the file in `d` to the authority of `d`. The rank does not record
+  /// that it has sent them, so it sends them again if it is asked again. TLA+: `ExportCaps`. Ceph:
+  /// `Migrator::export_caps`.
   static Step exportCaps(Step t, Dir d) {
     var m = t.mds();
     var authority = authorityOf(t.tree(), m, d);
@@ -97,9 +99,10 @@ public final class CapExports {
         .submit(new Entry.ESessions(d, from, expected, message.caps()));
   }
 
-  /// Issues the received caps once their sessions are durable, and asks the clients to release
-  /// their caps from the replica. Clients without a connection are reported to the holder of the
-  /// replica. TLA+: `LoggedImportCaps`. Ceph: `Migrator::logged_import_caps`.
+  /// Issues the caps that the holder of a replica has handed over, once the clients' sessions are
+  /// durable. Each client is asked to release its old cap at that holder. If some clients are not
+  /// connected to this rank, the holder is told which. TLA+: `LoggedImportCaps`. Ceph:
+  /// `Migrator::logged_import_caps`.
   public static Step loggedImportCaps(Step t, Entry.ESessions entry) {
     var d = entry.dir();
     var unmet =
@@ -146,8 +149,9 @@ public final class CapExports {
         unmet.mapValues(Exported::capId));
   }
 
-  /// Sends an export message to each client that the authority could not reach, and drops its cap
-  /// here. TLA+: `HandleExportCapsAck`. Ceph: `Migrator::handle_export_caps_ack`.
+  /// Handles the authority's list of the clients that it could not reach after taking over their
+  /// caps. This rank tells each of those clients that its cap has moved, and drops the old cap.
+  /// TLA+: `HandleExportCapsAck`. Ceph: `Migrator::handle_export_caps_ack`.
   public static Step handleExportCapsAck(Step t, Rank from, Message.MExportCapsAck message) {
     var d = message.dir();
     if (!t.mds().holds(d)) {

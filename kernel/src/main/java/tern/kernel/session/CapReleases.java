@@ -50,7 +50,8 @@ public final class CapReleases {
         : t;
   }
 
-  /// Whether the file in `d` is pinned by caps that are arriving from a replica. TLA+: `IsPinned`.
+  /// Whether the file in `d` is pinned because this rank is taking over caps on it from the holder
+  /// of a replica. TLA+: `IsPinned`.
   private static boolean isPinned(Mds m, Dir d) {
     return m.journal().exists(entry -> entry instanceof Entry.ESessions e && e.dir().equals(d));
   }

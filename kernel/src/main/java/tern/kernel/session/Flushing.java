@@ -32,10 +32,10 @@ public final class Flushing {
             c -> clients.session(c).isFlushable() || (awaits && queuesImport(clients.session(c))));
   }
 
-  /// Whether a session has a queued message about a cap that arrived with a migration. Its client
-  /// is then sure to connect, because the exporter has redirected the client to this rank. A cap
-  /// handed over by the holder of a replica gives no such guarantee, since that rank may fail
-  /// first. TLA+: `QueuesImport`.
+  /// Whether a session has a queued import message for a cap that arrived with a migrated subtree.
+  /// The client is then sure to connect, because the exporter has redirected it to this rank. A cap
+  /// handed over by the holder of a replica gives no such guarantee, since the holder may fail
+  /// before it redirects the client. TLA+: `QueuesImport`.
   private static boolean queuesImport(Session session) {
     return session.state() == Session.State.OPEN
         && session.outbox().exists(call -> call instanceof Call.CapImport it && !it.release());

@@ -40,9 +40,9 @@ public final class Reconnecting {
         (x, c) -> x.owe(new Effect.Say(c, new Call.Reconnect(x.mds().incarnation()))));
   }
 
-  /// Resumes a reconnecting client's session if the journal has it and the rank is still waiting;
-  /// otherwise denies the reconnect. TLA+: `HandleClientReconnect`. Ceph:
-  /// `Server::handle_client_reconnect`.
+  /// Handles a client's reconnect message. The client's session is resumed if it is in the journal
+  /// and the rank is still waiting for that client; otherwise the reconnect is denied. TLA+:
+  /// `HandleClientReconnect`. Ceph: `Server::handle_client_reconnect`.
   public static Step handleClientReconnect(Step t, Client c, Call.FromClient call) {
     return call instanceof Call.ClientReconnect(var caps) && awaits(t.mds(), c)
         ? back(Sessions.accept(t, c), c, caps)
@@ -98,8 +98,8 @@ public final class Reconnecting {
         .act(t -> evict(t, c, false));
   }
 
-  /// Kills the session of a client that did not reconnect, and records a live client as evicted.
-  /// TLA+: `Evict`.
+  /// Kills the session of a client that did not reconnect. If the client is still alive (`lives`),
+  /// the rank records it as evicted. TLA+: `Evict`.
   private static Step evict(Step t, Client c, boolean lives) {
     if (!awaits(t.mds(), c)) {
       return t;

@@ -9,13 +9,14 @@ import tern.kernel.Dir;
 import tern.kernel.Rank;
 
 /// The caps that a rank has received in rejoin messages and not yet acknowledged, and the sessions
-/// that they need.
+/// that those caps need.
 ///
 /// TLA+: `mds[r].sessionMap.rejoin`. Ceph: `MDCache::rejoin_client_map`, `rejoin_session_map`,
 /// `cap_imports`.
 ///
 /// @param clients the clients whose sessions the rank still has to open
-/// @param sessions the clients whose sessions the rank has opened, from the latest batch
+/// @param sessions the clients whose sessions the rank opened with its latest journal entry for
+///   this purpose
 /// @param capImports the ids that the caps had at their old ranks, by dirfrag, client and rank
 @With(PACKAGE)
 public record Rejoin(
@@ -26,7 +27,7 @@ public record Rejoin(
   /// The value with no caps and no sessions. TLA+: `NoRejoin`.
   public static final Rejoin NONE = new Rejoin(TreeSet.empty(), TreeSet.empty(), TreeMap.empty());
 
-  /// Returns a value with only the caps from one rank.
+  /// Creates an instance that holds only the caps from the rejoin message of rank `from`.
   public static Rejoin of(Rank from, TreeMap<Dir, TreeMap<Client, Integer>> caps) {
     return NONE.noted(from, caps);
   }

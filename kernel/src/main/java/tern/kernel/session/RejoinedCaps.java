@@ -30,13 +30,14 @@ public final class RejoinedCaps {
 
   private RejoinedCaps() {}
 
-  /// Recreates the reported caps on the dirfrags that this rank owns. TLA+: `ReconnectCaps`. Ceph:
-  /// `Server::handle_client_reconnect`.
+  /// Recreates the caps that reconnecting clients have reported on `own`, the dirfrags that this
+  /// rank owns. TLA+: `ReconnectCaps`. Ceph: `Server::handle_client_reconnect`.
   public static Step reconnectCaps(Step t, TreeSet<Dir> own) {
     return eachOwn(t, own, RejoinedCaps::reclaim);
   }
 
-  /// Sends the recreated caps to their clients again. TLA+: `ReissueCaps`. Ceph:
+  /// Sends reconnecting clients the caps that this rank has recreated for them on its own dirfrags
+  /// (`own`), and discards their reports of those caps. TLA+: `ReissueCaps`. Ceph:
   /// `MDCache::reissue_all_caps`.
   public static Step reissueCaps(Step t, TreeSet<Dir> own) {
     return back(t, own)
@@ -63,8 +64,8 @@ public final class RejoinedCaps {
     return with(t, map -> map.withoutReconnected(d));
   }
 
-  /// Creates a cap with its old id, unless the client already has one here. TLA+: `Reclaim`. Ceph:
-  /// `CInode::reconnect_cap`.
+  /// Recreates a cap with the id that its client has reported, unless the client already has a cap
+  /// on that file at this rank. TLA+: `Reclaim`. Ceph: `CInode::reconnect_cap`.
   private static Step reclaim(Step t, Dir d, Client c, int capId) {
     return t.mds().sessionMap().capsOn(d).containsKey(c)
         ? t
@@ -111,8 +112,8 @@ public final class RejoinedCaps {
     return change(t, rejoin -> rejoin.withCapImports(TreeMap.empty()));
   }
 
-  /// Starts to open sessions for the recorded clients, and journals that. TLA+:
-  /// `OpenRejoinedSessions`. Ceph: `MDCache::process_imported_caps`.
+  /// Starts to open the sessions that the rejoin phase has recorded as needed, and submits one
+  /// journal entry for them. TLA+: `OpenRejoinedSessions`. Ceph: `MDCache::process_imported_caps`.
   public static Step openSessions(Step t) {
     var clients = t.mds().sessionMap().rejoin().clients();
     var expected = Sessions.expected(t.mds(), clients);
@@ -126,7 +127,8 @@ public final class RejoinedCaps {
     return m.journal().exists(Entry.ERejoinSessions.class::isInstance);
   }
 
-  /// Records the clients whose sessions have been opened. TLA+: `keep` in `SessionsOpened`.
+  /// Records the clients whose sessions the rejoin phase has opened, so that their caps can be
+  /// imported. TLA+: `keep` in `SessionsOpened`.
   public static Step keep(Step t, TreeSet<Client> clients) {
     boolean again = t.rules().repairs(Repair.OpenSessionsAgain);
     return change(
@@ -149,8 +151,9 @@ public final class RejoinedCaps {
         t, rejoin -> answers ? Rejoin.NONE.withCapImports(rejoin.capImports()) : Rejoin.NONE);
   }
 
-  /// Imports the caps from rejoin messages, for the clients in `met` only. TLA+:
-  /// `ImportRejoinedCaps`. Ceph: `MDCache::process_imported_caps`, `rejoin_import_cap`.
+  /// Imports the caps that have arrived in rejoin messages (`came`). Only the caps of the clients
+  /// in `met`, which have a session here, are imported. TLA+: `ImportRejoinedCaps`. Ceph:
+  /// `MDCache::process_imported_caps`, `rejoin_import_cap`.
   public static Step importRejoinedCaps(Step t, Rejoin came, TreeSet<Client> met) {
     return t.foldDown(
         TreeSet.ofAll(came.capImports().keySet()),

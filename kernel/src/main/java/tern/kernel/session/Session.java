@@ -14,14 +14,14 @@ import tern.kernel.Flush;
 ///
 /// @param state the session's state
 /// @param stateSeq the number of state changes so far
-/// @param importing the number of imports that have marked the session, which keeps it from being
-///   killed
+/// @param importing the import count: the number of imports in progress that use the session, which
+///   cannot be killed until this is 0
 /// @param connected whether the client has a connection
 /// @param outbox the messages to send when the client connects
 /// @param pushSeq the number of cap messages sent to the client
 /// @param flushes the flushes that wait for the client's acknowledgement
-/// @param closeDeferred whether the client asked to close the session while it was marked; set only
-///   under the repair `DeferClose`
+/// @param closeDeferred whether the client asked to close the session while an import was using it;
+///   set only under the repair `DeferClose`
 @With(PACKAGE)
 public record Session(
     State state,

@@ -153,7 +153,7 @@ public record SessionMap(
     return withSessions(sessions.remove(c));
   }
 
-  /// Returns a copy with other caps on the file in a dirfrag. TLA+: `WithCaps`.
+  /// Returns a copy in which `next` replaces the caps on the file in `d`. TLA+: `WithCaps`.
   SessionMap withCaps(Dir d, TreeMap<Client, Cap> next) {
     return withCaps(next.isEmpty() ? caps.remove(d) : caps.put(d, next));
   }
@@ -169,7 +169,8 @@ public record SessionMap(
     return put(c, Session.first()).withDurable(durable.put(c, false));
   }
 
-  /// Returns a copy with a cap and its session, for the initial state.
+  /// Returns a copy in which client `c` has an open session and a cap on the file in `d`. It is
+  /// used to build the initial state.
   public SessionMap withFirstCap(Dir d, Client c) {
     return withFirstSession(c).withReclaimed(d, c, new Cap(lastCapId + 1, 1, 0, false), true);
   }
@@ -187,8 +188,8 @@ public record SessionMap(
     return withImportingCaps(pins == 1 ? importingCaps.remove(d) : importingCaps.put(d, pins - 1));
   }
 
-  /// Returns a copy with a cap stored. If `anew`, the cap is new and `lastCapId` advances. TLA+:
-  /// `Reclaim`.
+  /// Returns a copy in which client `c` holds `cap` on the file in `d`. If `anew` is true, the cap
+  /// counts as newly created, and `lastCapId` is incremented. TLA+: `Reclaim`.
   SessionMap withReclaimed(Dir d, Client c, Cap cap, boolean anew) {
     var next = withCaps(d, capsOn(d).put(c, cap));
     return anew ? next.withLastCapId(lastCapId + 1) : next;
@@ -199,14 +200,15 @@ public record SessionMap(
     return NONE.withDurable(durable);
   }
 
-  /// Returns the session map that journal replay restores. A client may be unaware of a session
-  /// that is restored for it. TLA+: `ReplayedSessions`.
+  /// Returns the session map as journal replay restores it. It may include sessions that their
+  /// clients do not know about. TLA+: `ReplayedSessions`.
   public SessionMap replayed() {
     return durable.keySet().foldLeft(halted(), (map, c) -> map.put(c, Session.replayed()));
   }
 
-  /// Returns a copy in which one more journal entry is durable. TLA+: `ReplaySessions`. Ceph:
-  /// `ESession::replay`, `ESessions::replay`, `EImportStart::replay`.
+  /// Returns a copy whose durable sessions reflect `entry`, a journal entry that has become
+  /// durable. TLA+: `ReplaySessions`. Ceph: `ESession::replay`, `ESessions::replay`,
+  /// `EImportStart::replay`.
   public SessionMap replay(Entry entry) {
     return switch (entry) {
       case Entry.EImportStart start -> withDurable(forced(start.sessions()));
@@ -239,7 +241,7 @@ public record SessionMap(
         .withRejoin(rejoin.withClients(rejoin.clients().add(c)));
   }
 
-  /// Returns a copy without the reported caps on the file in a dirfrag.
+  /// Returns a copy without the caps that reconnecting clients have reported on the file in `d`.
   SessionMap withoutReconnected(Dir d) {
     return withReconnected(reconnected.remove(d));
   }

@@ -73,9 +73,10 @@ public final class Sessions {
     return session.state().opens() ? session : session.enter(Session.State.OPENING);
   }
 
-  /// Returns, for each client, the count of state changes (`stateSeq`) that its session must have
-  /// when the journal entry that opens it becomes durable. The value is 0 if the session is already
-  /// opening or open. TLA+: `Expected`.
+  /// Returns the `stateSeq` (count of state changes) that each client's session will have once it
+  /// starts to open. A journal entry stores these values, and opens a session only if its count is
+  /// unchanged when the entry becomes durable. The value is 0 if the session is already opening or
+  /// open. TLA+: `Expected`.
   public static TreeMap<Client, Integer> expected(Mds m, TreeSet<Client> clients) {
     return admitted(m, clients)
         .foldLeft(TreeMap.empty(), (all, c) -> all.put(c, expected(m.sessionMap().known(c))));
@@ -94,9 +95,9 @@ public final class Sessions {
         (x, c) -> x.mds().sessionMap().has(c) ? endSpared(change(x, c, s -> s.marked(-1)), c) : x);
   }
 
-  /// Ends a session that was kept only for imports in progress, because its client is blacklisted
-  /// or has asked to close it. This needs a repair: in Ceph Nautilus nothing happens when the last
-  /// import releases the session. TLA+: `EndSpared`.
+  /// Ends a session whose end was put off while imports kept it open. The session's client is
+  /// either blacklisted or has asked to close it. This needs a repair: in Ceph Nautilus nothing
+  /// happens when the last import releases the session. TLA+: `EndSpared`.
   private static Step endSpared(Step t, Client c) {
     var map = t.mds().sessionMap();
     if (!map.isKillable(c)) {
@@ -185,9 +186,10 @@ public final class Sessions {
     return seq == session.pushSeq() ? logEnd(t, c, Session.State.CLOSING) : t;
   }
 
-  /// Handles a client's new connection by sending its queued messages. A flush message sent on the
-  /// old connection stays lost. A client without a session only wakes the continuations that wait
-  /// for any connection. TLA+: `HandleAccept`. Ceph: `MDSDaemon::ms_handle_accept`.
+  /// Handles a client's new connection by sending the messages queued for that client. A flush
+  /// message that was sent on the old connection stays lost. If the client has no session, the rank
+  /// only wakes the continuations that wait for any client to connect. TLA+: `HandleAccept`. Ceph:
+  /// `MDSDaemon::ms_handle_accept`.
   public static Step handleAccept(Step t, Client c, Call.FromClient call) {
     return t.mds().sessionMap().has(c)
         ? Flushing.again(accept(t, c), c)

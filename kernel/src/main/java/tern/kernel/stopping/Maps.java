@@ -19,8 +19,8 @@ import tern.kernel.recovery.Follow;
 public final class Maps {
   private Maps() {}
 
-  /// Handles the MDS map that the event selects; earlier pending maps are skipped. TLA+:
-  /// `HandleMdsMap`. Ceph: `MDSRank::handle_mds_map`.
+  /// Handles the MDS map in `input`. The event may select any of the maps pending for this rank,
+  /// and the older ones are then skipped. TLA+: `HandleMdsMap`. Ceph: `MDSRank::handle_mds_map`.
   public static Transition handleMdsMap(Turn turn, Input input) {
     return switch (input) {
       case Input.Published(var map) -> turn.act(t -> seeMap(t, map));
@@ -91,9 +91,9 @@ public final class Maps {
     return !before.isUp(q) && (now.stateOf(q) == State.STARTING || now.isActiveOrStopping(q));
   }
 
-  /// Handles a new incarnation of rank `q`, whose failure or stop this rank may have missed in
-  /// skipped maps. Handling the same failure twice changes little. TLA+: `SeeReplaced`,
-  /// `SeeJoined`.
+  /// Handles a new incarnation of rank `q`. This rank may have skipped the maps in which `q` failed
+  /// or stopped, so it handles that loss now. If it has handled the same failure before, the
+  /// repetition has little effect. TLA+: `SeeReplaced`, `SeeJoined`.
   private static Step join(Step t, MdsMap before, Rank q) {
     return switch (t.mds().map().stateOf(q)) {
       case REPLAY, RESOLVE -> Loss.handleMdsFailure(t, q);
