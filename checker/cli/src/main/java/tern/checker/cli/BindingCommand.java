@@ -12,7 +12,6 @@ import picocli.CommandLine.Option;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.TraceView;
-import tern.checker.ceph.CephBinding;
 import tern.checker.page.Browser;
 import tern.checker.page.PageHint;
 import tern.checker.userclass.ClassBinding;
@@ -104,7 +103,7 @@ abstract class BindingCommand extends Subcommand {
 
   /// Loads a protocol that the user has written as a Java class. Throws a `UserError` if the
   /// command line has an option that applies only to Ceph's models. Code that handles such an
-  /// option can therefore safely cast its binding to [CephBinding].
+  /// option can therefore safely cast its binding to `CephBinding`.
   ClassBinding load(String name, SortedMap<String, String> components) {
     var refusal = " applies only to models of Ceph's protocol, but " + name + " is a class";
     refuse(ONLY_FOR_CEPH.asMatchPredicate(), "%s" + refusal);
