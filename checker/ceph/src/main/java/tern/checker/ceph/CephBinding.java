@@ -280,9 +280,9 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new TraceHead(head.model(), protocol.toString(), repairs, head.set(), head.violates());
   }
 
-  /// Checks a trace's claim about its violation: throws unless `behaviour` ends in the violation
-  /// that the header of `trace` names. The check is skipped if command-line options changed the
-  /// model, since the header describes only the original model.
+  /// Throws unless `behaviour` ends in the violation that is named in the header of `trace`. The
+  /// check is skipped if command-line options changed the model, since the header describes only
+  /// the original model.
   private void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
     boolean same =

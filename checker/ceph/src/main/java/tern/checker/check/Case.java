@@ -34,7 +34,7 @@ public record Case(
     boolean large,
     SpecProperties properties,
     @Nullable Expected expected) {
-  /// The number of states assumed for a model that has no recorded count in `manifest.json`.
+  /// The number of states that `cost` assumes if `manifest.json` does not record the model's size.
   private static final long USUAL_STATES = 5_000;
 
   /// The fixed cost of starting TLC and parsing the spec, expressed as the number of states that

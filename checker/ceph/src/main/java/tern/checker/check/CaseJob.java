@@ -134,7 +134,7 @@ final class CaseJob {
     return SpecResults.of(compared.tlc(), outcome, named);
   }
 
-  /// Runs TLC on the model file's additional properties, which the kernel cannot check. Stops at
+  /// Runs TLC on the properties that the model file names and the kernel does not define. Stops at
   /// the deadline.
   private TlcOnlyResults checkNamed(StateGraph<Cluster, Event> graph) {
     if (work.properties().all().isEmpty()) {

@@ -98,10 +98,10 @@ public final class CaseList {
         .toList();
   }
 
-  /// Creates the case of a model under a protocol.
+  /// Creates the case that checks a model under a protocol.
   ///
-  /// @param label the model's name in reports; the name as typed if two selected files have the
-  ///   same name
+  /// @param label the model's name in reports. If two selected files have the same name, it is the
+  ///   argument that the user typed.
   private Case make(
       String name, String label, ModelFile file, @Nullable Entry entry, Protocol protocol) {
     var repairs = wanted.repairs().stream().map(Repair::toString).toList();

@@ -13,7 +13,8 @@ import tern.harness.Plain;
 /// a suite, with one test case for each property. A final test case covers the other expected
 /// results in `manifest.json`, such as the number of states.
 ///
-/// The properties are checked together, so the final test case carries the time of the whole suite.
+/// The properties are checked together and cannot be timed separately, so the suite's whole
+/// duration is attributed to the final test case.
 public final class JUnitXml {
   private final XMLStreamWriter xml;
 

@@ -10,8 +10,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// The memory usage of an exploration, as text and as JSON.
 final class MemoryReport {
 
-  /// The number of data structures whose size grows with the number of states. They are the visited
-  /// set, the index and the paths, and they come first in `parts`.
+  /// The number of leading entries of `parts` that measure the storage of states. These entries are
+  /// the visited set, the index and the paths, which all grow with the number of states.
   private static final int OF_STATES = 3;
 
   private final List<Footprint> parts;

@@ -10,13 +10,13 @@ import tern.checker.model.Manifest;
 /// @param name the name of the property or assertion
 /// @param message the reason for the outcome; may be empty if the test case passed
 public record PropertyCase(String name, Outcome outcome, String message) {
-  /// The name of the test case for the report as a whole, which covers the checks that belong to no
-  /// single property.
+  /// The name of the test case that covers the report as a whole, that is, the checks that belong
+  /// to no single property.
   private static final String WHOLE = "as the manifest says";
 
   private static final String NO_ASSERTION = "NoAssertionInv";
 
-  /// The outcome of a test case, as JUnit XML distinguishes them.
+  /// The possible outcomes of a test case in JUnit XML.
   public enum Outcome {
     PASSED,
     FAILURE,

@@ -15,7 +15,7 @@ public record PropertyReport(
     String name, String kind, boolean holds, long states, boolean decided) {
   static final String REACH = "reach";
 
-  /// Creates a result that is final, with `decided` set to true.
+  /// Creates the result of a property whose check is conclusive: `decided` is true.
   public PropertyReport(String name, String kind, boolean holds, long states) {
     this(name, kind, holds, states, true);
   }

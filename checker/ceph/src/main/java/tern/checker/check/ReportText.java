@@ -23,7 +23,7 @@ public final class ReportText {
     this.reports = reports;
   }
 
-  /// Returns the lines of the text.
+  /// Returns the lines that `tern check` prints below its table of `reports`.
   public static List<String> of(List<Report> reports) {
     var text = new ReportText(reports);
     text.violations();
@@ -150,8 +150,9 @@ public final class ReportText {
     }
   }
 
-  /// Returns a suffix such as ` (2 known violations)` for the cases with this verdict. Returns an
-  /// empty string unless the verdict is `AS_EXPECTED` and those cases have violations.
+  /// Returns a suffix such as ` (2 known violations)`, which counts the violations in all cases
+  /// with this verdict. Returns an empty string if there are none, or if the verdict is not
+  /// `AS_EXPECTED`.
   private String known(Verdict verdict) {
     int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
     return verdict == Verdict.AS_EXPECTED && known > 0

@@ -12,12 +12,12 @@ public final class ResidentSet {
 
   private ResidentSet() {}
 
-  /// Returns the current size in bytes.
+  /// Returns the current resident set size in bytes.
   public static OptionalLong now() {
     return value("VmRSS:");
   }
 
-  /// Returns the peak size in bytes.
+  /// Returns the peak resident set size in bytes.
   public static OptionalLong peak() {
     return value("VmHWM:");
   }

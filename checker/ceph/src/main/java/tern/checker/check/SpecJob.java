@@ -78,9 +78,10 @@ final class SpecJob {
     return await(tlc.startSized(only(properties), states, null));
   }
 
-  /// Runs TLC with one worker, so that the depth is exact and a counterexample is a shortest one.
+  /// Runs TLC on the spec, and streams TLC's state graph to `graph`. TLC gets a single worker
+  /// thread, so that it reports the exact depth of the graph and a shortest counterexample.
   ///
-  /// @param states the number of states of the kernel
+  /// @param states the number of states in the kernel's graph
   TlcResult run(GraphListener graph, long states) {
     return await(tlc.startSized(root.with(config.text()), states, graph));
   }

@@ -28,7 +28,8 @@ import tern.tla.TextFiles;
 /// that cannot be read or fails its checksum is a miss. Files are replaced atomically, so several
 /// processes can share the directory without a lock.
 public final class TlcCache {
-  /// The maximum number of files: 16 MB on a file system with blocks of 4 KB.
+  /// The maximum number of files in the cache. That many files occupy 16 MB on a file system with
+  /// blocks of 4 KB.
   static final int CAPACITY = 4096;
 
   private static final int LONGEST_ENTRY = 512;

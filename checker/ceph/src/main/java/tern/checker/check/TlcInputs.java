@@ -75,7 +75,8 @@ final class TlcInputs {
     return codeHash;
   }
 
-  /// Adds all modules of a directory, and its class files, which can override a module's operators.
+  /// Adds the TLA+ modules and Java class files in `directory` to the hash `sha`. Class files
+  /// matter because they can override a module's operators.
   private static void addModules(MessageDigest sha, Path directory) throws IOException {
     try (var files = Files.list(directory)) {
       addFiles(sha, directory, files.filter(TlcInputs::isModuleOrClass));

@@ -10,7 +10,8 @@ import tern.checker.tlc.wire.Fault;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
 
-/// The results of the properties that a model file names and only TLC can check.
+/// The results for a model file's additional properties: those that the kernel does not define, so
+/// that only TLC can check them.
 ///
 /// @param complete false if TLC ran out of time
 record TlcOnlyResults(

@@ -4,11 +4,11 @@ package tern.checker.check;
 public enum Verdict {
   /// All results match the expected results in `manifest.json`, including the expected violations.
   AS_EXPECTED("as expected"),
-  /// Spec and kernel are equal and no property is violated; `manifest.json` has no expected results
-  /// for the case.
+  /// No property is violated, and spec and kernel agree. Used only if `manifest.json` has no
+  /// expected results for the case.
   HOLDS("holds"),
-  /// Spec and kernel are equal but a property is violated; `manifest.json` has no expected results
-  /// for the case.
+  /// A property is violated, and spec and kernel agree. Used only if `manifest.json` has no
+  /// expected results for the case.
   VIOLATED("violated"),
   /// Spec and kernel differ from each other, or from the expected results in `manifest.json`.
   DIFFERENT("different"),

@@ -67,8 +67,8 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     return new Path<>(change.way().initial(), steps.subList(0, steps.size() - 1));
   }
 
-  /// Describes what the differing step does under the second of the two compared protocols,
-  /// `right`.
+  /// Describes what the last step of a change's example trace does under the protocol after the
+  /// change (`right`).
   private List<String> instead(Change<Cluster, Event> change) {
     var steps = new ArrayList<Step<Cluster, Event>>(before(change).steps());
     steps.add(change.instead().orElseThrow());

@@ -32,9 +32,9 @@ final class Budgets {
   /// Returns the index of the budget counter that an event decrements, or [Move#FREE] if the event
   /// costs nothing.
   ///
-  /// @param failing whether the event is the second half of a failure. A failure consists of the
-  ///   rank's halt and the monitor's declaration of the failure, and only the first of the two is
-  ///   counted.
+  /// @param failing whether the event completes a failure that has already been counted. A failure
+  ///   consists of two events, in either order: the rank halts, and the monitor declares it failed.
+  ///   Only the earlier event is counted.
   static int cost(Event event, boolean failing) {
     var kind = Budget.spentBy(event, failing);
     return kind == null ? Move.FREE : KINDS.indexOf(kind);

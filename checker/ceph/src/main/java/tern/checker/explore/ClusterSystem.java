@@ -50,8 +50,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   private final ClientLinks clientLinks;
   private final Cluster initial;
 
-  /// The kinds of optional event, such as exports or failures, that this system generates. A kind
-  /// is generated if its count here is not zero.
+  /// The kinds of optional event, such as exports or failures, that this system generates. They are
+  /// the kinds with a non-zero count in this budget.
   private final Budget possible;
 
   public ClusterSystem(Model model) {
@@ -278,10 +278,10 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         .map(r -> new Effect.Send<>(link(monitor(), ranks.indexOf(r)), new Input.Published(map)));
   }
 
-  /// Returns the notifications to send when the monitor's map changes a rank's status between up,
-  /// stopped and failed. The rank is notified within the same step, because that status decides
-  /// whether the rank can halt. The clients are notified too, because they look up the rank's
-  /// address in the map.
+  /// Returns the notifications for each rank whose status (up, stopped or failed) differs between
+  /// two states of the monitor. The rank is notified within the same step, because its status
+  /// decides whether it can halt. The clients are notified too, because they look up the rank's
+  /// address in the monitor's map.
   private Vector<Effect<Input>> standings(Monitor before, Monitor next) {
     var changed =
         Vector.ofAll(ranks).filter(r -> standing(before.map(), r) != standing(next.map(), r));
@@ -318,8 +318,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   /// Whether the node has no work in progress. For the monitor, this means that no rank is failed
-  /// or recovering in its map. The monitor ignores whether a rank's new incarnation has booted.
-  /// Until it boots, a map is in flight to it, so the cluster is not quiescent anyway.
+  /// or recovering in its map. There is no need to check that a rank's new incarnation has booted:
+  /// until then, an MDS map is in flight to that rank, so the cluster is not quiescent anyway.
   @Override
   public boolean isQuiet(Member value) {
     return switch (value) {
@@ -366,8 +366,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   /// Whether the node is a rank whose import is waiting for a client to connect. No client is
-  /// obliged to connect, so the wait may last forever. This happens only in models that inject the
-  /// race between an import and the opening of a client's session.
+  /// obliged to connect, so the wait may last forever. Such a wait occurs only in models that
+  /// switch on Ceph's debug option `mds_inject_migrator_session_race`.
   @Override
   public boolean isHeldUp(Member value) {
     return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());

@@ -80,9 +80,10 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
   }
 
   /// Whether this trace proves `need`, the claim that a repair is necessary. To do so, the trace
-  /// must end in the violation that `need` names, with every other repair switched on. Always false
-  /// unless the finding overrides its model's bounds, which makes the model too large to search for
-  /// a shortest trace.
+  /// must end in the violation that `need` names, with every other repair switched on.
+  ///
+  /// Only a finding that overrides its model's bounds qualifies. Such a model is too large to
+  /// search, so the stored trace must serve as the proof.
   public boolean shows(Findings.Need need) {
     return need.repair() == finding.repair()
         && need.property().equals(finding.property())
@@ -101,7 +102,8 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     return steps.getLast().event().getClass().getSimpleName();
   }
 
-  /// Returns the phase of each rank's migrations in the last state.
+  /// Describes the migrations and recoveries that are in progress at the end of the trace, each
+  /// with its rank and phase.
   public String phases() {
     var phases = new ArrayList<String>();
     for (var mds : steps.getLast().next().mds().values()) {

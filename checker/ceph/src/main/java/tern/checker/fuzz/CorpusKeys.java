@@ -21,7 +21,8 @@ public final class CorpusKeys {
 
   private CorpusKeys() {}
 
-  /// Returns `constants`, followed by each form that they had in an earlier release, latest first.
+  /// Returns a model's constants as each release of Tern would have written them. The list begins
+  /// with `constants` itself, and continues from the newest release to the oldest.
   public static List<SortedMap<String, Value>> of(Map<String, Value> constants) {
     var keys = new ArrayList<SortedMap<String, Value>>();
     for (var repairs : repairSets(constants.getOrDefault(REPAIRS, Value.set()))) {

@@ -19,7 +19,8 @@ public final class EventLog {
     return NdjsonTrace.write(head, stateless(events), false);
   }
 
-  /// Returns a behaviour with placeholder states, suitable only for writing its actions.
+  /// Wraps `events` in a behaviour, so that they can be written as a trace without states. The
+  /// behaviour's states are placeholders, and must not be used.
   public static Behaviour stateless(List<Event> events) {
     var codec = new EventCodec();
     var calls = new HashMap<Event, Call>();

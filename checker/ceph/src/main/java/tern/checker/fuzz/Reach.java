@@ -11,7 +11,7 @@ import tern.words.codec.EventCodec;
 ///
 /// @param actions the actions that the exhaustive search took
 public record Reach(Census census, Manifest.Expected searched, List<String> actions) {
-  /// Creates a record with no coverage yet, for a model that is listed in `manifest.json`.
+  /// Starts measuring the fuzzer's coverage of a model that is listed in `manifest.json`.
   public static Reach of(Manifest.Entry entry, Manifest.Expected searched) {
     Map<String, Integer> names = new EventCodec().names();
     return new Reach(

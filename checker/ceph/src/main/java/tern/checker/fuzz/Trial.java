@@ -24,8 +24,9 @@ public record Trial(String finding, int pinned, List<Run> runs) {
   public static final List<Long> SEEDS = List.of(1L, 2L, 3L);
   public static final long EVENTS = 10_000_000;
 
-  /// A run of the fuzzer that rediscovered the known bug.
+  /// A run of the fuzzer that rediscovered a known bug.
   ///
+  /// @param events the number of events that the fuzzer executed until it hit the bug
   /// @param walked the number of steps in the random walk that hit the bug
   /// @param reduced the number of steps that remain after that walk is shortened
   /// @param millis the processor time spent shortening the walk
@@ -69,7 +70,8 @@ public record Trial(String finding, int pinned, List<Run> runs) {
             plan.seed(), hit.events(), hit.schedule().size(), shrinker.schedule().size(), millis));
   }
 
-  /// Returns the run with the median number of events, or empty if most seeds found nothing.
+  /// Returns the median run, ranked by the number of events needed to find the bug. Returns empty
+  /// if the fuzzer missed the bug with most of the random seeds.
   public Optional<Run> median() {
     return runs.stream().skip(SEEDS.size() / 2).findFirst();
   }

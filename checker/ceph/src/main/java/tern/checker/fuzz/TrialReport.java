@@ -6,8 +6,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Formats the [Trial]s of several findings as text and as JSON.
 public record TrialReport(List<Trial> trials) {
-  /// The tolerance, in steps, for comparing trace lengths. The fuzzer's reduced trace of a known
-  /// bug counts as nearly as short as the bug's stored trace if it is at most this much longer.
+  /// The number of steps by which the fuzzer's reduced trace of a known bug may exceed the bug's
+  /// stored trace, and still count as "nearly as short".
   private static final int NEAR = 3;
 
   private static final String ROW = "%-26s %10s %10s %10s %5s %7s %6s";

@@ -1,5 +1,6 @@
-/// Fuzzing of Ceph's protocol: the features that make a state new, the attribution of violations to
-/// repairs, and the benchmark on the known findings.
+/// Connects Ceph's protocol to the fuzzer. This package decides which states count as new coverage,
+/// finds the repair that removes a violation, and measures how quickly the fuzzer rediscovers the
+/// known bugs.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

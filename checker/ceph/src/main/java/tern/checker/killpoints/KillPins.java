@@ -72,7 +72,8 @@ public record KillPins(
     return differences;
   }
 
-  /// Groups the importer's kill points by the exporter's kill point.
+  /// Returns a map from each exporter kill point in `pairs` to the importer kill points that are
+  /// paired with it.
   static Map<Integer, List<Integer>> byExporter(SortedSet<Pair> pairs) {
     var rows = new TreeMap<Integer, List<Integer>>();
     pairs.forEach(

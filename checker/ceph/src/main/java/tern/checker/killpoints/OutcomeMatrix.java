@@ -10,10 +10,12 @@ import java.util.Set;
 ///
 /// Kill points are numbered as in Ceph's options `mds_kill_export_at` and `mds_kill_import_at`.
 final class OutcomeMatrix {
-  /// The exporter's kill point at which EExport is submitted, and may or may not become durable.
+  /// The exporter's kill point just after it submits the journal entry EExport. After a crash here,
+  /// the entry may or may not be durable.
   private static final int EXPORT_SUBMITTED = 10;
 
-  /// The importer's kill point at which its ack is sent, and may or may not reach the exporter.
+  /// The importer's kill point just after it sends its ack. After a crash here, the ack may or may
+  /// not reach the exporter.
   private static final int ACK_SENT = 8;
 
   private OutcomeMatrix() {}

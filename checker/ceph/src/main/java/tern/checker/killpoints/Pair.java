@@ -19,7 +19,7 @@ public record Pair(int exporter, int importer) implements Comparable<Pair> {
   private static final Comparator<Pair> BY_NUMBERS =
       Comparator.comparingInt(Pair::exporter).thenComparingInt(Pair::importer);
 
-  /// Returns each kill point alone, and each combination of an exporter's and an importer's point.
+  /// Returns every pair of kill points in which the exporter, the importer or both crash.
   public static List<Pair> all() {
     var all = new ArrayList<Pair>();
     for (int exporter = 0; exporter <= EXPORTER_POINTS; exporter++) {

@@ -29,8 +29,8 @@ final class Inspector {
   }
 
   /// Checks the properties on the part of the cluster that one rank has recently changed. The check
-  /// covers the rank's last step, and every directory whose entry at the rank differs from that in
-  /// `since`.
+  /// covers the rank's last step, and every directory for which the rank's state has changed since
+  /// an earlier state, `since`.
   ///
   /// @param since an earlier state of the rank
   /// @param before the cluster before the rank's last step

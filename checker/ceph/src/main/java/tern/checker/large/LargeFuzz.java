@@ -39,7 +39,10 @@ public final class LargeFuzz {
   private long events;
   private int walks;
 
-  /// Creates a fuzzer. If `checkEvery` is 0, it checks only assertions.
+  /// Creates a fuzzer.
+  ///
+  /// @param checkEvery the number of steps that a rank takes between two checks of its invariants;
+  ///   0 to check only assertions
   public LargeFuzz(Model model, Cluster initial, Plan plan, int checkEvery) {
     this.model = model;
     this.initial = initial;
@@ -49,7 +52,8 @@ public final class LargeFuzz {
     this.inspector = new Inspector(model, name -> violations.put(name, List.copyOf(walk)));
   }
 
-  /// Runs random walks until the plan is complete, or until they are stopped early.
+  /// Runs random walks until the planned number of events or time limit is reached, or the caller
+  /// stops them.
   ///
   /// @param enough polled periodically; returns true to stop
   public void run(BooleanSupplier enough) {

@@ -25,8 +25,8 @@ import tern.kernel.cluster.Model;
 /// without an enabled event is set aside until its node changes, so no step scans the whole
 /// cluster. Not thread-safe.
 final class Runner {
-  /// The factor by which a slow source of steps runs less often than a normal one. One source in
-  /// `SLOW` is slow, and stays so for the whole walk.
+  /// The slowdown of a slow [Source], which takes steps `SLOW` times less often than a normal one.
+  /// Each source is slow with a probability of 1 in `SLOW`, decided once for the whole walk.
   private static final int SLOW = 16;
 
   /// The weight of each [Source] in the random choice of a step. The [Workload], which supplies

@@ -18,9 +18,9 @@ import tern.kernel.session.Client;
 /// The dimensions of a generated cluster.
 ///
 /// Each rank owns a home directory `/hN`. A home is filled with subtrees `/hN/pM`, called projects,
-/// of ten directories each. Only the first few projects of a home can migrate, as can one directory
-/// inside each of them. They move among the home's rank and the next two ranks. Each client holds a
-/// cap in one of those projects.
+/// of ten directories each. Only the first few projects of a home can migrate. Each of those
+/// projects also contains one directory that can migrate on its own. Migrations take place among
+/// the home's owner and the next two ranks. Each client holds a cap in a project that can migrate.
 public record Size(int ranks, int directories, int clients) {
   private static final int PROJECT = 10;
   private static final int BUSY = 8;
@@ -50,8 +50,9 @@ public record Size(int ranks, int directories, int clients) {
     return "cluster-%d-%d-%d".formatted(ranks, directories, clients);
   }
 
-  /// Returns the default budgets: practically unlimited for the frequent events, and 0 for the
-  /// others.
+  /// Returns the default limits on the events of a generated cluster. The kinds in
+  /// `Workload.FREQUENT`, such as exports, are practically unlimited; all other kinds are
+  /// forbidden.
   public static Budget budgets() {
     var budget = Budget.NONE;
     for (var kind : Workload.FREQUENT) {

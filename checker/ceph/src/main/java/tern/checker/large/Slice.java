@@ -13,8 +13,8 @@ import tern.kernel.cache.Tree;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// A set of directories with all their ancestors. A model and its ranks, restricted to a slice, are
-/// small enough to check the kernel's invariants quickly.
+/// A small part of the directory tree: a set of directories with all their ancestors. The kernel's
+/// invariants are quick to check on a model and ranks that are restricted to a slice.
 record Slice(TreeSet<Dir> dirs) {
   static Slice of(Tree tree, Iterable<Dir> some) {
     var dirs = TreeSet.of(Dir.ROOT);
@@ -93,9 +93,9 @@ record Slice(TreeSet<Dir> dirs) {
         TreeMap.empty(), (some, d) -> all.get(d).map(it -> some.put(d, it)).getOrElse(some));
   }
 
-  /// Returns the ranks that are needed to check this set of directories: each rank that holds one
-  /// of the directories, the rank that owns the root, and each rank that has restarted or is not
-  /// active.
+  /// Returns the ranks whose states are needed to check the invariants on this slice. They are the
+  /// ranks that hold one of its directories, the rank that owns the root, and the ranks that have
+  /// restarted or are not active.
   TreeMap<Rank, Mds> holders(Cluster cluster) {
     var homes = dirs.filter(d -> !d.equals(Dir.ROOT) && home(d).equals(d)).toJavaList();
     return cluster

@@ -44,7 +44,7 @@ sealed interface Source {
     }
   }
 
-  /// The client blacklistings that a rank has not yet applied.
+  /// The source of the steps in which a rank applies the blacklisting of a client.
   record Blacklist(Rank r) implements AtRank {
     @Override
     public Vector<? extends Event> events(Cluster cluster) {

@@ -19,7 +19,8 @@ import tern.kernel.session.Client;
 /// events, so many of its picks are not enabled. Evenly spread load would cause no races, so nearly
 /// all events go to a hot spot: a few subtrees, which change over time.
 final class Workload {
-  /// The frequent kinds of event. The number of times that a kind is listed is its weight.
+  /// The kinds of event that the workload generates frequently. A kind that is listed several times
+  /// is picked that many times as often.
   static final List<Kind> FREQUENT =
       List.of(
           Kind.EXPORTS,
@@ -34,19 +35,19 @@ final class Workload {
           Kind.TRIMS,
           Kind.TRIMS);
 
-  /// The average number of random events between two attempts to pick an infrequent event, such as
-  /// a failure. Only the kinds of event that the budgets allow are picked.
+  /// The average interval, in random events, between attempts to generate a rare event such as a
+  /// failure. A rare event is generated only if the budgets allow its kind.
   private static final int RARE = 1_000;
 
-  /// The number of possible exports in the hot spot, the part of the cluster that receives most of
-  /// the load. They are adjacent entries of `wishes`. On average, the hot spot moves once every
-  /// `STAY` random events.
+  /// The size of the hot spot, the part of the cluster that receives most of the load. The hot spot
+  /// is a range of this many consecutive entries in `wishes`, the list of possible exports. On
+  /// average, it moves once every `STAY` random events.
   private static final int HOT = 24;
 
   private static final int STAY = 2_000;
 
-  /// On average, one random event in `COLD` is chosen from the whole cluster instead of from the
-  /// hot spot that receives most of the load.
+  /// The average interval between random events that may happen anywhere in the cluster. All other
+  /// events go to the hot spot (see `HOT`).
   private static final int COLD = 50;
 
   private int spot;

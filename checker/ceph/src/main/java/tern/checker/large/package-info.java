@@ -1,5 +1,5 @@
-/// Random walks of clusters that are too large for the engine. No state is hashed or stored, and a
-/// step reads only the node at which it happens.
+/// Runs random walks of clusters that are too large for Tern's ordinary explorer and fuzzer. No
+/// state is hashed or stored, and each step reads only the state of the node that takes it.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

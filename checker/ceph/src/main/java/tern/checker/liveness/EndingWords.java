@@ -33,7 +33,8 @@ final class EndingWords {
     this.without = without;
   }
 
-  /// Describes the first violation before the last step of a path, if there is one.
+  /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
+  /// empty if there is none.
   Optional<Ending> before(Path<Cluster, Event> path) {
     var before = path.initial();
     for (int step = 1; step < path.length(); step++) {

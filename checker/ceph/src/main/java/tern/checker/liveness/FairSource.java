@@ -5,25 +5,27 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 
-/// A group of steps, such as the deliveries on channels, for which weak fairness is assumed. Each
-/// channel, journal and so on is one source of steps, and a source that stays enabled eventually
-/// takes a step. Actions outside these groups need never happen: they are the environment's actions
-/// and the scan for stale freezes.
+/// A kind of step, such as the delivery of a message, for which weak fairness is assumed. Fairness
+/// applies separately to each source of such steps, for example each channel or journal: a source
+/// that stays enabled eventually takes a step. All other actions need never happen. Those are the
+/// environment's actions and the periodic scan for exports that have been freezing for too long.
 ///
 /// TLA+: the conjuncts of `FairSpec`; the module `Liveness` uses the same names.
 public enum FairSource {
   /// The steps that deliver or drop a message between two ranks. Each channel is one source.
   CHANNELS,
-  /// Each rank's queue of contexts (Ceph's callbacks).
+  /// The steps that run a rank's queued contexts (Ceph's callbacks). Each rank is one source.
   QUEUES,
   /// The steps that complete a write to a rank's journal. Each journal is one source.
   JOURNALS,
   /// The steps between a rank and its clients: session flushes, messages and timeouts. Each rank is
   /// one source.
   FLUSHES,
-  /// The completion of each rank's requests.
+  /// The steps that release an auth pin or a lock at the end of a request, or complete a
+  /// directory's commit. Each rank is one source.
   REQUESTS,
-  /// Each rank's pending MDS maps, including the first map of a new incarnation.
+  /// The steps in which a rank handles an MDS map, including the first map of a new incarnation.
+  /// Each rank is one source.
   MAPS,
   /// The steps in which the monitor publishes a new MDS map. Together they are one source.
   MONITOR,
@@ -33,7 +35,7 @@ public enum FairSource {
   /// The periodic attempts of each stopping rank to advance its shutdown.
   SHUTDOWNS;
 
-  /// A single weakly fair source.
+  /// One source of weakly fair steps, such as a particular channel or journal.
   ///
   /// @param at the rank of the source; for a channel, the receiver
   /// @param from the sender of a channel; otherwise [Rank#NONE]

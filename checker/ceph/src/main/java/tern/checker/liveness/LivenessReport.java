@@ -73,8 +73,8 @@ public record LivenessReport(
     };
   }
 
-  /// Returns the string that represents an answer in JSON output. Other programs depend on these
-  /// strings.
+  /// Returns the JSON value for the result of one liveness property. Other programs depend on these
+  /// values.
   private static String value(Answer answer) {
     return answer == Answer.UNLESS_FAILED ? "unless a rank dies" : words(answer);
   }

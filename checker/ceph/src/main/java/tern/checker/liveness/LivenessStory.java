@@ -41,8 +41,8 @@ public final class LivenessStory {
         .min(Comparator.comparingInt(counterexample -> counterexample.behaviour().moves().size()));
   }
 
-  /// Returns a counterexample for each property that is violated in a behaviour in which no rank
-  /// aborts.
+  /// Returns a counterexample for each violated property. Violations that occur only if a rank
+  /// aborts are left out.
   List<Counterexample> counterexamples(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
     var endings = new TraceEnding(model, without, repairs);
     var counterexamples = new ArrayList<Counterexample>();

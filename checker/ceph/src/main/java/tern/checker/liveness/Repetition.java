@@ -25,8 +25,8 @@ record Repetition(Model model, List<Cluster> states, List<Event> taken) {
     taken = List.copyOf(taken);
   }
 
-  /// Returns the cycle formed by the last `steps` steps of a path, which must return to their
-  /// starting state.
+  /// Returns the cycle formed by the last `steps` steps of `path`. Those steps must end in the
+  /// state in which they began.
   static Repetition of(Model model, Path<Cluster, Event> path, int steps) {
     var states = new ArrayList<Cluster>(List.of(path.last()));
     var taken = new ArrayList<Event>();

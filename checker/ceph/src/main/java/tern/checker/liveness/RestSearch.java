@@ -20,7 +20,7 @@ final class RestSearch {
   private static final Property AT_REST =
       Invariants.mustHold().find(property -> property.name().equals("RestInv")).get();
 
-  /// The result of the search.
+  /// The result of a search for a quiescent state.
   enum Found {
     REST,
     /// An assertion failure is reachable, but no quiescent state is.

@@ -42,7 +42,8 @@ public final class TraceEnding {
     return names;
   }
 
-  /// Describes in one line the end of a behaviour whose model is unknown.
+  /// Describes the end of a behaviour in one line. Use this when the behaviour's model is unknown,
+  /// so that no property can be checked.
   public static String unknown(Behaviour behaviour) {
     return behaviour.repeated().isEmpty()
         ? "The trace ends here."
@@ -159,8 +160,8 @@ public final class TraceEnding {
     return -1;
   }
 
-  /// Returns the fairness conditions of the module `Liveness`, except those of the kinds in
-  /// `without`.
+  /// Returns the names of the fairness conditions in the TLA+ module `Liveness`. Omits the
+  /// conditions for the kinds of step in `without`.
   static List<String> conditions(Set<FairSource> without) {
     return Arrays.stream(FairSource.values())
         .filter(kind -> !without.contains(kind))

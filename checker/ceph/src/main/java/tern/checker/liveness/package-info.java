@@ -1,5 +1,5 @@
 /// Checks the liveness of Ceph's protocol and explains its counterexamples. [Migrations] defines
-/// the tasks that must end, and [FairSource] the sources of steps that are weakly fair.
+/// the tasks that must end. [FairSource] defines the steps for which weak fairness is assumed.
 ///
 /// Internal: this package may change with any release.
 @NullMarked

@@ -22,7 +22,8 @@ final class CompanionModule {
   /// The maximum length of a quoted TLC error, which may contain whole values.
   private static final int LONGEST = 250;
 
-  /// The cache key of an evaluation: the operator and all definitions that it may use.
+  /// The key under which an operator's value is cached: the operator's name, and all definitions
+  /// that the operator may use.
   private record Question(Map<String, Definition> definitions, String operator) {}
 
   /// Caches evaluated operators, because TLC takes a second to start and a command may read its

@@ -127,7 +127,8 @@ public record ModelFile(
     return line == null ? path.toString() : path + ":" + line;
   }
 
-  /// Returns the error message for a missing constant, with the line after which it could be added.
+  /// Returns the error message for a constant that the model file omits. The message suggests a
+  /// line after which to add the constant.
   private String missing(String constant) {
     String what = constant + ": the constant is missing";
     return lines.isEmpty()
@@ -175,8 +176,8 @@ public record ModelFile(
         locate(directory, name).orElseThrow(() -> missing(directory, name)), spec(directory));
   }
 
-  /// Locates a model's file, which may be a pipe. An exact path takes precedence over a model in
-  /// `directory`.
+  /// Finds the file for `name`, which is a file path or the name of a model in `directory`. If it
+  /// could be either, the file path wins. The file may be a pipe.
   private static Optional<Path> locate(Path directory, String name) {
     try {
       Stream<Path> named = isPath(name) ? Stream.of(Path.of(name)) : Stream.of();
@@ -208,7 +209,8 @@ public record ModelFile(
             + Nearest.hint(name, names, directory.resolve(MANIFEST) + " has"));
   }
 
-  /// Lists the model files, except the configurations of TLC root modules such as `MCMigration`.
+  /// Lists the `.cfg` files in `directory`. Skips those whose names begin with `MC`, because they
+  /// configure a TLA+ module such as `MCMigration` and are not models.
   private static List<Path> files(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files

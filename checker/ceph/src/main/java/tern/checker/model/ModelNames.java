@@ -161,8 +161,9 @@ final class ModelNames {
     throw new IllegalStateException("a configuration without behaviours");
   }
 
-  /// Resolves a name in the model file to an operator, and returns the operator's name. Throws a
-  /// `UserError` unless the operator is equivalent to a given operator of the spec.
+  /// Checks that `token`, a name in the model file, denotes an operator equivalent to the spec's
+  /// operator `own`. Returns the name of the denoted operator, or throws a `UserError` if the two
+  /// differ.
   ///
   /// @param keyword the keyword that precedes the name in the file
   /// @param own the name of the spec's operator, such as `Spec`

@@ -9,8 +9,8 @@ import tern.tla.FilesInUse;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Reads a model file in any encoding that an editor may use. Only its comments can contain
-/// characters outside ASCII.
+/// Reads a model file in any encoding that an editor may use. In a model file, only comments can
+/// contain non-ASCII characters.
 final class ModelText {
   /// The maximum size of a model file, in bytes. Even a model with long comments is several hundred
   /// times smaller.

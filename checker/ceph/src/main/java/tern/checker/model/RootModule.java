@@ -49,8 +49,9 @@ public record RootModule(Path file, List<Path> library) {
         file, beside == null ? List.of(spec) : List.of(spec, beside.resolveSibling("")));
   }
 
-  /// Throws a `UserError` unless the file `beside` has a valid module name that no module of the
-  /// spec or of TLC uses. The name must be unique because TLC finds modules by name.
+  /// Checks the name of the user's TLA+ module in the file `beside`. Throws a `UserError` if the
+  /// name is invalid, or if the spec or TLC has a module of the same name. The name must be unique
+  /// because TLC finds modules by name.
   private static void requireName(Path spec, Path beside) {
     String name = SpecModules.name(beside);
     if (!ModuleNames.isName(name)) {

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 /// output of `tern check`.
 ///
 /// @param how a description of the measurement and the machine
-/// @param models the seconds by model name, summed over both protocols, TLC and the kernel
+/// @param models the seconds by model name. Each is the total for TLC and the kernel, under both
+///   the unrepaired and the repaired protocol.
 public record Seconds(String how, Map<String, Long> models) {
   public Seconds {
     models = Map.copyOf(models);

@@ -11,7 +11,8 @@ import tern.tla.config.Config.Behaviours;
 /// does not define them. The kernel's own properties are checked in every model, whether the file
 /// names them or not.
 ///
-/// @param behaviours the specification that the file names; a liveness property needs a fair one
+/// @param behaviours the specification formula that the file names; it must include fairness if a
+///   liveness property is checked
 /// @param all the properties in the order of the file, invariants first
 /// @param module the module beside the `.cfg` file, or null if it defines none of the properties
 public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable Path module) {

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A state machine with a coverage matrix of phases by messages. There is one for each [Role] of a
-/// rank, for each end of a client session, for a file with caps, and for each side of a remote auth
-/// pin request.
+/// A state machine whose coverage is measured in a matrix, with a row for each phase and a column
+/// for each kind of message. There is one machine for each [Role] of a rank, for each end of a
+/// client session, for a file with caps, and for each side of a remote auth pin request.
 ///
 /// @param title the caption of the matrix, without a full stop
 /// @param phases the phases in the order of the rows, [#NONE] first

@@ -28,9 +28,10 @@ public final class Pinning {
   private static final String NACK = "AuthPinAck, refused";
   private static final String NOT_MINE = "AuthPinAck, not mine";
 
-  /// The state machine of a rank that is asked to take or release auth pins on inodes. A message
-  /// may name several inodes. For a request, the phase is the state of whichever inode decides the
-  /// reply. For a release, it is the state of the pinned inode that comes last in `STANDINGS`.
+  /// The state machine of a rank that is asked to take or release auth pins on inodes. Its phase is
+  /// the state of one of the inodes that the message concerns. For a request, that is the inode
+  /// that determines the reply. For a release, it is the pinned inode whose state comes last in
+  /// `STANDINGS`.
   static final Machine GIVER =
       new Machine(
           "giver",
@@ -47,8 +48,8 @@ public final class Pinning {
           Stream.of(WAITS, REFUSED, OUTLIVES, EXPORTED_ANEW),
           Stream.of(ACK, NACK, NOT_MINE));
 
-  /// The states of an inode at a rank, ordered by how far the rank is from being able to take an
-  /// auth pin on it. The first state allows a pin at once.
+  /// The states that an inode can have at a rank, from the easiest to auth-pin to the hardest. The
+  /// first state allows a pin at once.
   private static final List<String> STANDINGS =
       List.of(Holding.OWNER, Holding.FREEZING, Holding.FROZEN, Holding.REPLICA, Machine.NONE);
 
@@ -92,7 +93,7 @@ public final class Pinning {
     return m.readonly() ? READONLY : standing(rules, m, has);
   }
 
-  /// Returns the state at rank `m` of whichever of `inodes` is hardest to pin, by the order of
+  /// Looks up the state of each of `inodes` at rank `m`, and returns the state that comes last in
   /// `STANDINGS`.
   private static String standing(Rules rules, Mds m, TreeSet<Dir> inodes) {
     return inodes.toVector().map(x -> standing(rules, m, x)).maxBy(STANDINGS::indexOf).get();

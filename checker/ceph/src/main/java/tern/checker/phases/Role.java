@@ -70,7 +70,8 @@ public enum Role {
     return machine.phases();
   }
 
-  /// Returns the rank's phase in this role for a dirfrag.
+  /// Returns the phase of the rank's export or import of `dir`, depending on this role. For
+  /// `RECOVERER`, ignores `dir` and returns the phase of the rank's recovery.
   public String phase(Mds mds, Dir dir) {
     return switch (this) {
       case EXPORTER -> phase(mds.exports().get(dir));

@@ -32,8 +32,8 @@ public final class SessionEnd {
           calls(Call.FromClient.class));
 
   /// The state machine of a session, as the client sees it. A phase is the session's state, plus
-  /// whether the client holds a cap from the session's rank. The cap must be on the file that the
-  /// message names; if the message names no file, any cap counts.
+  /// whether the client holds a cap from the session's rank. If the incoming message names a file,
+  /// only a cap on that file counts; otherwise any cap does.
   static final Machine CLIENT =
       new Machine(
           "client",

@@ -16,8 +16,8 @@ import tern.runtime.Operation;
 import tern.runtime.TreeChange;
 import tern.runtime.daemon.Order;
 
-/// Injects migrations and faults into a cluster under load. Each round ends when the cluster is
-/// idle again.
+/// Injects migrations and faults into a cluster under load. It works in rounds: each round injects
+/// a migration or a fault, then waits until the cluster is idle again.
 final class Chaos {
   private final Plan plan;
   private final Fleet fleet;
@@ -137,9 +137,9 @@ final class Chaos {
   }
 
   /// Kills and restarts a rank. Most kills happen during a migration, and some interrupt the
-  /// recovery from the previous kill. A migrating subtree may be frozen, so such a kill may find no
-  /// write in progress. To test for lost writes, every fourth kill therefore hits the subtree's
-  /// owner while it is serving writes.
+  /// recovery from the previous kill. Every fourth kill instead hits the owner of `plan.first()`
+  /// while it is serving writes, to test for lost writes. A kill during a migration may not test
+  /// that, because a frozen subtree accepts no writes.
   private void kill() {
     if (kills == plan.kills()) {
       return;

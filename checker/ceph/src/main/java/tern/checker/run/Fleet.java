@@ -28,8 +28,8 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// Starts, kills and sends requests to the processes of a run. A run has a single thread, and all
-/// of its waits go through this class, which polls the sockets meanwhile.
+/// Manages the processes of a run: starts them, kills them, and sends them requests. A run has a
+/// single thread, so it must do all its waiting in this class, which polls the sockets meanwhile.
 final class Fleet implements AutoCloseable {
   private final Path home;
   private final Function<String, Jvm> jvms;
@@ -59,7 +59,7 @@ final class Fleet implements AutoCloseable {
     return caller;
   }
 
-  /// Sets the task that runs repeatedly during every wait.
+  /// Sets a task to run repeatedly whenever a method of this class is waiting.
   void whileWaiting(Runnable task) {
     whileWaiting = task;
   }

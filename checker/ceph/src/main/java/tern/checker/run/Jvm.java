@@ -14,9 +14,10 @@ import tern.runtime.daemon.Daemon;
 
 /// The JVM settings for the processes of a run.
 public record Jvm(List<Path> classPath, List<String> options) {
-  /// Returns the settings for a small or a large directory tree. Processes that live for seconds
-  /// gain nothing from the C2 compiler. A large tree needs C2, and a large young generation, so
-  /// that few migrations coincide with a garbage collection.
+  /// Returns JVM settings that suit the size of the run's directory tree. For a small tree, the C2
+  /// compiler is switched off, because processes that live for seconds gain nothing from it. A
+  /// large tree needs C2. It also gets a large young generation, so that few migrations coincide
+  /// with a garbage collection.
   public static Jvm of(boolean small) {
     var jvm =
         new Jvm(

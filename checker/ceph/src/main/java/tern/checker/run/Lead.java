@@ -192,9 +192,8 @@ public final class Lead {
     fleet.ask(rank, new Order.Save(entries).operation());
   }
 
-  /// Kills and restarts rank `r`, for the `Halt` event at `index` in the trace. The trace
-  /// determines how many pending journal entries survive the crash, so that many are first synced
-  /// to disk.
+  /// Kills and restarts rank `r`, for the `Halt` event at `index` in the trace. Before the kill,
+  /// syncs to disk those of the rank's pending journal entries that survive the crash in the trace.
   private void halt(Rank r, int index) {
     var name = Names.of(r);
     save(

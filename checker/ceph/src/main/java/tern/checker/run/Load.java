@@ -26,8 +26,8 @@ import tern.runtime.wire.Bytes;
 final class Load {
   static final int WRITERS = 8;
 
-  /// The number of files that the load creates in each of its directories, except `plan.first()`.
-  /// That directory gets `plan.files()` files.
+  /// The number of files to create in each directory that is written to. The exception is the
+  /// busiest directory, `plan.first()`, which gets `plan.files()` files.
   private static final int FEW = 20;
 
   private static final long RETRY_NANOS = 10_000_000;

@@ -137,9 +137,9 @@ final class LogReplay {
     }
   }
 
-  /// Whether a logged `epoch` identifies the new MDS map that the rank handled in `event`. It does
-  /// if it differs from the epoch of the rank's current map. It does not if the rank aborted while
-  /// handling the new map, because the rank then logs its old epoch.
+  /// Whether the `epoch` that a rank logged with `event` differs from the epoch of its current MDS
+  /// map. If so, `epoch` identifies the new map that the rank handled. A rank that aborts while
+  /// handling a new map logs its old epoch instead.
   private boolean hasSeen(Event.AtRank event, int epoch) {
     return mds(event.r()).map().epoch() != epoch;
   }

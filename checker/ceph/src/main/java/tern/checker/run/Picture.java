@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 ///
 /// @param rate the number of writes in the last second
 public record Picture(List<Box> ranks, long rate) {
-  /// A rank with the directories that it serves, and those that it has frozen.
+  /// A snapshot of one rank: its state, the directories that it serves, and the directories that it
+  /// has frozen.
   public record Box(String name, String state, List<String> serves, List<String> frozen) {
     @Override
     public String toString() {

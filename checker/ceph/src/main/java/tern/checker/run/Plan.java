@@ -13,15 +13,16 @@ import tern.kernel.cluster.Shape;
 import tern.kernel.session.Client;
 import tern.runtime.daemon.Setup;
 
-/// The load and the faults of a run.
+/// The load and the faults of a run of real processes. Most of the load goes to one directory,
+/// `first()`.
 ///
-/// @param files the number of files in the first directory that can migrate
-/// @param handovers how often that directory migrates before the first fault
-/// @param kills how often a rank is killed
-/// @param pauses how often a rank is suspended until the monitor marks it as failed
-/// @param stops how often the last rank stops and starts again
-/// @param monitorKills how often the monitor is killed
-/// @param mkdirs how often a directory is created, renamed and removed
+/// @param files the number of files in `first()`
+/// @param handovers the number of times that `first()` migrates before the faults begin
+/// @param kills the number of times that a rank is killed
+/// @param pauses the number of times that a rank is suspended until the monitor marks it as failed
+/// @param stops the number of times that the last rank stops and starts again
+/// @param monitorKills the number of times that the monitor is killed
+/// @param mkdirs the number of times that a directory is created, renamed and removed
 /// @param seed the seed of the random choices; timing still differs from run to run
 public record Plan(
     Setup setup,
@@ -78,7 +79,8 @@ public record Plan(
     return setup.shape().exports().map(Rules.Wish::dir).add(Dir.ROOT);
   }
 
-  /// Returns the first directory that can migrate, or the root if there is none.
+  /// Returns the directory that receives most of the load. Of the directories that can migrate, it
+  /// is the first in sorted order; if none can migrate, it is the root.
   Dir first() {
     return watched().remove(Dir.ROOT).headOption().getOrElse(Dir.ROOT);
   }

@@ -21,8 +21,8 @@ import tern.runtime.daemon.Status;
 final class StatusPoller {
   private static final long INTERVAL_NANOS = 20_000_000;
 
-  /// The number of calls to `awaitIdle` for each call to `audit`, which has the ranks' states
-  /// compared with the model. This applies only if the directory tree is large.
+  /// The interval between audits, which compare the ranks' states with the model. If the directory
+  /// tree is large, `awaitIdle` calls `audit` once in this many calls; otherwise it never does.
   private static final int AUDITED = 10;
 
   private record Seen(long asked, Status status) {}

@@ -27,7 +27,8 @@ final class Steps {
     };
   }
 
-  /// Returns a digest of one node's state in `cluster`: the node whose process executes `event`.
+  /// Returns a digest of the state in `cluster` of the rank, client or monitor that executes
+  /// `event`.
   static int digest(Event event, Cluster cluster) {
     return Wire.digest(
         switch (event) {

@@ -22,8 +22,8 @@ public final class WarmStart {
 
   private WarmStart() {}
 
-  /// Returns the JVM settings for a run. If enough processes will start to repay the effort, trains
-  /// an ahead-of-time cache and adds it to the settings. Otherwise returns `plain` unchanged.
+  /// Returns the JVM settings `plain`, extended with a newly trained ahead-of-time cache. Returns
+  /// `plain` unchanged if too few processes will start for the training to be worthwhile.
   ///
   /// @param starts the expected number of process starts
   public static Jvm of(Jvm plain, int starts) throws IOException {

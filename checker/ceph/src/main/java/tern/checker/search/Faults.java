@@ -72,7 +72,8 @@ public record Faults(
     return KINDS.stream().mapToInt(budget::left).sum();
   }
 
-  /// Returns every budget within `bounds` whose total is `sum`.
+  /// Returns every budget that allows exactly `sum` events in total, and does not exceed `bounds`
+  /// for any kind of event.
   static List<Budget> budgets(Budget bounds, int sum) {
     var start = Budget.NONE.with(Kind.DRAINS, bounds.drains());
     var budgets = new ArrayList<Budget>();
@@ -93,8 +94,8 @@ public record Faults(
     }
   }
 
-  /// Returns a sentence that lists the events needed to reach the target state. It then lists the
-  /// kinds of event that the model allows but that are not needed.
+  /// Returns a sentence that says which events are needed to reach the target state. The sentence
+  /// also lists the kinds of event that the model allows but that are not needed.
   ///
   /// @param bounds the model's bounds
   public String sentence(Budget bounds) {

@@ -3,7 +3,7 @@ package tern.checker.validate;
 import java.util.List;
 import tern.checker.value.Difference;
 
-/// The first line of a trace that matches no step of the kernel or the spec.
+/// A report of the first trace line that the kernel or the spec does not allow.
 ///
 /// @param step the position of the line's step in the trace; 0 is the initial state
 /// @param allowed the steps that the model allowed instead

@@ -12,8 +12,8 @@ import tern.checker.value.Value;
 import tern.tla.trace.Fields;
 
 /// Compares a full state with the partial state that a trace logged. For a record or a function,
-/// only the logged keys are compared. Sets, the lengths of sequences, and empty values must be
-/// equal.
+/// only the logged keys are compared. A logged set or empty value must match exactly, and a logged
+/// sequence must have its full length.
 final class PartialState {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 

@@ -27,7 +27,8 @@ import tern.words.story.KernelMachine;
 /// Checks a partial trace against the kernel. A line that omits its action or parameters can match
 /// several steps, so the validator tracks every state that is consistent with the trace so far.
 public final class Validator {
-  /// The maximum number of states that may be consistent with a trace at one line.
+  /// The maximum number of candidate states that the validator tracks at once. A trace that is
+  /// consistent with more states is rejected as too ambiguous.
   public static final int MOST_CANDIDATES = 10_000;
 
   private final Model model;
@@ -102,7 +103,8 @@ public final class Validator {
     return next;
   }
 
-  /// Returns the event of a line, or empty unless the line gives the action and all its parameters.
+  /// Returns the event that a trace line describes. Returns empty if the line omits the action or
+  /// any of its parameters.
   private Optional<Event> event(Step line) {
     var call = line.call();
     return call == null || call.action().equals(Call.INIT)

@@ -53,7 +53,7 @@ final class CheckpointOptions {
   private volatile @Nullable CheckpointFile file;
   private volatile @Nullable Checkpoints<Member, Input, Event> checkpoints;
 
-  /// Checks the options, and returns the file to resume from, if any.
+  /// Validates the checkpoint options, and returns the file to resume from, if any.
   ///
   /// @param name the model on the command line; empty if there is none
   Optional<Path> check(String name) {
