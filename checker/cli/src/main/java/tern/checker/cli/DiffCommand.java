@@ -106,8 +106,9 @@ final class DiffCommand extends BindingCommand {
         "expected two classes, or one class and two lists of components, such as org.example.Commit managers=2 managers=3");
   }
 
-  /// Loads one variant of the record class that the first command-line argument names. `changes`
-  /// gives the values of the record's components, as a comma-separated list of `NAME=VALUE`.
+  /// Creates one of the two protocol variants to compare, by instantiating the user's record class.
+  /// The first command-line argument names that class. `changes` gives values for the record's
+  /// components, as a comma-separated list of `NAME=VALUE`.
   private ClassBinding variant(String changes) {
     var components = set.over(Map.of());
     Stream.of(changes.split(",", -1)).forEach(change -> TraceHead.addChange(components, change));

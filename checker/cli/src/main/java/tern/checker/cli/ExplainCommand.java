@@ -145,8 +145,8 @@ final class ExplainCommand extends BindingCommand {
     return !formats.format().isForAnyModel() || reduce || fewestFaults || waiting.wanted();
   }
 
-  /// Explains a trace when the user has given an option that only Ceph's models support, such as
-  /// `--reduce`.
+  /// Analyses a trace of one of Ceph's models, and prints the result. This implements the options
+  /// that only those models support, such as `--reduce`.
   private void analyse(CephBinding ceph, Behaviour replayed) {
     var behaviour = replayed;
     var notes = new ArrayList<String>();

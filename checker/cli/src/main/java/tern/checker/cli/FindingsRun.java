@@ -14,8 +14,8 @@ import tern.checker.run.WarmStart;
 import tern.kernel.Repair;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// A run of `tern run --lead`, which makes real processes follow the stored traces of known bugs
-/// ([Finding]s).
+/// A run of `tern run --lead`, which reproduces known bugs ([Finding]s) in real processes. It makes
+/// the processes take the steps of each bug's stored trace.
 ///
 /// @param repairs the repairs to switch on in addition to those in each finding's trace
 /// @param json whether to print each outcome as a JSON object

@@ -25,7 +25,8 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHead;
 
-/// The command `tern fuzz`, which takes steps in random orders and shrinks each violation.
+/// The command `tern fuzz`, which searches for violations by running a protocol's steps in random
+/// orders. It shortens the trace of each violation that it finds.
 @Command(
     name = "fuzz",
     description = {

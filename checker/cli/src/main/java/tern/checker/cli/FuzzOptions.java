@@ -145,12 +145,12 @@ final class FuzzOptions {
     return faults.stream().distinct().sorted().toList();
   }
 
-  /// Returns the subdirectory of `--corpus` that holds a model's corpus, or empty without that
-  /// option. The directory's name includes a hash of the model's settings.
+  /// Returns the subdirectory of `--corpus` that holds a model's corpus, or empty if that option is
+  /// not given. The subdirectory's name includes a hash of the model's settings.
   ///
-  /// @param keys the model's settings, once in the format of each release of Tern, latest first, so
-  ///   that older corpora are still found. The first key whose directory exists is used; if none
-  ///   exists, the directory of the first key is created.
+  /// @param keys the model's settings in each format that a release of Tern has hashed, latest
+  ///   first, so that older corpora are still found. Each key gives one subdirectory name. The
+  ///   first subdirectory that exists is used; if none exists, the first is created.
   Optional<Path> corpus(String model, List<?> keys) {
     if (corpus == null) {
       return Optional.empty();
@@ -171,7 +171,8 @@ final class FuzzOptions {
     return Optional.ofNullable(output).map(FuzzOptions::directory);
   }
 
-  /// Joins `words` with hyphens into a safe base name for the files of a violation.
+  /// Returns a file name, without an extension, under which to save a violation. It consists of
+  /// `words` joined by hyphens; unsafe characters also become hyphens.
   static String fileName(String... words) {
     return String.join(" ", words).strip().replaceAll("\\W+", "-");
   }

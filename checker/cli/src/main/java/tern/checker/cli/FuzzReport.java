@@ -65,9 +65,9 @@ final class FuzzReport {
     return "%s, %,.0f events/s".formatted(Units.time(seconds), events.getAsLong() / seconds);
   }
 
-  /// Prints the sequence diagram of a violation, and returns empty. If `--output` is given, writes
-  /// the diagram and the trace to files in that directory instead, and returns the path of the
-  /// trace file.
+  /// Prints or saves the sequence diagram of a violation. With `--output`, writes the diagram and
+  /// the trace to files in that directory, and returns the path of the trace file. Otherwise prints
+  /// the diagram, unless the report is JSON, and returns empty.
   Optional<Path> publish(
       String name, Function<Paper, String> diagram, String suffix, Supplier<String> trace) {
     progress.clear();

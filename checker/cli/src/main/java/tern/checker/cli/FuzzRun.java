@@ -38,8 +38,8 @@ final class FuzzRun {
 
   /// Prepares to fuzz one model or class.
   ///
-  /// @param situation a predicate on states; the fuzzer then searches for a state that satisfies
-  ///   it, instead of for violations. Empty for none.
+  /// @param situation a predicate on states, or an empty string for none. If there is a predicate,
+  ///   the fuzzer searches for a state that satisfies it instead of for violations.
   /// @param scale the maximum number of network faults in a trace
   FuzzRun(Binding<?, ?, ?> binding, String situation, int scale, FuzzCommand command) {
     this.binding = binding;
@@ -116,7 +116,7 @@ final class FuzzRun {
     }
   }
 
-  /// Whether the fuzzer's result can be written as a trace file: it must have at least one step,
+  /// Whether the steps of `found` can be written as a trace file. There must be at least one step,
   /// and no step may be a network fault.
   private boolean isTrace(Found found) {
     return !found.schedule().isEmpty()
@@ -149,8 +149,9 @@ final class FuzzRun {
     json.put("event", found.hit().events()).put("shortest", found.shortest());
   }
 
-  /// Writes an HTML page for each violation. This comes last, because the page's code may have to
-  /// be built first, and that build can fail.
+  /// Writes an HTML page for each violation that was saved as a trace file. Call this at the end of
+  /// the run, because the code that runs in the browser may have to be built first, and that build
+  /// can fail.
   private void writePages() {
     try {
       traces.forEach((found, trace) -> {

@@ -92,9 +92,10 @@ final class KillpointsCommand extends Subcommand {
     return pairs;
   }
 
-  /// Throws a `UserError` unless the model requests exactly one export (subtree migration), so that
-  /// the subtree to report on is unambiguous. The model must also allow no failures or stops of its
-  /// own, because every crash must happen at a kill point.
+  /// Throws a `UserError` if the model is unsuitable for `tern killpoints`. The model must request
+  /// exactly one export (subtree migration), so that it is clear which subtree to report on. It
+  /// must not let servers fail or stop at arbitrary moments, because every crash must happen at a
+  /// kill point.
   private static void requireSuitableModel(CephBinding chosen) {
     Model model = chosen.model();
     var bounds = model.bounds();

@@ -16,9 +16,9 @@ abstract class ListCommand extends Subcommand {
       description = "Print the list as JSON, one entry per line (default: text).")
   private boolean json;
 
-  /// One entry of the list.
+  /// One entry of the printed list: a name and its description.
   ///
-  /// @param sentence the description of the name
+  /// @param sentence the description
   /// @param more additional fields for the JSON output, by field name
   record Entry(String name, String sentence, Map<String, String> more) {}
 

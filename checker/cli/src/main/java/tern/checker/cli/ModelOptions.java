@@ -83,8 +83,8 @@ public final class ModelOptions {
     return choose(name, TraceHead.UNKNOWN);
   }
 
-  /// Returns the model of a trace. The settings come from the trace's header, and the command-line
-  /// options override them.
+  /// Returns the model `name`, configured for replaying `trace`. The settings come from the trace's
+  /// header, and the command-line options override them.
   CephBinding choose(String name, Trace trace) {
     if (!name.equals(trace.head().model()) || ModelFile.isThere(directory(), name)) {
       choose(name); // report errors in the model or the options without blaming the trace
@@ -197,9 +197,9 @@ public final class ModelOptions {
     return new CephBinding(file, config, file.model(config), head);
   }
 
-  /// Generates a model of a cluster of the given size, with the command-line options applied. The
-  /// options can only be parsed against a `.cfg` file, and a generated cluster has none, so the
-  /// file of the built-in model `handover` is used.
+  /// Generates a model of a cluster of the given size, and applies the command-line options to it.
+  /// Parsing those options needs a `.cfg` file. A generated cluster has none, so this method uses
+  /// the file of the built-in model `handover`.
   CephBinding generate(Size size, TraceHead trace) {
     var small = chooseForSpec("handover", trace);
     var head = small.head();

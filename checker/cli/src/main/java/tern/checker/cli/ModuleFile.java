@@ -23,8 +23,8 @@ record ModuleFile(Path module, String name) {
   private static final Pattern FILE = Pattern.compile("(\\w+)\\.tla");
   private static final Specification TRACE = new Specification("TraceSpec");
 
-  /// Returns the module to be written to `file`; throws a [UserError] if the file name is not a
-  /// usable module name.
+  /// Returns the output files for a trace whose TLA+ module is to be written to `file`. Throws a
+  /// [UserError] if the file's name is not usable as a module name.
   static ModuleFile of(Path file) {
     var matcher = FILE.matcher(OutputFile.name(file));
     if (!matcher.matches()) {
@@ -82,15 +82,15 @@ record ModuleFile(Path module, String name) {
     }
   }
 
-  /// Whether the module file already holds a generated trace. Such a file may be overwritten even
-  /// if it lies among the spec's modules.
+  /// Whether the `.tla` file exists and holds a trace that Tern generated. Tern may overwrite such
+  /// a file even if it is in the directory of the TLA+ spec.
   private boolean isTrace() {
     return Files.isRegularFile(module)
         && TextFiles.peek(module).contains("\nTraceSpec == TraceInit ");
   }
 
-  /// Whether `text` is a `.cfg` file that Tern generated for a trace: it specifies `TraceSpec`, has
-  /// exactly one property, and has no manual additions.
+  /// Whether `text` is the content of a `.cfg` file that Tern generated for a trace. Such a file
+  /// specifies `TraceSpec` and exactly one property, and nothing has been added to it by hand.
   static boolean isOfTrace(String text) {
     try {
       var plain = text.replace("Shape <- TernShape", "Shape = \"\""); // defined in the trace module

@@ -59,8 +59,8 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
                 text, name.isEmpty() ? "\"\"" : name, Nearest.suggestion(name, known), GRAMMAR));
   }
 
-  /// Returns a trace header that selects this protocol variant and names no model. `set` holds the
-  /// model constants that the header overrides.
+  /// Returns a trace header that selects this protocol variant. The header names no model, and
+  /// overrides the model constants that are given in `set`.
   TraceHead head(SortedMap<String, String> set) {
     boolean all = repairs.size() == Repair.values().length;
     var protocol = all ? Protocol.SOUND : Protocol.SEED;

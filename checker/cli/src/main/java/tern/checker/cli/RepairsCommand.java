@@ -6,7 +6,8 @@ import picocli.CommandLine.Command;
 import tern.kernel.Repair;
 import tern.kernel.journal.Entry;
 
-/// The command `tern repairs`, which lists the repairs to the model of Ceph Nautilus.
+/// The command `tern repairs`, which lists the repairs. A repair is an optional protocol change
+/// that fixes a bug in the model of Ceph's Nautilus release.
 @Command(
     name = "repairs",
     description = {

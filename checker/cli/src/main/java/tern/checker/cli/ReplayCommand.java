@@ -25,7 +25,8 @@ import tern.words.story.KernelMachine;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The command `tern replay`, which checks that the kernel allows every step of a trace.
+/// The command `tern replay`, which checks that the kernel (Tern's Java version of the protocol)
+/// allows every step of a trace.
 @Command(
     name = "replay",
     description = {

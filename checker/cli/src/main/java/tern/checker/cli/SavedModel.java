@@ -29,7 +29,8 @@ record SavedModel(CephBinding chosen, boolean current) {
   private static final String REPAIRS = "repairs";
   private static final String SET = "set";
 
-  /// Returns the metadata that identifies `chosen` and this version's code in a checkpoint.
+  /// Returns the metadata to store in a checkpoint. It identifies the model `chosen` and the code
+  /// of the running version of Tern.
   static SortedMap<String, String> identity(CephBinding chosen) {
     var head = chosen.head();
     var identity = new TreeMap<String, String>();
@@ -61,8 +62,9 @@ record SavedModel(CephBinding chosen, boolean current) {
     return lines.isEmpty() ? List.of() : Arrays.asList(lines.split("\n", -1));
   }
 
-  /// Returns the model of a checkpoint. Throws a [UserError] if the command line or an edited model
-  /// file gives constants that differ from the saved ones.
+  /// Returns the model that was being explored when a checkpoint was saved. Throws a [UserError] if
+  /// the model's constants now differ from the saved ones, because of the command line or an edit
+  /// to the model file.
   ///
   /// @param name the model named on the command line; empty if there is none
   /// @param path the checkpoint file

@@ -68,9 +68,10 @@ abstract class Subcommand implements Callable<Integer> {
     }
   }
 
-  /// Throws a [UserError] if the command line has any option except `option` and `others`.
+  /// Throws a [UserError] if the command line combines `option` with any option that is not in
+  /// `others`.
   ///
-  /// @param others the options that are allowed, separated by spaces
+  /// @param others the options that may accompany `option`, separated by spaces
   void allowOnly(String option, String others) {
     refuse(
         given -> !List.of((option + " " + others).split(" ")).contains(given),

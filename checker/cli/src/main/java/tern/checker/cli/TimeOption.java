@@ -21,7 +21,7 @@ final class TimeOption {
     return Deadline.in(limits(Limits.NONE).time());
   }
 
-  /// Returns `defaults` with the time that the user gave, if any.
+  /// Returns `defaults`, with its time limit replaced by `--time` if that option was given.
   Limits limits(Limits defaults) {
     return time == null ? defaults : new Limits(defaults.states(), time, defaults.heap());
   }

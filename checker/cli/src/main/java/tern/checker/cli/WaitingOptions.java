@@ -11,9 +11,9 @@ import tern.words.waiting.WaitingJson;
 import tern.words.waiting.WaitingReport;
 import tern.words.waiting.WaitingText;
 
-/// The options `--waiting` and `--at` of the commands that print a trace. They replace the diagram
-/// with a report on what each migration, recovery and stop is waiting for, in one state of the
-/// trace.
+/// The options `--waiting` and `--at` of the commands that print a trace. With `--waiting`, a
+/// command prints a report on one state of the trace instead of a sequence diagram. The report says
+/// what each migration, each recovery and each stopping server is waiting for.
 final class WaitingOptions {
   @Option(
       names = "--waiting",
@@ -50,7 +50,7 @@ final class WaitingOptions {
     }
   }
 
-  /// Prints the report as text or JSON.
+  /// Prints, as text or JSON, what the unfinished work in one state of a trace is waiting for.
   ///
   /// @throws UserError if `--at` is not a step of the trace
   void print(

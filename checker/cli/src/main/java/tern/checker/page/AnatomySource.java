@@ -20,8 +20,8 @@ import tern.words.codec.JavaType;
 /// Generates a replacement for [Anatomy] that has the same methods but uses no reflection, which is
 /// not available in the browser.
 final class AnatomySource {
-  /// The first types that the generated class describes. It also describes every type that is
-  /// reachable from them through record components and sealed subtypes.
+  /// The root types from which the generator starts. The generated class describes these types, and
+  /// every type that is reachable from them through record components and sealed subtypes.
   private static final List<Class<?>> ROOTS =
       List.of(Cluster.class, Event.class, Message.class, Call.class, Budget.class, Shape.class);
 

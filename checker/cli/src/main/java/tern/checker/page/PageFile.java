@@ -8,7 +8,8 @@ import tern.tla.TextFiles;
 public final class PageFile {
   private PageFile() {}
 
-  /// Returns the page without a trace, which opens on the lessons.
+  /// Returns the HTML of the page with no embedded trace. In a browser, this page first shows
+  /// Tern's lessons.
   public static String lessons() {
     return TextFiles.read(BuiltPage.directory().resolve(BuiltPage.FILE));
   }

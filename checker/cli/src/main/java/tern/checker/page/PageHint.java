@@ -12,7 +12,7 @@ public final class PageHint {
 
   private PageHint() {}
 
-  /// Prints a hint that repeats the current command line, with `--format html` as its format.
+  /// Prints a hint that suggests running the current command again with `--format html`.
   public static void again(CommandSpec command) {
     var words = new ArrayList<String>();
     var given = command.root().commandLine().getParseResult().expandedArgs().iterator();

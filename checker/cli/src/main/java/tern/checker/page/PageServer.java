@@ -55,8 +55,8 @@ public final class PageServer implements AutoCloseable {
     return start(port, null);
   }
 
-  /// Starts a server on any free port that also serves `/live.json`, calling `json` for each
-  /// request.
+  /// Starts a server for the page on any free port. The server also answers each request for
+  /// `/live.json` by calling `json`.
   public static PageServer live(Supplier<String> json) {
     return start(0, json);
   }

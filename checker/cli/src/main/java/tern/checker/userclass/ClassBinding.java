@@ -73,7 +73,8 @@ public record ClassBinding(
     return new ClassBinding(name, classPath, set, protocol);
   }
 
-  /// Returns the TLA+ module that the class declares; empty if it declares none.
+  /// Returns the TLA+ module that the user's class names as its specification, or an empty string
+  /// if it names none.
   String module() {
     return system instanceof Promises<?> promises ? promises.module() : "";
   }
@@ -139,7 +140,8 @@ public record ClassBinding(
         .toList();
   }
 
-  /// Returns finite limits, since a class may have infinitely many states.
+  /// Returns the default limits for exploring a user's class. They bound the states, time and
+  /// memory, because the class may have infinitely many states.
   @Override
   public Limits limits() {
     return new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());

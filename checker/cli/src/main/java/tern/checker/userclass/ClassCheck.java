@@ -53,8 +53,9 @@ public final class ClassCheck {
     this.seconds = (System.nanoTime() - begin) / 1e9;
   }
 
-  /// Returns one result for both the property check and the comparison with the spec.
-  /// Counterexamples are included in the result's text and JSON, but not as a separate trace.
+  /// Returns the combined result of checking the class's properties and of comparing the class with
+  /// its TLA+ spec. Counterexamples appear only in the result's text and JSON; the result carries
+  /// no trace object.
   public CommandResult result() {
     return new CommandResult(
         () -> explored.holds().getAsBoolean() && !differs(),

@@ -74,8 +74,9 @@ final class ClassSteps {
     return new Behaviour.Move(call(step.event()), state(step.next()));
   }
 
-  /// Returns the action names that are known without exploring: those of the events enabled in the
-  /// initial state, and the other members of their enums or sealed interfaces.
+  /// Returns the names of the actions that can be found without exploring any further states. These
+  /// are the actions of the events enabled in the initial state. If such an event belongs to an
+  /// enum or a sealed interface, all other members of that type count too.
   static Set<String> actions(ClassBinding protocol) {
     var names = new LinkedHashSet<String>();
     for (var step : new Walk<>(protocol.system()).steps()) {

@@ -21,7 +21,7 @@ final class Forms {
 
   private Forms() {}
 
-  /// Returns the form of each component of a record, by name.
+  /// Returns the TLA+ structure (`Form`) of each component of a record class, by component name.
   static Map<String, Form> of(Class<?> record) {
     return new Forms().record(record).fields();
   }

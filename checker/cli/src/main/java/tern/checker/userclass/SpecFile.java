@@ -35,9 +35,9 @@ record SpecFile(Path path) {
     return name.endsWith(SUFFIX) ? name : name + SUFFIX;
   }
 
-  /// Searches for the module that the class declares, or else the module named after the class.
-  /// Looks in the source directories of a Maven project, beside the class file, and in the working
-  /// directory.
+  /// Searches for the TLA+ module of a user's class. If the class does not specify a module,
+  /// searches for one with the same name as the class. Looks in the source directories of a Maven
+  /// project, beside the class file, and in the working directory.
   static Optional<SpecFile> find(ClassBinding protocol) {
     var file = fileName(protocol);
     var directories = new ArrayList<Path>();
@@ -67,8 +67,8 @@ record SpecFile(Path path) {
     return String.valueOf(path.getFileName());
   }
 
-  /// Whether `operator` is defined in this module, or in a module of the same directory that it
-  /// extends.
+  /// Whether this module defines `operator`, either itself or by extending a module in the same
+  /// directory.
   boolean defines(String operator) {
     return find("^\\s*" + Pattern.quote(operator) + "\\s*(?:\\([^)]*\\))?\\s*==") != null;
   }

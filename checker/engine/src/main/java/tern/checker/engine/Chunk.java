@@ -51,9 +51,9 @@ final class Chunk {
     followed += follow ? 1 : 0;
   }
 
-  /// Copies a worker's newly computed successor states into this chunk, omitting those in `recent`.
-  /// The worker has seen those before, so they are already in this chunk or in one that is merged
-  /// into the graph earlier.
+  /// Copies the successor states that a worker has just computed into this chunk. Omits the states
+  /// in `recent`, the worker's cache of recently seen states. Those are already in this chunk, or
+  /// in a chunk that is merged into the graph before this one.
   void addSuccessors(Successors successors, RecentRoots recent) {
     unknown = new long[followed];
     asleep = new long[followed];

@@ -2,21 +2,21 @@ package tern.checker.engine;
 
 import tern.checker.engine.PackedMoves.PackedMove;
 
-/// Decides whether two moves of the same node commute. They commute if their order changes neither
-/// their effects nor the node's final value.
+/// Decides whether two moves of the same node commute. They commute if both orders give the same
+/// effects and the same final local state.
 ///
-/// The decision needs the moves that are enabled after each of the two, so it is postponed until
-/// those are cached. The result is stored in the [PackedMoves].
+/// To decide this, the class must know which moves are enabled after each of the two. It postpones
+/// the decision until the exploration has computed and cached those moves. The result is stored in
+/// the [PackedMoves].
 final class Commuting {
   private Commuting() {}
 
-  /// Selects from `classes` the transition classes that are known to commute with the move at
-  /// offset `at` in `packed`. That move must be local: it only changes its own node, sends messages
-  /// and uses budget.
+  /// Returns the subset of `classes` whose moves are known to commute with a given move. The given
+  /// move must be local: it only changes its own node, sends messages and uses budget.
   ///
   /// @param classes a bit set of [TransitionClasses]. Each must stand for a move that the same node
   ///   takes without receiving a message.
-  /// @param at the index in `packed` at which the move begins
+  /// @param at the index in `packed` at which the given move begins
   static long among(long classes, Trigger trigger, int[] packed, int at) {
     for (long rest = classes & ~PackedMoves.decided(packed, at); rest != 0; rest &= rest - 1) {
       decide(Long.numberOfTrailingZeros(rest), trigger, new PackedMove(packed, at));
@@ -39,13 +39,15 @@ final class Commuting {
     }
   }
 
-  /// Whether a node's ways to handle a message stay the same when the node takes another move
-  /// first. Always true if `trigger` has no message.
+  /// Checks that a node gains no new way to handle a message by taking another move first. Always
+  /// true if `trigger` has no message.
   ///
-  /// `now` holds the moves that handle the message before the other move, and `later` those after
-  /// it. This method only tests that both have equally many local moves, and that `now` has exactly
-  /// one move with `event`. That is enough to exclude a new move in `later`, provided that every
-  /// move of `now` passes this test and also exists in `later`.
+  /// The check is partial: it tests only that `now` and `later` have equally many local moves, and
+  /// that `now` has exactly one move with `event`. That rules out a new move in `later`, provided
+  /// that every move of `now` passes this check and also exists in `later`.
+  ///
+  /// @param now the moves that handle the message before the node takes the other move
+  /// @param later the moves that handle the message afterwards
   private static boolean isOfferedTheSame(
       Trigger trigger, PackedMoves now, PackedMoves later, int event) {
     return !trigger.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Maps the states and events of one [StateGraph] to the equal ones in another graph with the same
-/// nodes and links. Lookups of the parts that states share are cached. Not thread-safe.
+/// Maps the states and events of a source [StateGraph] to the equal ones in a target graph with the
+/// same nodes and links. Lookups of the parts that states share are cached. Not thread-safe.
 public final class Counterparts {
   /// The result of a lookup when the other graph has no equal state or event.
   public static final int ABSENT = -1;
 
-  /// Added to each cached result, so that 0 can mean "not looked up yet" and [#ABSENT] can be
-  /// cached.
+  /// The amount added to each cached result, so that 0 can mean "not looked up yet" and [#ABSENT]
+  /// can be cached.
   private static final int OFFSET = 2;
 
   private final TransitionCache<?, ?, ?, ?> from;
@@ -36,8 +36,8 @@ public final class Counterparts {
     }
   }
 
-  /// Looks up a state of the first graph in the other graph. Returns its number there, or
-  /// [#ABSENT].
+  /// Translates a state's number in the source graph to the number of the equal state in the target
+  /// graph. Returns [#ABSENT] if there is no equal state.
   public int state(int number) {
     from.tree.read(from.tree.root().get(number + 1), cells);
     for (int place = 0; place < from.tree.places; place++) {
@@ -59,8 +59,8 @@ public final class Counterparts {
     return now;
   }
 
-  /// Looks up an event of the first graph in the other graph. Returns its number there, or
-  /// [#ABSENT].
+  /// Translates an event's number in the source graph to the number of the equal event in the
+  /// target graph. Returns [#ABSENT] if there is no equal event.
   public int event(int number) {
     int before = knownEvents.get(number);
     if (before != 0) {

@@ -11,7 +11,7 @@ public sealed interface Effect<M> {
   /// Discards all messages in a channel.
   record Empty<M>(int link) implements Effect<M> {}
 
-  /// Changes another node within the same step, without a channel: the engine passes `note` to
-  /// [NodeSystem#told].
+  /// Changes another node's local state within the same step, without using a channel. The engine
+  /// computes the new local state by passing `note` to [NodeSystem#told].
   record Tell<M>(int node, Object note) implements Effect<M> {}
 }

@@ -18,7 +18,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
   /// The vector of the current state.
   private final int[] cells;
 
-  /// The vector of the successor during a step. Equal to `cells` between steps.
+  /// The state vector of the successor that is being computed. At other times it has the same
+  /// contents as `cells`.
   private final int[] next;
 
   private final PackedMoves[] own;
@@ -96,8 +97,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
     asleep = 0;
   }
 
-  /// Compresses a successor's vector, as passed to a [Visitor], and returns its root pair in the
-  /// [VectorTree].
+  /// Compresses the state vector of a successor with the [VectorTree], and returns the compressed
+  /// form. The arguments are those that a [Visitor] receives.
   long root(int[] next, long changed) {
     return writer.write(next, changed);
   }

@@ -21,10 +21,9 @@ final class Heap {
 
   private final long enough;
 
-  /// Creates a check against a memory limit.
+  /// Creates a monitor that compares the heap usage with a limit.
   ///
-  /// @param limit the limit in bytes; if it exceeds the usable part of the heap, that size is used
-  ///   instead
+  /// @param limit the limit in bytes; it is capped at the usable size of the heap
   Heap(long limit) {
     this.enough = Math.min(limit, (long) (MAX * capacity()));
   }

@@ -20,8 +20,10 @@ final class LinkContents {
   /// The messages in a channel that its receiver can take next. Both arrays have one element for
   /// each such message.
   ///
-  /// @param offers an id that encodes the message and its position in the channel; see [#offer]
-  /// @param rests the id of the message sequence that remains after the message is taken
+  /// @param offers for each message, an id that encodes the message and its position in the
+  ///   channel; see [#offer]
+  /// @param rests for each message, the id of the sequence that remains in the channel once that
+  ///   message is taken
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   record Inbox(int[] offers, int[] rests) {}
 

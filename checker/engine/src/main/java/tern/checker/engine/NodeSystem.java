@@ -69,13 +69,13 @@ public interface NodeSystem<S, N, M, E> {
     return false;
   }
 
-  /// Whether this node's value records that some node is permanently down.
+  /// Whether a node's local state, `value`, says that any node of the system is permanently down.
   default boolean isDown(N value) {
     return false;
   }
 
-  /// Whether all of the node's work in progress, if any, only waits for a node that is permanently
-  /// down.
+  /// Whether a node is idle, or all of its unfinished work is waiting for a node that is
+  /// permanently down.
   default boolean isSettled(N value) {
     return isQuiet(value);
   }

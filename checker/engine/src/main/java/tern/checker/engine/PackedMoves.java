@@ -43,8 +43,9 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
       return isLocal(packed, at);
     }
 
-    /// Whether this move and `other` are alike in three respects: the budget counter that they use,
-    /// their effects, and whether they are local. The node values that they lead to may differ.
+    /// Whether this move is equivalent to `other`, apart from the event and the node's next local
+    /// state. Both must use the same budget counter and have the same effects, and either both or
+    /// neither must be local.
     boolean doesTheSame(PackedMove other) {
       return packed[at + COST] == other.packed[other.at + COST]
           && local() == other.local()
@@ -122,8 +123,8 @@ record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
     return PairTable.pair(packed[offset + COMMUTING], packed[offset + COMMUTING + 1]);
   }
 
-  /// Finds a move by one of its packed fields. Returns the move in which that field has the value
-  /// `number`, or null unless there is exactly one such move.
+  /// Returns the only move whose packed field at offset `field` equals `number`. Returns null if
+  /// there is no such move, or more than one.
   private @Nullable PackedMove only(int field, int number) {
     PackedMove only = null;
     for (int[] packed : new int[][] {owed, others}) {

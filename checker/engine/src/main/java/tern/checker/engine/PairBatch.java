@@ -10,8 +10,9 @@ final class PairBatch {
   /// The result of the lookup: the id of each pair in `wanted`.
   final int[] found = new int[MAX];
 
-  /// Scratch space for a lookup. The hash index yields a candidate id for each wanted pair; this
-  /// array holds the pair stored under that id, for comparison.
+  /// Scratch space in which a lookup verifies its matches. The table's hash index gives a possible
+  /// id for each pair in `wanted`. This array receives the pair that really has that id, so that
+  /// the two pairs can be compared.
   final long[] there = new long[MAX];
 
   int size;

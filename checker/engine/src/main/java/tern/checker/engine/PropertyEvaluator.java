@@ -17,9 +17,9 @@ final class PropertyEvaluator<S, N> {
   private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
   private final List<ViewAnswers<N>> viewed = new ArrayList<>();
 
-  /// A cache for detecting quickly that a step changes nothing that the questions of kind `STEP`
-  /// read. It maps a node and the id of its value to a number. Two values get the same number if
-  /// none of those questions can tell them apart. 0 means not computed yet.
+  /// A cache that shows quickly whether a step is invisible to all properties of kind `STEP`. For
+  /// each node, it maps the id of a local state to a number, or to 0 if none is computed yet. Two
+  /// local states get the same number if none of those properties can tell them apart.
   private final List<Ints> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
@@ -85,8 +85,8 @@ final class PropertyEvaluator<S, N> {
     return new Asked(bit, viewed.size() - 1);
   }
 
-  /// Returns the result for a step that violates nothing: a bit set of all [Question]s of kind
-  /// `STEP`.
+  /// Returns a bit set of all [Question]s of kind `STEP`. This is the result of checking a step
+  /// that violates none of them.
   long allStepsAllowed() {
     return allAllowed;
   }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 ///   runs the test once for each distinct value of that part.
 public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
 
-  /// The kind of a property, which says where its test must be true for the property to hold.
+  /// The kind of a property: an invariant, a property of steps or a reachability goal.
   public enum Kind {
     /// An invariant: true in every reachable state.
     INVARIANT,
@@ -22,9 +22,11 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
     REACH
   }
 
-  /// The part of a state that a question reads, with the test to apply to it. Several scopes use a
-  /// view: a projection of one node's value, which must implement `equals` and `hashCode` by value.
-  /// The fewer distinct views there are, the fewer evaluations are needed.
+  /// A property's test, together with the part of the state that the test reads.
+  ///
+  /// Several scopes read only a view of each node: a projection of the node's local state. Views
+  /// must implement `equals` and `hashCode` by value. The fewer distinct views there are, the fewer
+  /// evaluations are needed.
   public sealed interface Scope<S, N> {}
 
   /// Tests each node separately. An invariant must be true of all nodes, a reachability goal of at

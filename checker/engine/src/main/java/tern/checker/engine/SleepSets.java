@@ -45,9 +45,9 @@ final class SleepSets {
     pages[page][state & (PAGE - 1)] = set;
   }
 
-  /// Frees the sleep sets of the states whose numbers are less than `before`. Call this each time a
-  /// state has been expanded: memory is freed in whole pages, and only when `before` is exactly at
-  /// the end of a page.
+  /// Frees the sleep sets of the states whose numbers are less than `before`. Call this after
+  /// expanding each state, without omitting any: the sets are stored in pages, and a page is freed
+  /// only by the call in which `before` is exactly that page's end.
   synchronized void forget(int before) {
     int page = (before >>> PAGE_BITS) - 1;
     if ((before & (PAGE - 1)) == 0 && page >= 0 && page < pages.length && pages[page] != null) {

@@ -28,8 +28,8 @@ final class SleepTracker {
   /// current state.
   private long done;
 
-  /// The nodes and channels that the steps from the current state read or change, as one bit set
-  /// for each transition class. Only the entries of the transition classes in `done` are valid.
+  /// For each transition class, a bit set of the nodes and channels that its steps from the current
+  /// state read or change. An entry is valid only if its transition class is in the bit set `done`.
   private final long[] places = new long[Long.SIZE];
 
   SleepTracker(TransitionCache<?, ?, ?, ?> cache, ThreadCache threadCache) {
@@ -51,8 +51,9 @@ final class SleepTracker {
     return (asleep >>> packed[offset + PackedMoves.CLASS] & 1) != 0;
   }
 
-  /// Records that the exploration has taken or skipped a move from the current state, so that the
-  /// move can enter the sleep sets of later successors. The move is at `offset` in `packed`.
+  /// Records that the exploration has taken or skipped a move from the current state. The move may
+  /// then be added to the sleep sets of the successors that are computed after it. The move is at
+  /// `offset` in `packed`.
   void note(Trigger trigger, int[] packed, int offset) {
     int transitionClass = packed[offset + PackedMoves.CLASS];
     if (transitionClass != TransitionClasses.NONE) {
@@ -85,9 +86,11 @@ final class SleepTracker {
         : apart(places(trigger, packed, offset));
   }
 
-  /// Returns the steps already taken or skipped in the current state that use none of the nodes and
-  /// channels in the bit set `touched`. These steps are independent of a move that reads or changes
-  /// only `touched`. The result is a bit set of transition classes.
+  /// Returns the transition classes that are independent of a move, as a bit set. A class qualifies
+  /// if its steps have already been taken or skipped in the current state, and use no node or
+  /// channel that the move uses.
+  ///
+  /// @param touched the nodes and channels that the move reads or changes, as a bit set
   private long apart(long touched) {
     long next = 0;
     for (long rest = done; rest != 0; rest &= rest - 1) {
@@ -111,11 +114,12 @@ final class SleepTracker {
     return next | Commuting.among(mine & ~links, trigger, packed, offset);
   }
 
-  /// Returns the channels whose next delivery commutes with one spontaneous move of their receiver,
-  /// as a bit set. `transitionClass` identifies the spontaneous move. A channel qualifies if the
-  /// spontaneous move commutes with every local move that handles the channel's first message.
+  /// Returns the channels whose next delivery commutes with a given move of their receiver, as a
+  /// bit set. The given move receives no message. A channel qualifies if that move commutes with
+  /// every local move that handles the channel's first message.
   ///
   /// @param links the channels to test, as a bit set; the result is a subset of it
+  /// @param transitionClass the transition class of the given move
   private long commuting(long links, int[] cells, Trigger trigger, int transitionClass) {
     long commuting = 0;
     for (long rest = links;

@@ -6,12 +6,17 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/// The size of each append-only table and the serialised counters at one moment of an exploration.
+/// A description of what one checkpoint of an exploration contains.
+///
+/// @param sizes the number of entries in each append-only table
+/// @param totals the exploration's running counts (`Totals`), serialised
 @SuppressWarnings("ArrayRecordComponent") // compared by isSame
 record Snapshot(int[] sizes, byte[] totals) {
 
-  /// Records the current size of each table, and the totals. Call this only while no [Chunk] is
-  /// being merged into the state graph. Entries may refer only to tables later in the list. The
+  /// Takes a snapshot of `totals` and of the size of each table. Call this only while no [Chunk] is
+  /// being merged into the state graph.
+  ///
+  /// An entry of one table may refer only to entries of tables that come later in `tables`. The
   /// sizes are read in list order, so the snapshot includes every entry that is referred to.
   static Snapshot of(List<AppendOnlyTable> tables, Totals totals) {
     return new Snapshot(
@@ -27,7 +32,8 @@ record Snapshot(int[] sizes, byte[] totals) {
     return Arrays.equals(sizes, other.sizes) && Arrays.equals(totals, other.totals);
   }
 
-  /// Writes the entries added since the snapshot `before`, then the counters.
+  /// Writes the data of one checkpoint commit: the table entries that were added between the
+  /// snapshot `before` and this one, followed by the exploration's running counts.
   void write(Snapshot before, List<AppendOnlyTable> tables, DataOutputStream out)
       throws IOException {
     for (int i = 0; i < sizes.length; i++) {
@@ -37,7 +43,8 @@ record Snapshot(int[] sizes, byte[] totals) {
     out.write(totals);
   }
 
-  /// Reads one commit that [#write] wrote into `tables` and `totals`, and returns its snapshot.
+  /// Reads one checkpoint commit, in the format of [#write], and loads it into `tables` and
+  /// `totals`. Returns the snapshot that the commit saved.
   static Snapshot read(
       Snapshot before, List<AppendOnlyTable> tables, Totals totals, DataInputStream in)
       throws IOException {

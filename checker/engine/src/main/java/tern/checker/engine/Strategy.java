@@ -8,8 +8,8 @@ public enum Strategy {
   /// steps by random priorities. If a step causes a fatal failure, the fuzzer undoes it and tries
   /// another.
   GUIDED,
-  /// The strategy that returns to a state that gave new coverage by replaying the steps that led
-  /// there, and so need not copy states. It schedules steps by random priorities. In half of the
+  /// The strategy that starts a walk by replaying the steps to a state that gave new coverage. It
+  /// therefore need not copy states. It schedules steps by random priorities. In half of the
   /// replays, one step is removed and another is inserted.
   REPLAY,
   /// Chooses uniformly among the enabled steps, and starts every walk in the initial state.

@@ -19,9 +19,9 @@ final class Successors {
 
   private int waiting;
 
-  /// The pairs of ids that were not in the cache of the current [VectorTree] cell, and are looked
-  /// up together in that cell's table. For each pair, `owners` holds the index of the state vector
-  /// that needs the result.
+  /// The pairs of ids that caused a cache miss while one [VectorTree] cell was being computed. They
+  /// are looked up together in that cell's table. For each pair, `owners` holds the index of the
+  /// state vector that needs the result.
   private final PairBatch batch = new PairBatch();
 
   private final int[] owners = new int[PairBatch.MAX];

@@ -17,8 +17,8 @@ final class ThreadCache {
     cache.links().forEach(_ -> receipts.add(new ResultCache<>()));
   }
 
-  /// Returns the moves by which a channel's receiver can handle a message. This is a cached form of
-  /// [TransitionCache#receive].
+  /// Returns the transitions that a channel's receiver can take when it receives a given message.
+  /// This is a cached form of [TransitionCache#receive].
   PackedMoves receive(int link, int number, int offer) {
     var latest = receipts.get(link);
     long pair = PairTable.pair(number, offer);
@@ -30,8 +30,9 @@ final class ThreadCache {
     return known;
   }
 
-  /// Applies a move's effect to one element of a state vector, and returns the element's new id.
-  /// This is a cached form of [TransitionCache#after].
+  /// Applies one effect of a transition, such as sending a message, to a node or channel. Returns
+  /// the id of the new local state or channel contents. This is a cached form of
+  /// [TransitionCache#after].
   int after(int place, int number, int given) {
     return place < nodes ? cache.after(place, number, given) : afterLink(place, number, given);
   }

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// A state is a vector of ids. Its elements are called places: one for each node, one for each
 /// channel, and a last one for the remaining budget.
 final class TransitionCache<S, N, M, E> {
-  /// The value that replaces the message id when an effect empties a channel instead of sending on
-  /// it.
+  /// The message id that marks an effect as emptying a channel, rather than sending a message.
   private static final int NO_MESSAGE = -1;
 
   final NodeSystem<S, N, M, E> system;
@@ -169,9 +168,9 @@ final class TransitionCache<S, N, M, E> {
     return packAll(node, Trigger.NO_LINK, failure, system.moves(node, value));
   }
 
-  /// Returns the moves by which a channel's receiver can handle a message.
+  /// Returns the transitions that a channel's receiver can take when it receives a given message.
   ///
-  /// @param number the id of the receiver's value
+  /// @param number the id of the receiver's local state
   /// @param offer an id that encodes the message and its position in the channel; see
   ///   [LinkContents]
   PackedMoves receive(int link, int number, int offer) {
@@ -228,9 +227,9 @@ final class TransitionCache<S, N, M, E> {
         && move.effects().stream().allMatch(effect -> isSentFrom(node, effect));
   }
 
-  /// Whether `effect` sends a message on one of the outgoing channels of `node`. Channels whose
-  /// receiver may skip messages ([Link#skips]) are excluded, because a message sent there can
-  /// enable a new move of the receiver even if earlier messages are waiting.
+  /// Whether `effect` sends a message on an outgoing channel of `node` whose receiver cannot skip
+  /// messages ([Link#skips]). Channels that allow skipping are excluded, because a message sent on
+  /// one can enable a transition of the receiver even while earlier messages are waiting.
   private boolean isSentFrom(int node, Effect<M> effect) {
     return effect instanceof Effect.Send<M>(int link, _)
         && links.get(link).from() == node
@@ -246,10 +245,11 @@ final class TransitionCache<S, N, M, E> {
     };
   }
 
-  /// Applies a move's effect to one element of a state vector, and returns the element's new id.
+  /// Applies one effect of a transition, such as sending a message, to a node or channel. Returns
+  /// the id of the new local state or channel contents.
   ///
-  /// @param place the element's index, which selects a node or a channel
-  /// @param number the element's old id
+  /// @param place the index of the node or channel in the state vector
+  /// @param number the id of the old local state or channel contents
   /// @param given for a node, the id of the notification that it gets; for a channel, the id of the
   ///   message to append, or `NO_MESSAGE` to empty the channel
   int after(int place, int number, int given) {

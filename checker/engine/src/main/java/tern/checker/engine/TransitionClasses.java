@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// without receiving a message gets its own class when it is first seen, until all 63 classes are
 /// used. Thread-safe.
 final class TransitionClasses {
-  /// The number for moves that belong to no transition class. Sleep sets never skip such moves.
-  /// Each channel uses its index as its class number, but [VectorTree] allows too few channels for
-  /// an index to reach this value.
+  /// The class number of a move that belongs to no transition class. Sleep sets never skip such
+  /// moves. This number cannot clash with a channel's class number, which is the channel's index,
+  /// because [VectorTree] limits the number of channels.
   static final int NONE = 63;
 
   private final List<Link> links;

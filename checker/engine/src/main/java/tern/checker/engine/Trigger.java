@@ -31,7 +31,7 @@ final class Trigger {
     return link != NO_LINK;
   }
 
-  /// Returns the index, in the state vector, of the channel that the message comes from.
+  /// Returns the state-vector index of the channel from which the node receives a message.
   int place() {
     return cache.nodeCount() + link;
   }

@@ -69,14 +69,14 @@ final class VectorTree {
     return 2 * places - 1;
   }
 
-  /// Returns the table of the tree's root. It has one entry for each stored state vector: the
-  /// vector's compressed form.
+  /// Returns the table of the tree's root, which holds the compressed form of each stored state
+  /// vector.
   PairTable root() {
     return tables[ROOT];
   }
 
-  /// Returns the index of the root's left child in an array of cells. The id at that index
-  /// identifies the combination of all node values.
+  /// Returns the index of the root's left child in a `cells` array (one id for each vertex of the
+  /// tree). The id at that index identifies the local states of all nodes of the system together.
   int left() {
     return left[ROOT];
   }

@@ -2,12 +2,12 @@ package tern.checker.engine;
 
 import java.util.OptionalInt;
 
-/// The result of one [Question] over all expanded states.
+/// The result of checking one property ([Question]) in all expanded states.
 ///
-/// @param holds whether the question is true in all states or, for a reachability goal, in at least
+/// @param holds whether the property is true in all states or, for a reachability goal, in at least
 ///   one
-/// @param states the number of states in which the question is true; for a step question, those in
-///   which it allows every step
+/// @param states the number of states in which the property is true. A property of steps is true in
+///   a state if it allows every step from that state.
 /// @param witness the number of the first state that violates an invariant, has a violating step,
 ///   or satisfies a reachability goal
 public record Verdict(

@@ -31,7 +31,8 @@ final class ViewAnswers<N> {
     return views.number(view.of().apply(value));
   }
 
-  /// Evaluates the question on the views (projected values) of all nodes.
+  /// Returns whether the property is true in a state, given each node's view: the part of its local
+  /// state that the property reads.
   ///
   /// @param numbers the id of each node's view
   boolean answer(int[] numbers) {
@@ -61,8 +62,8 @@ final class ViewAnswers<N> {
     return known == TRUE;
   }
 
-  /// Returns the number of cache entries: the combinations of projected node values, plus the steps
-  /// between them.
+  /// Returns the number of cache entries. An entry is either a combination of views (projections of
+  /// the nodes' local states) or a step from one combination to another.
   long size() {
     return (long) combined.size() + steps.size();
   }
@@ -83,10 +84,10 @@ final class ViewAnswers<N> {
         + allowed.bytes();
   }
 
-  /// Returns one id for the combination of all nodes' views (projected values). It is built node by
-  /// node: the id so far and the next view's id are looked up as a pair in one table. That table
-  /// therefore also assigns ids to partial combinations. This is harmless, because results are
-  /// stored only for complete combinations.
+  /// Returns one id for the combination of all nodes' views (projections of their local states).
+  /// The id is computed node by node: a table maps the id so far and the next view's id to a new
+  /// id. That table therefore also assigns ids to partial combinations. This is harmless, because
+  /// results are stored only for complete combinations.
   private int combination(int[] numbers) {
     int combination = numbers[0];
     for (int node = 1; node < numbers.length; node++) {

@@ -43,17 +43,20 @@ final class WalkCache<S, N, M, E> {
     return number;
   }
 
-  /// Returns a coverage hash for one element of a state vector: the hash of the [Outline] summary
-  /// of a node's value or of a channel's messages. `place` is the element's index, and `number` is
-  /// its id.
+  /// Returns the hash by which the fuzzer measures the coverage of one node or channel. It is
+  /// computed from the [Outline] summary of the node's local state or of the channel's messages.
+  ///
+  /// @param place the index of the node or channel in the state vector
+  /// @param number the id that the state vector holds at that index
   int outline(int place, int number) {
     var column = outlines.get(Math.min(place, cache.nodeCount()));
     var known = column.get(number);
     return known != null ? known : column.get(number, () -> firstOutline(place, number));
   }
 
-  /// Returns a finer coverage hash for one element of a state vector. For a node, this is the hash
-  /// of its [Outline#detail] text; for the budget, it is the budget's own hash.
+  /// Returns the hash by which the fuzzer measures the detailed coverage of one node or of the
+  /// budget. For a node, it is computed from the [Outline#detail] summary of the node's local
+  /// state. The budget is hashed directly.
   int detail(int place, int number) {
     boolean node = place < cache.nodeCount();
     var column = details.get(node ? place : cache.nodeCount());
@@ -85,8 +88,9 @@ final class WalkCache<S, N, M, E> {
 
   /// Returns the `Choice` that describes an enabled step to the fuzzer's scheduler.
   ///
-  /// @param twins the number of steps with the same name that are listed before this one among the
-  ///   enabled steps. If there are any, the name gets a numeric suffix to make it unique.
+  /// @param twins the number of earlier steps, in the list of enabled steps, that have the same
+  ///   name as this one. If there are any, this step's name gets a numeric suffix to make it
+  ///   unique.
   Choice choice(int node, int link, int event, int twins, int cost, boolean owed) {
     int source = link == Trigger.NO_LINK ? node : cache.nodeCount() + link;
     int named = twins == 0 ? event : -keys.number(event, -twins);

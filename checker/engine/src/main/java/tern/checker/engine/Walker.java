@@ -47,8 +47,8 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// A snapshot: the state vector and the names of its violations. The vector is empty until an
-  /// initial state is chosen.
+  /// A snapshot of a walker: its state vector, and the names of the properties that are violated
+  /// there. The vector is empty until an initial state is chosen.
   @SuppressWarnings("ArrayRecordComponent") // compared by content
   private record Saved(Object stamp, int[] cells, List<String> violated) {
     @Override

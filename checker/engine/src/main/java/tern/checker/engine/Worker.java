@@ -136,8 +136,11 @@ final class Worker<S, N, M, E> {
     return cache.event(between.getFirst());
   }
 
-  /// Returns the first step from a state that violates a property of steps, if there is one.
-  /// `question` is the property's index, and `root` is the state in compressed form.
+  /// Finds the first step that leaves a given state and violates a given property of steps. Returns
+  /// empty if there is none.
+  ///
+  /// @param question the property's index
+  /// @param root the state in compressed form
   Optional<Step<S, E>> firstWrong(int question, long root) {
     var wrong = new FirstWrong(1L << question);
     expander.load(root);

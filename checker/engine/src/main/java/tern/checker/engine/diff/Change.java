@@ -4,9 +4,9 @@ import java.util.Optional;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
-/// A difference between two state graphs, called left and right. One instance groups all differing
-/// steps that have the same action and kind of difference, and that start in a state of both
-/// graphs.
+/// A difference between two state graphs, called left and right. One instance stands for all steps
+/// of one action that differ in the same way. It covers only steps that start in a shared state,
+/// meaning a state that both graphs have.
 ///
 /// @param states the number of shared states with this difference
 /// @param way a shortest path that ends with one of these steps. It lies in the right graph for

@@ -5,7 +5,8 @@ import java.util.List;
 /// Distinguishes violations of the same property by their cause: the change to the protocol, such
 /// as a repair, that removes the violation.
 public interface Causes {
-  /// The cause of a violation that no known change removes.
+  /// The value that stands for an unknown cause: no known change to the protocol prevents the
+  /// violation.
   String UNKNOWN = "";
 
   /// An implementation that never identifies a cause, so all violations of the same property count

@@ -18,18 +18,19 @@ final class Corpus {
 
   private final Set<Long> features = new HashSet<>();
 
-  /// The corpus entries, in one list for each of the two measures of coverage. The first list has
-  /// the states that were new by a coarse summary of all nodes. The second has those that were new
-  /// by a detailed summary of one node. Entries of the second kind are rarer, but `draw` picks both
-  /// lists equally often.
+  /// The corpus entries, in two lists: one for each measure of coverage. The first list has the
+  /// states that gave a new coarse summary of all nodes together. The second has the states that
+  /// gave a new detailed summary of a single node. Entries of the second kind are rarer, but `draw`
+  /// picks both lists equally often.
   private final List<List<Entry>> kinds = List.of(new ArrayList<>(), new ArrayList<>());
 
   private final SplittableRandom random;
 
   /// A state with new coverage, from which later walks can resume.
   static final class Entry {
-    /// The coverage hash, computed from a summary of the state and from the action that led to it.
-    /// Its lowest bit selects the entry's list in `kinds`.
+    /// The hash that identifies this entry's coverage. It is computed from a summary of the state
+    /// and from the action that led to that state. The hash's lowest bit says which of the two
+    /// lists in `kinds` holds the entry.
     final long feature;
 
     final Trail trail;

@@ -184,7 +184,7 @@ final class Fuzzer {
 
   /// Counts an occurrence of a violation, and returns whether to report it. Of the occurrences with
   /// the same name and coverage hash (`feature`), the 1st, 2nd, 4th, 8th and so on are reported.
-  /// Reporting only the first would not do, because they may have different causes.
+  /// The first alone is not enough, because later occurrences may have a different cause.
   private boolean isNotable(String name, long feature) {
     return Long.bitCount(violations.merge(Subject.mix(feature, name.hashCode()), 1L, Long::sum))
         == 1;

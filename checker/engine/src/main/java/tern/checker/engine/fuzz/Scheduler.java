@@ -27,8 +27,8 @@ public final class Scheduler {
   private final SplittableRandom random;
   private double[] priorities = new double[0];
 
-  /// For each element of `priorities`, the number of the random walk in which it was drawn. A
-  /// priority from an earlier walk is drawn again before use.
+  /// For each element of `priorities`, the number of the walk during which that priority was chosen
+  /// at random. A priority from an earlier walk is replaced by a new one before use.
   private long[] drawn = new long[0];
 
   private long walk;

@@ -31,8 +31,9 @@ public final class Shrinker {
   private final Predicate<List<String>> same;
   private List<String> best;
 
-  /// A state in the breadth-first search, with the path to it. `costs` is the budget that is left:
-  /// it holds a budget counter's index once for each unit.
+  /// A state in the breadth-first search, with the path to it. `costs` is the remaining budget, as
+  /// a list of counter indices: an index occurs as many times as its counter may still be
+  /// decremented.
   private record Node(Object state, Trail trail, List<Integer> costs) {}
 
   /// Creates a shrinker for a schedule that violates the property `name`.
@@ -119,10 +120,10 @@ public final class Shrinker {
     return subject.violated().contains(name);
   }
 
-  /// Applies all shrinking phases.
+  /// Shortens the schedule by dropping steps, reordering steps and then searching breadth first.
   ///
   /// @param states the maximum number of states that each search may visit
-  /// @return whether the resulting schedule is proved to be a shortest one
+  /// @return whether the search has proved that no shorter schedule exists
   public boolean shrink(int states) {
     drop();
     reorder();
@@ -178,8 +179,8 @@ public final class Shrinker {
     return changed;
   }
 
-  /// Returns the budget that the best schedule so far spends. For each step that decrements a
-  /// budget counter, the list holds that counter's index.
+  /// Returns the budget that the shortest schedule found so far uses. For each step that decrements
+  /// a budget counter, the list holds that counter's index.
   private List<Integer> costs() {
     var costs = new ArrayList<Integer>();
     subject.reset();
@@ -191,9 +192,9 @@ public final class Shrinker {
     return costs.stream().filter(cost -> cost != Move.FREE).toList();
   }
 
-  /// Searches breadth first for a shorter schedule that leads to the violation, and keeps it if
-  /// there is one. Returns true if the search has proved that no schedule within `allowed` and
-  /// `costs` is shorter than the one now kept.
+  /// Searches breadth first for a shorter schedule that leads to the violation. If it finds one,
+  /// that becomes the current schedule. Returns true if the search has proved that the current
+  /// schedule cannot be shortened under the restrictions `allowed` and `costs`.
   ///
   /// @param allowed selects the steps that the schedule may use
   /// @param costs the budget that the schedule may use, or null for no restriction

@@ -25,16 +25,18 @@ public final class Triage {
   private final List<Found> found = new ArrayList<>();
   private final Map<String, Long> spent = new HashMap<>();
 
-  /// Creates a triage that has seen no violation.
+  /// Creates an instance with an empty list of violations.
   ///
-  /// @param states the maximum number of states for each search; see [Shrinker#shrink]
+  /// @param states the maximum number of states that each search for a shorter schedule may visit;
+  ///   see [Shrinker#shrink]
   public Triage(Subject subject, Causes causes, int states) {
     this.subject = subject;
     this.causes = causes;
     this.states = states;
   }
 
-  /// Returns the shrunk violations, in the order in which they were found.
+  /// Returns the distinct violations, each with its shrunk schedule, in the order in which they
+  /// were found.
   public List<Found> found() {
     return List.copyOf(found);
   }
@@ -75,8 +77,8 @@ public final class Triage {
     return Optional.of(found.getLast());
   }
 
-  /// Whether the property that `hit` violates has enough of its work allowance left for `hit` to be
-  /// examined; see [#CREDIT]. Always true for a violation from a stored corpus.
+  /// Whether `hit` may be examined without exceeding the limit on work. Each violated property has
+  /// its own limit; see [#CREDIT]. Always true for a violation from a stored corpus.
   private boolean hasCredit(Hit hit) {
     return hit.events() == 0 || spent.getOrDefault(hit.name(), 0L) < CREDIT + hit.events() / EVENTS;
   }

@@ -32,7 +32,8 @@ final class Components {
   /// Tarjan's low-link of each node: the lowest depth-first number that the node is known to reach.
   private final int[] low;
 
-  /// The nodes that the search has left and whose component is not complete yet.
+  /// The nodes from which the depth-first search has returned, but whose component is not complete
+  /// yet.
   private final IntStack open = new IntStack();
 
   // The depth-first stack: each node, its depth-first number, and the offset of its unvisited
