@@ -36,8 +36,8 @@ public final class Check<S, E> {
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
   private Paper paper = Paper.PLAIN;
 
-  /// A protocol with the questions to evaluate on it. This record spares `Check` the type
-  /// parameters for nodes and messages.
+  /// A protocol with the questions to evaluate on it. This record hides the types of nodes and
+  /// messages, so that `Check` needs no type parameters for them.
   private record Explored<S, N, M, E>(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
     StateGraph<S, E> explore(Limits limits) {

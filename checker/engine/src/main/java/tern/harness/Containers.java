@@ -63,7 +63,8 @@ final class Containers {
     return map;
   }
 
-  /// Returns the values of the public fields `_1`, `_2` and so on, or `tuple` if it has none.
+  /// Converts a tuple to a list of its public fields `_1`, `_2` and so on. Returns the argument
+  /// unchanged if it has no such fields.
   private static Object components(Object tuple) {
     var values = new ArrayList<@Nullable Object>();
     try {

@@ -201,8 +201,8 @@ public final class Fuzz<S, E> {
     return sampler().replay(steps);
   }
 
-  /// Returns a generator of single random schedules, which checks this fuzzer's `always`
-  /// properties.
+  /// Returns a sampler that generates random schedules of the protocol one at a time, and checks
+  /// this fuzzer's `always` properties on each.
   public Sampler<S, E> sampler() {
     return protocol.apply(ofKind(Kind.ALWAYS).toList());
   }

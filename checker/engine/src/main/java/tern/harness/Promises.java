@@ -2,8 +2,9 @@ package tern.harness;
 
 import java.util.List;
 
-/// A protocol's declaration of its properties and its TLA+ module. [Check] and [Fuzz] include the
-/// declared properties automatically. The `tern` command checks no other properties.
+/// An interface through which a protocol declares its properties and its TLA+ module. [Check] and
+/// [Fuzz] include the declared properties automatically. The `tern` command checks a property only
+/// if it is declared here.
 ///
 /// @param <S> a state
 public interface Promises<S> {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /// @param test a pure predicate on the global state
 public record Property<S>(String name, Kind kind, Predicate<S> test) {
 
-  /// The temporal operator of a property: the states in which its test must be true.
+  /// The kind of a property, which determines when its test must be true.
   public enum Kind {
     /// The test must be true in every reachable state. This is an invariant, `[]P`.
     ALWAYS,

@@ -4,7 +4,7 @@ import java.util.List;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 
-/// Detects early two mistakes in a protocol that would invalidate every result: values that are
+/// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.
 final class Purity {
   /// The length of the trial run. Impurity nearly always shows in the first step.
@@ -34,8 +34,9 @@ final class Purity {
     }
   }
 
-  /// Returns the enabled steps, or none if the protocol throws. The exploration reports that
-  /// exception later, with the path to it.
+  /// Returns the steps that are enabled in the walk's current state, or an empty list if the
+  /// protocol's code throws. The exception can be ignored here, because the full search meets it
+  /// again and reports it with a trace.
   private static <S, E> List<Step<S, E>> steps(Walk<S, ?, ?, E> walk) {
     try {
       return walk.steps();

@@ -65,9 +65,9 @@ public final class Sampler<S, E> {
         });
   }
 
-  /// Summarises a value for the fuzzer's coverage measurement. The summary consists of the words in
-  /// the value's text, sorted and without numbers. It thus shows how many parts of the value are in
-  /// each protocol phase.
+  /// Summarises a value for the fuzzer's coverage measurement. The summary is the sorted list of
+  /// the words in the value's text; numbers are omitted. Two values thus have the same summary if
+  /// they differ only in their counters, or in which of their parts is in which protocol phase.
   private static String words(Object value) {
     return WORD.matcher(Names.stored(value))
         .results()

@@ -29,7 +29,8 @@ public final class Unreliable<S, N, M, E>
   private final int times;
   private final Predicate<Link> affected;
 
-  /// A node of the wrapped protocol, with the incoming messages that the network is holding back.
+  /// The local state of one node: its state in the wrapped protocol, and the delayed or duplicated
+  /// messages that it has yet to receive.
   public record Host<N, M>(N node, List<Held<M>> held) {
     private Optional<Held<M>> heldOn(int link) {
       return held.stream().filter(it -> it.link == link).findFirst();
@@ -47,11 +48,13 @@ public final class Unreliable<S, N, M, E>
     }
   }
 
-  /// A delayed or duplicated message that awaits delivery. It is stored with its receiver, but the
-  /// state that properties see has it at the head of its channel.
+  /// A delayed or duplicated message that awaits delivery. It is stored in the local state of its
+  /// receiver. When the global state is built for checking properties, the message appears at the
+  /// head of its channel instead.
   public record Held<M>(int link, M message, int copies, Fault fault) {}
 
-  /// An event of the wrapped system: a protocol step or a network fault.
+  /// An event of a protocol on an unreliable network: either a step of the protocol or a network
+  /// fault.
   public sealed interface Act<E> {}
 
   /// An event of the wrapped protocol.
@@ -195,9 +198,9 @@ public final class Unreliable<S, N, M, E>
     return lifted;
   }
 
-  /// Returns `effects`, plus an `Emptied` notification for each channel that they empty. The
-  /// notification makes the channel's receiver drop any delayed or duplicated message from that
-  /// channel.
+  /// Returns the effects of a step, with an `Emptied` notification added for each effect that
+  /// empties a channel. The notification makes the channel's receiver drop any delayed or
+  /// duplicated message from that channel.
   private List<Effect<M>> reachingHeld(List<Effect<M>> effects) {
     var all = new ArrayList<>(effects);
     for (var effect : effects) {

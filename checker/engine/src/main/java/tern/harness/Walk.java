@@ -24,10 +24,10 @@ public final class Walk<S, N, M, E> {
   /// A message in flight, with the number of the step that sent it.
   private record Sent<M>(M message, int step) {}
 
-  /// An enabled move of one node.
+  /// A transition that one node can take in the current state.
   ///
-  /// @param link the channel that the move receives from, or a negative number if it receives
-  ///   nothing
+  /// @param link the channel from which the transition receives a message, or a negative number if
+  ///   it receives none
   /// @param place the position of the received message in the channel, from 1
   private record Option<N, M, E>(int node, int link, int place, Move<N, M, E> move) {}
 

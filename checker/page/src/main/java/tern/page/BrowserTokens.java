@@ -75,8 +75,8 @@ public final class BrowserTokens implements JsonTokens {
     };
   }
 
-  /// Queues the tokens of the next top-level value, without trailing commas. Returns false at the
-  /// end of the text.
+  /// Reads the next top-level JSON value and queues its tokens. A comma directly before a closing
+  /// bracket is dropped. Returns false at the end of the text.
   private boolean readValue() {
     int depth = 0;
     for (var next = cut(); next != null; next = depth > 0 ? cut() : null) {

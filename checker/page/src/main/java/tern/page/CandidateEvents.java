@@ -62,8 +62,8 @@ final class CandidateEvents {
     };
   }
 
-  /// Adds the event for `call`, unless its parameters are invalid, as when a rank would send to
-  /// itself.
+  /// Converts the action `call` to an event and adds it to `events`. Adds nothing if the action's
+  /// parameters are invalid, for example if a rank would send a message to itself.
   private static void decode(ActionCall call, List<Event> events) {
     try {
       events.add(EVENTS.decode(call));

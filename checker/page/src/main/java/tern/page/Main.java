@@ -28,8 +28,8 @@ public final class Main {
   /// Does nothing. TeaVM needs a main method, but the page calls only the exported functions.
   public static void main(String[] args) {}
 
-  /// Returns all repairs and properties, each with its description. The result also gives the
-  /// number of repairs in each earlier version of Tern.
+  /// Returns all repairs and invariants, each with its description. The result also says how many
+  /// repairs each earlier release of Tern had.
   @JSExport
   public static String catalogue() {
     return answer(() ->

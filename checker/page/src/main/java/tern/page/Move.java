@@ -8,8 +8,8 @@ import tern.words.story.Actions;
 
 /// A step of a run: either one that has been taken, or one that the user can choose next.
 ///
-/// @param from the state in which the event happens, after the network has reordered or duplicated
-///   any message
+/// @param from the state to which the event is applied. If the step reorders or duplicates a
+///   message, this state already includes that change to the channel.
 /// @param next the resulting state
 record Move(Event event, RuleBreach ruleBreach, Cluster from, Cluster next) {
   private static final EventCodec EVENTS = new EventCodec();

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// An assumption of the protocol that the reader can switch off on the page. The kernel itself has
-/// no such switches.
+/// An assumption of the protocol that the user of the browser page can switch off, to see what goes
+/// wrong without it. The kernel itself has no such switches.
 enum Rule {
   /// Messages between two ranks arrive in the order in which they were sent.
   ORDER,
@@ -15,8 +15,8 @@ enum Rule {
   DUPLICATION,
   /// No request enters a frozen directory.
   FREEZE,
-  /// A bystander (a rank that holds a replica of a migrating subtree) records the exporter's
-  /// warning about the migration whenever it acknowledges that warning.
+  /// A bystander never acknowledges the exporter's warning of a migration without recording it. A
+  /// bystander is a third rank that holds a replica of the migrating subtree.
   WARNING,
   /// An importer that reports an import as journalled has really written it to durable storage.
   JOURNAL;

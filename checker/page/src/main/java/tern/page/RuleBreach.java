@@ -40,8 +40,9 @@ record RuleBreach(Kind kind, int place) {
     return kind.sentence.replace("@", usual);
   }
 
-  /// Returns the suffix that marks this violation in a step's title, such as `~2` or `~lost`. It is
-  /// empty for a normal step.
+  /// Returns the suffix that is added to the title of a step that breaks a rule. For example,
+  /// `~lost` marks a lost message, and `~2` a message that is received from the second position of
+  /// its channel. The suffix is empty for a normal step.
   String suffix() {
     return switch (kind) {
       case NONE -> "";

@@ -51,8 +51,9 @@ record RuleViolations(Set<Rule> broken) {
         && !notify.newAuth().equals(DirAuth.sole(notify.newAuth().first()));
   }
 
-  /// Returns the step in which a request takes an auth pin on `dir` although it is frozen, if there
-  /// is such a step.
+  /// Returns the step in which a request takes an auth pin on the frozen directory `dir`, which the
+  /// protocol normally forbids. Returns empty if `dir` is not frozen, or if the pin is impossible
+  /// for another reason.
   private static Optional<Move> pinWhileFrozen(Model model, Cluster cluster, Mds mds, Dir dir) {
     var frozen = mds.dirfrag(dir);
     if (!frozen.frozen()) {

@@ -136,9 +136,9 @@ final class RunDescription {
         "kind", kind(move));
   }
 
-  /// Returns the sentence that explains a move. Some actions can either proceed or give up (decline
-  /// or cancel), and have a sentence for each case. For such an action, the move's effects
-  /// determine the sentence.
+  /// Returns the sentence that explains a move to the user. Some actions have two sentences: one
+  /// for when the action proceeds, and one for when it declines or cancels. The effects of the move
+  /// then decide which sentence is used.
   private static String sentence(Move move) {
     var usual = Actions.plainly(move.call(), false);
     if (usual.equals(Actions.plainly(move.call(), true))

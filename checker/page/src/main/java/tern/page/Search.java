@@ -13,11 +13,11 @@ final class Search {
   /// The number of states that a search expands between two progress reports.
   private static final int INTERVAL = 250;
 
-  /// The result of a search.
+  /// The result of a search for a goal state.
   ///
-  /// @param found whether a goal state was found
-  /// @param path the steps that lead to the goal state; empty if none was found
-  /// @param states the number of states found
+  /// @param found whether the search reached a goal state
+  /// @param path the steps that lead to the goal state; empty if none was reached
+  /// @param states the number of distinct states that the search has seen
   /// @param complete whether the search has expanded every reachable state
   record Result(boolean found, List<Move> path, int states, boolean complete) {
     Result {
@@ -25,7 +25,8 @@ final class Search {
     }
   }
 
-  /// Receives the numbers of states that a search has expanded and found so far.
+  /// A callback for the progress of a search. It receives the number of states expanded so far
+  /// (`done`) and the number of distinct states seen (`found`).
   @FunctionalInterface
   interface Progress {
     void update(int done, int found);

@@ -214,8 +214,9 @@ final class Session {
     return all;
   }
 
-  /// Returns what each rank is waiting for in the state after `at` steps. If one of these steps
-  /// broke a [Rule], only that state is analysed, so it is not known when each wait began.
+  /// Returns what each rank is waiting for in the state after `at` steps. The analysis normally
+  /// also uses those steps, to find out when each wait began. If one of them broke a [Rule], it
+  /// uses only the state.
   List<Map<String, Object>> waits(int at) {
     var all = new ArrayList<Map<String, Object>>();
     var path = isReliable(at) ? path(at) : new Path<Cluster, Event>(run.state(at), List.of());

@@ -20,9 +20,10 @@ import tern.words.situation.Vocabulary;
 record Setting(Model model, Set<Rule> broken) {
   private static final String ALL = "all";
 
-  /// Parses a setting. Invalid input causes an exception with a message for the reader.
+  /// Parses the conditions of a run. Invalid input causes an exception whose message can be shown
+  /// to the user.
   ///
-  /// @param config the constants, in the format of [ConstantLines]
+  /// @param config the model's constants, in the format of [ConstantLines]
   /// @param repairs space-separated names, `all`, or `all -NAME ...`; if blank, the repairs in
   ///   `config` apply
   /// @param rules the space-separated rules that are switched off

@@ -112,9 +112,9 @@ final class TraceOpener {
     return best != null && named.equals("all") ? asWritten(trace, best) : best;
   }
 
-  /// Retries a failed replay with the full set of repairs of each earlier release of Tern. A trace
-  /// of the protocol `sound` uses all repairs of the release that wrote it, which may be fewer than
-  /// there are now. Returns `failed` if no retry succeeds.
+  /// Retries a failed replay, in case an earlier release of Tern wrote the trace. A trace names its
+  /// protocol `sound` if all repairs were enabled, but earlier releases had fewer repairs. So this
+  /// tries the full set of repairs of each earlier release. Returns `failed` if no retry succeeds.
   private static Attempt asWritten(Trace trace, Attempt failed) {
     for (var fewer : InForce.formerlySound()) {
       var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));

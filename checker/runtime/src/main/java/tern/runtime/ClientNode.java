@@ -23,8 +23,8 @@ import tern.kernel.session.Client;
 /// A file-system client with sessions and caps, driven by the kernel's [Clients]. The host calls
 /// [#receive] and [#settle] when input arrives, and [#tick] periodically. Not thread-safe.
 public final class ClientNode {
-  /// A step of the client: the event, the message that it consumed from a rank, if any, and the
-  /// client's state afterwards.
+  /// A step that the client has taken. `heard` is the rank's message that the step consumed, if
+  /// any, and `next` is the client's state after the step.
   public record Stepped(Event.AtClient event, Option<Call> heard, ClientState next) {}
 
   private final Rules rules;

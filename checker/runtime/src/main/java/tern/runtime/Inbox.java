@@ -53,8 +53,8 @@ final class Inbox {
     gone.forEach(calls::remove);
   }
 
-  /// Records that this incarnation has asked a client to reconnect, and discards the messages that
-  /// the client sent to earlier incarnations.
+  /// Records that the rank's current incarnation, `instance`, has asked client `c` to reconnect.
+  /// Discards the client's queued messages, because they were sent to earlier incarnations.
   void called(Client c, int instance) {
     called = instance;
     calls.remove(c);

@@ -25,7 +25,8 @@ final class JournalQueue {
   /// checkpoint's size if that is more.
   private static final long GROWTH = 1 << 20;
 
-  /// The estimated size in bytes of a record or a directory, excluding its contents.
+  /// The estimated number of bytes that each journal record, and each directory within a record,
+  /// occupies in addition to the application's data.
   private static final int OVERHEAD = 64;
 
   private record Pending(JournalRecord record, Runnable then) {}
@@ -110,8 +111,8 @@ final class JournalQueue {
   }
 
   /// Applies the oldest pending journal record to the storage, and runs the record's callback. The
-  /// record must be durable. If it is a journal entry of the kernel, the kernel must already have
-  /// taken the step that completes the entry.
+  /// record must be durable. If it holds one of the kernel's journal entries, the kernel must
+  /// already have taken the step in which that entry becomes durable.
   void commit() {
     var head = pending.remove();
     saved -= isWritten(head.record()) ? 1 : 0;
@@ -120,12 +121,12 @@ final class JournalQueue {
   }
 
   /// Applies the pending records that have become durable, and writes a checkpoint if one is due.
-  /// Stops before the first journal entry of the kernel, because such an entry is applied only
-  /// after the kernel step that completes it.
+  /// Stops at the first record that holds one of the kernel's journal entries. Such a record is
+  /// applied only after the kernel has taken the step in which the entry becomes durable.
   ///
   /// A checkpoint is written only when no record is pending, because only then does the storage
-  /// match the journal. During a migration, the journal may grow by a further 16 MiB before its
-  /// size makes a checkpoint due.
+  /// match the journal. During a migration, the journal may exceed its usual size limit by 16 MiB
+  /// before a checkpoint becomes due.
   void advance() {
     while (durable() != null && !(durable() instanceof Logged)) {
       commit();

@@ -36,8 +36,8 @@ public sealed interface JournalRecord {
       TreeMap<Dir, Bytes> contents)
       implements JournalRecord {}
 
-  /// A journal entry of the kernel. For an `EImportStart`, `contents` holds the imported
-  /// directories' contents.
+  /// A record that holds one of the kernel's journal entries. If the entry is an `EImportStart`,
+  /// `contents` holds the data of the imported directories.
   record Logged(Entry entry, TreeMap<Dir, Bytes> contents) implements JournalRecord {}
 
   /// A user's write to a directory, for [Storage#apply].

@@ -120,9 +120,9 @@ public final class MonitorNode {
     return life._2 == beacon.life() && Names.of(life._1).equals(beacon.member());
   }
 
-  /// Sends a process the bulletins that it has missed, according to its beacon `to`. The latest
-  /// bulletin is sent to any process that lacks it. An older bulletin is sent only if it names the
-  /// process as a rank's current incarnation.
+  /// Sends the missed bulletins to the process that sent the beacon `to`. Of the bulletins that the
+  /// process has not seen, the latest is always sent. An older one is sent only if it lists the
+  /// process as the current incarnation of a rank.
   private void inform(Report.Beacon to) {
     for (var bulletin : history.takeRight(last().number() - to.seen())) {
       if (bulletin.number() == last().number() || bulletin.lives().exists(it -> isFrom(to, it))) {
@@ -191,10 +191,11 @@ public final class MonitorNode {
     return last().lives().map((r, life) -> Tuple.of(r, instance(r, life)));
   }
 
-  /// Infers from a rank's latest beacon whether the rank's current incarnation is running, has
-  /// crashed or has stopped. A rank that the MDS map marks `STOPPED` counts as stopped only once it
-  /// has seen that map. The monitor knows this when the rank's beacons no longer request a state
-  /// change.
+  /// Infers from a rank's latest beacon whether its current incarnation, the process with number
+  /// `life`, is running, has crashed or has stopped. The incarnation has crashed if the beacon
+  /// comes from a later process. It has stopped if the MDS map marks the rank `STOPPED` and the
+  /// rank has seen that map. A beacon that no longer requests a state change shows that the rank
+  /// has seen it.
   private Instance instance(Rank r, int life) {
     var beacon = beacon(r);
     if (beacon.life() > life) {

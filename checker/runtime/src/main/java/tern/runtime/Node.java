@@ -216,8 +216,8 @@ public final class Node {
   }
 
   /// Sends a beacon to the monitor on each tick, and whenever the rank wants a different MDS state.
-  /// While a checkpoint is pending, the rank neither sends its first beacon nor asks for a new
-  /// state. The monitor thus learns only what the journal has recorded.
+  /// The first beacon, and any request for a new state, wait until a pending checkpoint is durable.
+  /// This ensures that the monitor learns only what the rank's journal has recorded.
   private void beacon() {
     boolean news = !journalQueue.awaitsCheckpoint() && (!opened || !asked.equals(stepper.wanted()));
     if (news) {

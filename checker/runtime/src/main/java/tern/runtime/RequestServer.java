@@ -138,8 +138,8 @@ final class RequestServer {
         .getOrElse(Rank.ROOT);
   }
 
-  /// Releases one auth pin that no pending write needs, and returns whether it did. If `any` is
-  /// false, only a pin that keeps a directory from being frozen may be released.
+  /// Releases one auth pin that is no longer needed by any pending write, and returns whether it
+  /// did. If `any` is false, this considers only the pins that a freeze is waiting for.
   boolean unpin(boolean any) {
     var m = shared.mds;
     return m.clientPins()

@@ -9,9 +9,9 @@ import tern.runtime.wire.Bytes;
 /// The application's data: the contents of a rank's directories, which are opaque to the kernel.
 ///
 /// Contract: the contents change only through these methods. The node applies a change only after
-/// it is durable, and repeats the calls from the journal after a crash, so a storage may be purely
-/// in memory. Data that is already durable in storage shared by all ranks may be omitted from
-/// [#pack].
+/// it is durable in the journal. After a crash, the node replays the journal through the same
+/// methods, so an implementation may keep its data purely in memory. [#pack] may omit data that is
+/// already durable in a store that all ranks share.
 public interface Storage {
   /// Returns the reason to refuse an update, if there is one. Called before the update is
   /// journalled.
@@ -46,7 +46,8 @@ public interface Storage {
   /// last change may be repeated after a crash.
   default void reshape(TreeChange change) {}
 
-  /// Lets this object flush its data to a store that all ranks share. It may write only to the
-  /// directories that satisfy `writable`, and must finish writing before this method returns.
+  /// Flushes data to a store that all ranks share, if the application has one. An implementation
+  /// may write only to the directories that satisfy `writable`, and must finish writing before it
+  /// returns.
   default void writeBack(Predicate<Dir> writable) {}
 }

@@ -63,8 +63,8 @@ final class TreeChanges {
     return m.durable().containsKey(change.makes() ? change.target() : change.from());
   }
 
-  /// Returns the reason why the change is invalid for this tree, whatever the ranks' states, if
-  /// there is one.
+  /// Returns the reason why `change` cannot be applied to `tree`, such as a missing directory, or
+  /// empty if it can. The states of the ranks are not considered.
   static Option<String> impossible(TreeChange change, Tree tree) {
     var dirs = tree.parent();
     if (change.from().equals(Dir.ROOT) || (change.makes() && change.removes())) {
@@ -96,8 +96,9 @@ final class TreeChanges {
             .forAll(name -> !name.matches("\\.{0,2}") && name.matches("\\P{Cntrl}+"));
   }
 
-  /// Returns a rank's reason to vote against the change, if it has one. The rank must have no
-  /// pending journal records, and `messages` must hold all messages that were in flight to it.
+  /// Returns the reason why a rank in state `m` must vote against a change to the directory tree,
+  /// or empty if there is none. The rank must have no pending journal records, and `messages` must
+  /// hold all messages that have been sent to it and that it has not handled yet.
   static Option<String> objection(TreeChange change, Model model, Mds m, Vector<Message> messages) {
     var tree = model.rules().tree();
     Predicate<Dir> touches =

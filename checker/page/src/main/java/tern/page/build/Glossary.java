@@ -18,7 +18,8 @@ final class Glossary {
 
   private Glossary() {}
 
-  /// Returns one entry for each term. Terms that share a table cell share their definition.
+  /// Reads the glossary's Markdown tables, and returns a JSON object with the definition of each
+  /// term. If a table row lists several terms, each gets that row's definition.
   static ArrayNode read(Path file) {
     var glossary = JsonNodeFactory.instance.arrayNode();
     ROW.matcher(TextFiles.read(file).split(END, 2)[0])

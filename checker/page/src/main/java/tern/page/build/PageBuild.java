@@ -24,7 +24,8 @@ public final class PageBuild {
 
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}%#\"\\\\<]");
 
-  /// Matches JSDoc comments and indentation, which the single file omits.
+  /// A pattern for JSDoc comments and indentation, which are stripped when the page is built as a
+  /// single HTML file.
   private static final Pattern UNNEEDED = Pattern.compile("(?ms)/\\*\\*\\s.*?\\*/\\s*|^ +");
 
   private final Path web;
@@ -46,8 +47,9 @@ public final class PageBuild {
     write(home, kernel, Jobs.await(data), Path.of(args[1], "page"));
   }
 
-  /// Writes both forms of the page. The single file is written last, because the launcher takes it
-  /// as proof of a complete build.
+  /// Writes the page to `out`, first as separate files and then as a single HTML file. The single
+  /// file comes last, because the launcher treats its existence as proof that the build is
+  /// complete.
   private static void write(Path home, String kernel, String data, Path out) throws IOException {
     var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel);
     build.site(Files.createDirectories(out.resolve(BuiltPage.SITE)), data);
@@ -113,8 +115,9 @@ public final class PageBuild {
         "</script>\n<script type=\"module\">import 'tern/main.js';</script>");
   }
 
-  /// Replaces the first match of `pattern` with an inline element. Sequences in `text` that would
-  /// end a script element early are escaped.
+  /// Returns the HTML `page` with the first match of `pattern` replaced by an element: `text`
+  /// between the tags `open` and `close`. Any `</script` or `<!--` in `text` is escaped, because it
+  /// could make a browser misread where a script ends.
   private static String element(
       String page, String pattern, String open, String text, String close) {
     var safe = text.replace("</script", "<\\/script").replace("<!--", "<\\!--");

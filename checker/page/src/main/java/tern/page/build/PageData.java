@@ -30,7 +30,7 @@ final class PageData {
     this.manifest = Manifest.read(home.resolve("spec/models/manifest.json"));
   }
 
-  /// Returns the data as the JSON object that the page reads.
+  /// Returns all of the page's static data as one JSON object.
   ///
   /// @param home the root of the repository
   static ObjectNode of(Path home) {

@@ -16,9 +16,10 @@ import tern.runtime.StopException;
 import tern.runtime.local.Site;
 import tern.runtime.wire.Wire;
 
-/// The main class of each process of `tern run`. `Daemon DIRECTORY NAME` runs the monitor, a rank
-/// or a client. It exits when its standard input closes, so it never outlives its parent. On a
-/// fatal error it prints one line and exits with code 2.
+/// The main class of each process that `tern run` starts. Its arguments are the run's directory and
+/// the name of the process, which selects the monitor, a rank or a client. The process exits when
+/// its standard input closes, so it never outlives its parent. On a fatal error it prints one line
+/// and exits with code 2.
 public final class Daemon {
   private Daemon() {}
 

@@ -22,7 +22,8 @@ import tern.runtime.Request;
 import tern.runtime.Requests;
 import tern.runtime.Transport;
 
-/// A deliberate violation of a host's contract, injected to test that the checks detect it.
+/// A deliberate bug in the services that a host provides to a rank, such as its journal or
+/// transport. `tern run` can inject one, to test that its own checks detect the bug.
 public enum Fault {
   /// A write is acknowledged on arrival, before it is durable.
   EARLY_ACK,

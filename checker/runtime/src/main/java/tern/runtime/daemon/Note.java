@@ -11,8 +11,8 @@ import tern.kernel.session.Call;
 import tern.runtime.Bulletin;
 import tern.runtime.wire.Wire;
 
-/// An entry in a process's step log, written before any other process can observe the step. Digests
-/// are computed by [Wire#digest].
+/// An entry in the log in which a process records its steps. A step is logged before any other
+/// process can observe it. The `digest` fields of the entries are checksums from [Wire#digest].
 public sealed interface Note {
   /// A step of a rank. `epoch` is the epoch of the rank's MDS map after the step. `digest` is a
   /// checksum of the rank's state after the step, and is omitted if the directory tree is large.

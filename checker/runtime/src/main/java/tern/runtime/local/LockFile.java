@@ -42,8 +42,8 @@ final class LockFile implements AutoCloseable {
     return new StopException(file + " is in use by another instance");
   }
 
-  /// Whether the file that this lock protects has ever been written. `markUsed` records that fact
-  /// in the separate lock file.
+  /// Whether the file that this lock protects has ever been written. The answer comes from a mark
+  /// that `markUsed` leaves in the lock file, so it remains true if the protected file is lost.
   boolean wasUsed() throws IOException {
     return lock.size() > 0;
   }

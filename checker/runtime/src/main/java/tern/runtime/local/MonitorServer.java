@@ -51,8 +51,8 @@ public final class MonitorServer implements AutoCloseable {
     return node;
   }
 
-  /// Returns the source of administrators' requests. A caller that uses [#turn] instead of [#run]
-  /// must pass them to [MonitorNode#request].
+  /// Returns the source of administrators' requests. Code that drives the loop with [#turn] instead
+  /// of [#run] must itself pass each request to [MonitorNode#request].
   public Requests requests() {
     return endpoint.requests();
   }

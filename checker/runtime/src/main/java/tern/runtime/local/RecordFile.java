@@ -17,13 +17,13 @@ import tern.runtime.wire.Frames;
 import tern.runtime.wire.Wire;
 import tern.runtime.wire.WireException;
 
-/// A journal file: a header, followed by records in [Frames]. The header holds the magic `TERN`,
-/// the format version, and the length of the file at the last sync. That length is stored twice,
-/// the second time with its bits inverted.
+/// A journal file: a header, followed by records in [Frames]. The header holds the magic number
+/// `TERN`, the format version, and the synced length, which is the length of the file at the last
+/// sync. The synced length is stored twice, the second time with its bits inverted.
 ///
 /// Every record within the synced length must be intact. A damaged record beyond it was never
-/// acknowledged, and is dropped. The length is updated after each sync, so it becomes durable only
-/// with the next sync.
+/// acknowledged, and is dropped. The header is updated after each sync, so the new synced length
+/// becomes durable only with the next sync.
 final class RecordFile<T> implements AutoCloseable {
   static final int MAGIC = 0x5445524E;
   private static final int HEADER = 24;

@@ -75,7 +75,8 @@ public interface Binding<S, N, E> {
   /// @param times the maximum number of network faults in one trace
   FuzzTarget fuzz(String situation, List<Fault> faults, int times);
 
-  /// Returns the complete state graph, in a form that can be compared with another variant's.
+  /// Explores the protocol and returns its complete state graph, for comparison with the graph of
+  /// another variant of the same protocol.
   default StateGraph<S, E> comparableGraph(Limits limits) {
     return Search.all(name(), system(), List.of(), limits);
   }

@@ -16,10 +16,10 @@ public interface FuzzTarget {
   /// Returns a new [Triage], which shrinks the violations of [#subject] and finds their causes.
   Triage triage();
 
-  /// Returns the keys under which to look for the fuzzer's saved inputs (its corpus). Each key
-  /// encodes this run's settings, and determines the name of a directory. The first key uses the
-  /// current encoding. The others use the encodings of earlier releases, so that older corpora are
-  /// still found.
+  /// Returns the keys that identify the directory of the fuzzer's saved inputs (its corpus). Each
+  /// key is a different encoding of this run's settings, from which a directory name is derived.
+  /// The first key uses the current encoding. The others use the encodings of earlier releases, so
+  /// that older corpora are still found.
   List<?> corpusKeys();
 
   /// Returns the prefix for the names of output files.
@@ -55,7 +55,8 @@ public interface FuzzTarget {
     return false;
   }
 
-  /// Returns the order of the violations in the report.
+  /// Returns the comparator that sorts the violations in the fuzzer's report. By default, the
+  /// shortest schedule comes first.
   default Comparator<Found> order() {
     return Comparator.comparingInt(found -> found.schedule().size());
   }

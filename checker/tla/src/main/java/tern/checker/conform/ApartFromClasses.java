@@ -20,9 +20,9 @@ import tern.tla.UserError;
 public record ApartFromClasses(Path module, @Nullable Path copies) implements AutoCloseable {
   private static final String SUFFIX = ".tla";
 
-  /// Returns the TLA+ module at `path` in a place where TLC can read it safely. The module is
-  /// copied to a temporary directory if its own directory holds any pair of `Name.tla` and
-  /// `Name.class`.
+  /// Prepares the TLA+ module at `path` for TLC, copying it if necessary. TLC would load a file
+  /// `Name.class` beside `Name.tla` as Java overrides of that module. So if the directory holds
+  /// such a pair, all its modules are copied to a temporary directory.
   public static ApartFromClasses of(Path path) {
     var place = path.toAbsolutePath().getParent();
     if (place == null || !Files.isRegularFile(path)) {

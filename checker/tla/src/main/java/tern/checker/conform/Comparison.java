@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 
-/// Finds the differences between the spec's and the kernel's steps from one state.
+/// Compares the steps that the spec allows in one state with those that the kernel allows in the
+/// same state.
 final class Comparison {
   private Comparison() {}
 

@@ -44,7 +44,7 @@ public final class Conformance<S, E> implements GraphListener {
   /// Creates a comparison, to be passed to TLC as its [GraphListener].
   ///
   /// @param graph the kernel's complete state graph
-  /// @param progress is asked after each state whether to continue
+  /// @param progress a callback that is called after each state, and can cancel the comparison
   public Conformance(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
     this.graph = graph;
@@ -184,8 +184,8 @@ public final class Conformance<S, E> implements GraphListener {
         digest().graphHash());
   }
 
-  /// Returns the hashes of the states compared so far. After an [Outcome.Equal] they describe both
-  /// TLC's graph and the kernel's.
+  /// Returns the hashes of the part of the state graph that has been compared so far. If the
+  /// outcome is [Outcome.Equal], they identify both TLC's whole graph and the kernel's.
   public GraphDigest digest() {
     return kernel.digest();
   }

@@ -9,9 +9,10 @@ import java.util.List;
 import tern.checker.value.Value;
 import tern.checker.value.ValueEncoder;
 
-/// A hash of a labelled state graph: the sum, in two 64-bit halves, of one SHA-256 hash for each
-/// initial state and one for each step. The result depends neither on the order of the steps nor on
-/// the JVM. A second sum covers the values of the predicates in every state.
+/// A hash of a labelled state graph. Each initial state and each step is hashed with SHA-256, and
+/// the first 128 bits of these hashes are added up as two 64-bit numbers. The result thus depends
+/// neither on the order of the steps nor on the JVM. A second sum covers the values of the state
+/// predicates in every state.
 final class GraphHash {
   private final MessageDigest sha = sha256();
   private final Sum steps = new Sum();

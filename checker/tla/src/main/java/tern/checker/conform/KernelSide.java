@@ -50,7 +50,8 @@ final class KernelSide<S, E> {
     return predicates;
   }
 
-  /// Returns the values of the [#predicates] in the state with this number.
+  /// Returns one bit for each of the [#predicates], which is set if that predicate holds in the
+  /// state with the given number.
   BitSet truths(int number) {
     var truths = new BitSet();
     for (int i = 0; i < questions.size(); i++) {

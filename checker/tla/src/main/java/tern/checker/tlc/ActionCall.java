@@ -20,7 +20,7 @@ public record ActionCall(String name, List<Value> parameters) {
     parameters = List.copyOf(parameters);
   }
 
-  /// Reads an action in the encoding that the child JVM sends.
+  /// Decodes an action from the binary output of the JVM in which TLC runs.
   static ActionCall read(ByteReader in, ValueDecoder values) {
     String name = in.readString();
     List<Value> parameters = new ArrayList<>();

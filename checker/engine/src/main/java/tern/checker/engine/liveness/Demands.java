@@ -17,8 +17,9 @@ public record Demands<S, E>(
     properties = List.copyOf(properties);
   }
 
-  /// A weak fairness assumption, which divides the steps into groups called sources. If a source
-  /// has a fair step enabled continuously, one of its steps must eventually be taken.
+  /// A weak fairness assumption. It assigns steps to groups, called sources. If a group has an
+  /// enabled step in every state from some point on, one of the group's steps must eventually be
+  /// taken.
   @FunctionalInterface
   public interface Fairness<E> {
     /// Returns a key for the fairness group that a step belongs to, or null if the step need never

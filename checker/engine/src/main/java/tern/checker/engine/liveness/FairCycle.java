@@ -50,9 +50,9 @@ final class FairCycle {
     return (after(edge) & waiting) != waiting;
   }
 
-  /// Returns a bit set of the fairness conditions that taking `edge` does not satisfy. An edge
-  /// satisfies the condition that covers its own step, and every condition that has no enabled step
-  /// in the state that the edge leads to.
+  /// Returns a bit set of the fairness conditions that `edge` leaves unsatisfied. These are the
+  /// conditions that have an enabled step in the edge's target state, except the condition that
+  /// covers the edge itself.
   private long after(int edge) {
     return subgraph.offered(subgraph.target(edge)) & ~subgraph.source(edge);
   }

@@ -17,15 +17,15 @@ final class FairSources {
   private final Map<Object, Long> bits = new HashMap<>();
   private long[] known = new long[0];
 
-  /// Creates an empty mapping from fairness groups to bits.
+  /// Creates an empty mapping from weak fairness conditions to bits.
   ///
-  /// @param source maps an event's number to its fairness group, or to null if the event is not
-  ///   fair
+  /// @param source maps an event's number to the key of the fairness condition that covers the
+  ///   event, or to null if none does
   FairSources(IntFunction<@Nullable Object> source) {
     this.source = source;
   }
 
-  /// Returns the bit of the fairness group that an event belongs to, or 0 if the event is not fair.
+  /// Returns the bit of the weak fairness condition that covers an event, or 0 if none does.
   long bit(int event) {
     if (event >= known.length) {
       int before = known.length;

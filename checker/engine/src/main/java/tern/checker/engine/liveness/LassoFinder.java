@@ -44,10 +44,10 @@ final class LassoFinder<S, E> {
     this.tasks = tasks;
   }
 
-  /// Records each task that is in progress in `state` as never ending. Call this only if no fair
-  /// step is enabled in `state`, so that a behaviour may stop there. If the state has a fatal
-  /// failure, it is counted as a failed state instead of a counterexample. The cursor must be at
-  /// `state`.
+  /// Records that a behaviour may stop in `state`, so that the tasks in progress there never end.
+  /// Each such task is a counterexample, unless `hasFailed` is true: a state with a fatal failure
+  /// is only counted. Call this only if no fair step is enabled in `state`, and while this object's
+  /// graph cursor is at `state`.
   void stopsAtCursor(int state, boolean hasFailed) {
     var goingOn = tasks.apply(cursor.state());
     if (!hasFailed) {

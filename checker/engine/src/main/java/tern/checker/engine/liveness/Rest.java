@@ -16,8 +16,8 @@ import tern.checker.engine.Path;
 /// @param witness a shortest path to a stuck state
 public record Rest<S, E>(
     int can, int waiting, int failed, int doomed, int stuck, Optional<Path<S, E>> witness) {
-  /// The property's name. The TLA+ spec has no such property, because TLC cannot check what is
-  /// reachable from every state.
+  /// The name of the property that a quiescent state is reachable from every state. The TLA+ spec
+  /// has no such property, because TLC cannot check properties of this form.
   public static final String PROPERTY = "RestReachable";
 
   public Answer answer() {

@@ -5,8 +5,8 @@ import java.util.function.IntPredicate;
 import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 
-/// The traversal of a state graph that checks liveness, in a single pass. It recomputes the steps
-/// of each state once, or twice if the state's strongly connected component contains other states.
+/// A single pass over a state graph that performs the liveness check. It recomputes the steps of
+/// each state once, or twice if the state's strongly connected component contains other states.
 final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private static final int ASK_EVERY = 1 << 12;
 
