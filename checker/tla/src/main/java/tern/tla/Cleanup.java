@@ -75,7 +75,8 @@ public final class Cleanup {
     void run() throws IOException;
   }
 
-  /// Runs an action so that a signal cannot end the process halfway through it.
+  /// Runs `action` to completion even if a signal arrives meanwhile. The shutdown hook waits until
+  /// the action has finished.
   public static synchronized void uninterrupted(IoAction action) throws IOException {
     action.run();
   }
@@ -106,8 +107,8 @@ public final class Cleanup {
     }
   }
 
-  /// Whether a signal is ending the process. Later failures are side effects of that, and need not
-  /// be reported.
+  /// Whether this process is exiting because of a signal. If so, any further failure is a side
+  /// effect of the shutdown, and need not be reported.
   public static boolean interrupted() {
     return interrupted;
   }
@@ -116,7 +117,8 @@ public final class Cleanup {
     Runtime.getRuntime().addShutdownHook(new Thread(Cleanup::run, "cleanup"));
   }
 
-  /// Exits normally with this status. Any other way of exiting counts as an interrupt.
+  /// Exits this JVM with the given status. If the JVM exits without a call to this method, the
+  /// shutdown hook assumes that a signal has interrupted it.
   public static void exit(int status) {
     exiting = true;
     System.exit(status);

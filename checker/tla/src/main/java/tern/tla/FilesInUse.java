@@ -21,7 +21,8 @@ public final class FilesInUse {
 
   private FilesInUse() {}
 
-  /// Runs a command with an empty record of files in use, and returns its result.
+  /// Runs `command` while tracking the files that it reads and writes, and returns its result.
+  /// Files that other commands have used do not count.
   public static <T> T during(Supplier<T> command) {
     return ScopedValue.where(CURRENT, new FilesInUse()).call(command::get);
   }

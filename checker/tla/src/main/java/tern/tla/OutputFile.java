@@ -33,7 +33,8 @@ public final class OutputFile {
     renew(file, text);
   }
 
-  /// Replaces the contents of a file, even if the command has read it.
+  /// Replaces the contents of a file. Unlike `write(Path, String)`, this may overwrite an input
+  /// file of the current command.
   public static void renew(Path file, String text) {
     write(Map.of(file, text));
   }

@@ -13,7 +13,7 @@ public record Behaviour(List<TraceStep> steps, @Nullable Loop loop) {
 
   /// The step from the last state of an infinite behaviour back to an earlier state.
   ///
-  /// @param backTo the zero-based index of the step whose state follows the last state
+  /// @param backTo the index of that earlier state in the behaviour's `steps`, counted from 0
   /// @param action the action that leads back; [ActionCall#STUTTER] if the last state repeats
   public record Loop(int backTo, ActionCall action) {}
 

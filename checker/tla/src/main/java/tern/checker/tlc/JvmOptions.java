@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The options of a JVM that runs TLC, chosen by the size of its work.
+/// The options of a JVM that runs TLC. They depend on the number of states that TLC is expected to
+/// search.
 ///
 /// @param threads how many threads evaluate the spec
 /// @param megabytes the maximum heap, 0 for Java's default
@@ -27,8 +28,8 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
   private static final long HEAP_STATES = 64_000;
   private static final int LARGEST_HEAP_MEGABYTES = 4096;
 
-  /// Whether a search of this many states in total ends before the JVM's optimising compiler pays
-  /// off.
+  /// Whether a JVM that searches this many states in total is faster without the optimising JIT
+  /// compiler.
   static boolean isShortRun(long states) {
     return states <= SHORT_RUN_STATES;
   }

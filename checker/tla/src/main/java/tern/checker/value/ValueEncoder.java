@@ -27,8 +27,8 @@ public final class ValueEncoder {
     return out.toByteArray();
   }
 
-  /// Returns a decoder for a reply that may contain back-references to the values that this encoder
-  /// has written.
+  /// Returns a decoder for the reply to the request that this encoder has written. The reply may
+  /// contain back-references to the values in that request.
   public ValueDecoder answer(ByteReader in) {
     return new ValueDecoder(in, stringList, shapeList, compositeList);
   }

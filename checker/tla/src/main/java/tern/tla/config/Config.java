@@ -41,11 +41,11 @@ public record Config(
   /// The part of a configuration that says which behaviours TLC explores: either `SPECIFICATION`,
   /// or `INIT` and `NEXT`.
   public sealed interface Behaviours {
-    /// Behaviours given by one temporal formula: `SPECIFICATION formula`.
+    /// A `SPECIFICATION` entry, which defines the behaviours to explore by one temporal formula.
     record Specification(String formula) implements Behaviours {}
 
-    /// Behaviours given by an initial predicate and a next-state relation: `INIT init` and `NEXT
-    /// next`.
+    /// A pair of `INIT` and `NEXT` entries, which define the behaviours to explore by an initial
+    /// predicate and a next-state relation.
     record InitNext(String init, String next) implements Behaviours {}
   }
 
@@ -112,8 +112,8 @@ public record Config(
         word ? Value.of(text) : new ConfigParser(_ -> Excerpt.of(assignment), text).parseValue());
   }
 
-  /// Returns a copy that also has the constants in `defaults` that this configuration omits. In the
-  /// copy, the constants that are not in `defaults` come first, and the rest follow in the order of
+  /// Returns a copy in which missing constants take their values from `defaults`. In the copy, the
+  /// constants that are not in `defaults` come first, and the rest follow in the order of
   /// `defaults`.
   public Config withDefaults(SequencedMap<String, Value> defaults) {
     SequencedMap<String, Value> all = new LinkedHashMap<>(constants);

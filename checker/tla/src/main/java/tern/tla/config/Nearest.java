@@ -53,8 +53,8 @@ public final class Nearest {
   /// Returns a suffix for an error message about an unknown name. The suffix is a [#suggestion] if
   /// a valid name is close. Otherwise it lists a few valid names and says where to find the others.
   ///
-  /// @param all the start of the phrase that says where to find all names; for example, `tern
-  ///   findings lists` gives "(tern findings lists them all)"
+  /// @param all the words that precede "them all" in the suffix; for example, "tern findings lists"
+  ///   gives "(tern findings lists them all)"
   public static String hint(String name, Collection<String> names, String all) {
     String suggestion = suggestion(name, names);
     if (!suggestion.isEmpty()) {

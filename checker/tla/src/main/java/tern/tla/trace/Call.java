@@ -23,7 +23,8 @@ public record Call(String action, Map<String, Value> parameters) {
     this(action, Map.of());
   }
 
-  /// Returns a call from parameter values in declaration order.
+  /// Creates a call of `action`. The values in `parameters` must be in the order in which the
+  /// action declares its parameters.
   ///
   /// @param names the names of the parameters; a parameter beyond this list is named by its
   ///   position, such as `_3`

@@ -12,8 +12,8 @@ import tern.tla.ReadOnly;
 /// empty sequence, and a map with string keys is a record.
 public sealed interface Form {
 
-  /// The form of a value that is treated as indivisible. `NUMBER` stands for an integer, and
-  /// `OTHER` for a boolean, a string or a pair of ranks.
+  /// The form of a value whose parts, if it has any, need no description. `NUMBER` stands for an
+  /// integer, and `OTHER` for a boolean, a string or a pair of MDS ranks.
   enum Atom implements Form {
     NUMBER,
     OTHER

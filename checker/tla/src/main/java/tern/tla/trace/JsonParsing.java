@@ -68,9 +68,9 @@ record JsonParsing(String file, String text) {
     }
   }
 
-  /// Throws a [BadTrace] if one of the two lines before a parse error holds a truncated step. The
-  /// parser reads the next step as part of the truncated one, so it notices the real error up to
-  /// two lines late.
+  /// Throws a [BadTrace] if a parse error was caused by a truncated step on one of the two
+  /// preceding lines. The parser reads the next step as part of the truncated one, so it reports
+  /// the error up to two lines late.
   ///
   /// @param found the line on which the parser reported the error
   private void requireWhole(int found) {

@@ -35,8 +35,8 @@ final class JsonSource {
         || (TRACE.matcher(json).find() && !json.contains("State 1:"));
   }
 
-  /// Returns the source for `text`, the contents of `file`, after checking that it begins with
-  /// JSON.
+  /// Creates a `JsonSource` from `text`, the contents of `file`, and checks that the text begins
+  /// with JSON.
   static JsonSource of(String file, String text) {
     JsonSource source = new JsonSource(file, clean(text));
     source.requireStart();

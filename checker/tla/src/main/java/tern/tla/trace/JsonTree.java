@@ -49,7 +49,8 @@ record JsonTree(
     return kind == JsonToken.VALUE_NULL;
   }
 
-  /// Whether this value is an integer of at most nine characters, which fits in an `int`.
+  /// Whether this value is an integer that is written with at most nine characters. Such an integer
+  /// always fits in an `int`.
   boolean isInt() {
     return kind == JsonToken.VALUE_NUMBER_INT && text.length() < 10;
   }

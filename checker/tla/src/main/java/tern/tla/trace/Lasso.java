@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the step that leads from the last state of an infinite trace back to the start of its loop.
-/// ITF and TLC write such a trace as a finite list of states, plus the index of the state to which
-/// the trace loops back.
+/// Closes the loop of an infinite trace, by adding a step from the last state back to the loop's
+/// first state. ITF and TLC write such a trace as a finite list of states, plus the index of the
+/// state to which the trace loops back.
 final class Lasso {
   private Lasso() {}
 

@@ -25,7 +25,7 @@ public final class Replay {
     Behaviour behaviour();
   }
 
-  /// The machine took every step of the trace.
+  /// A successful replay: the state machine could take every step of the trace.
   public record Agreement(Behaviour behaviour) implements Outcome {}
 
   /// A failed replay. Either the machine cannot take one of the trace's steps, or the trace's final

@@ -41,8 +41,8 @@ record TlcHead(Kind kind, int number, int start, String title) {
       Pattern.compile(
           "(?:Error: )?(?:Invariant|Property) \\S++ is violated by the initial state:(?<title>)");
 
-  /// A pattern for text that ends in an ordinary word. If such text precedes `State 2:` and nothing
-  /// follows, the line is taken to be a sentence, not the heading of a state.
+  /// A pattern for text that ends in an ordinary word. It distinguishes sentences from state
+  /// headings: a line that ends in a word followed by `State 2:` is taken to be a sentence.
   private static final Pattern PROSE = Pattern.compile("(?:^|\\s)\\p{L}+\\s+$");
 
   /// Parses `line` as a heading, or returns null if it is not one.

@@ -154,8 +154,8 @@ final class TlcTrace {
     state = variables;
   }
 
-  /// Whether text that looks like `name = value` assigns a variable of the state being read. The
-  /// check is needed because unrelated output after a state may have the same form.
+  /// Whether the matched text, of the form `name = value`, is a variable of the state that is being
+  /// parsed. Unrelated output after a state may have the same form.
   private boolean belongsToState(Matcher variable, Map<String, Value> before) {
     return variable.group(1) != null || before.isEmpty() || spec.isVariable(variable.group(2));
   }

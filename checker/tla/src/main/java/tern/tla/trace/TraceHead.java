@@ -26,8 +26,9 @@ public record TraceHead(
   public static final TraceHead UNKNOWN =
       new TraceHead(null, null, List.of(), new TreeMap<>(), null);
 
-  /// Returns a trace header that names no model, only a protocol and the repairs that are enabled
-  /// in addition to that protocol's own.
+  /// Returns a trace header that names a protocol but no model.
+  ///
+  /// @param repairs the repairs to enable in addition to those that `protocol` includes
   public static TraceHead of(String protocol, String... repairs) {
     return new TraceHead(null, protocol, List.of(repairs), new TreeMap<>(), null);
   }

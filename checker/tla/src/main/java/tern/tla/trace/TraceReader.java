@@ -22,7 +22,8 @@ public final class TraceReader {
     return trace;
   }
 
-  /// Parses `text`, the contents of `file`, and allows steps with and without states to be mixed.
+  /// Parses the trace in `text`, the contents of `file`. Unlike `parse`, accepts a trace in which
+  /// only some steps record a state.
   public static Trace parseSteps(String file, String text, TraceSpec spec) {
     if (text.isBlank()) {
       throw new BadTrace(file, 1, "the file is empty");

@@ -21,12 +21,12 @@ import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
-/// A benchmark of guided fuzzing, uniform fuzzing and TLC's simulator on two-phase commit. It
-/// measures the speed of each, and whether each reaches the state in which all participants have
-/// committed.
+/// A benchmark that runs guided fuzzing, uniform fuzzing and TLC's simulator on the two-phase
+/// commit example. It measures the speed of each, and whether each reaches the state in which all
+/// participants have committed.
 ///
-/// @param sources the source directory of the examples module, which is compiled here because this
-///   module does not depend on it
+/// @param sources the source directory of the examples module. The benchmark compiles the example
+///   at run time, because this module does not depend on that one
 record CommitBench(Path sources, TlcJar tlc) {
   private static final int MANAGERS = 10;
   private static final int STEPS = 100;

@@ -7,8 +7,9 @@ final class Latency {
   private static final int BITS = 26;
   private static final int MASK = (1 << BITS) - 1;
 
-  /// The multiplier of a linear congruential generator. Together with `SUMMAND` it gives the full
-  /// period, 2^BITS (Hull-Dobell theorem).
+  /// The multiplier of the linear congruential generator that determines the order of the reads.
+  /// With `SUMMAND` as its increment, the generator has the full period, 2^BITS (Hull-Dobell
+  /// theorem).
   private static final int FACTOR = 1_664_525;
 
   private static final int SUMMAND = 1_013_904_223;

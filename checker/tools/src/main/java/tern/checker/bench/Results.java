@@ -25,8 +25,8 @@ public record Results(
   /// The measurements of TLC, with two workers, and of the explorer on the same model. Both check
   /// all safety properties.
   public record TlcAndExplorer(String workload, Sample tlc, Rates kernel) {
-    /// Returns the explorer's rate with two threads as a multiple of TLC's, in distinct states per
-    /// second.
+    /// Returns the explorer's speed divided by TLC's. Both run on two threads, and speed is
+    /// measured in distinct states per second.
     double ratio() {
       return kernel.two().rate() / tlc.rate();
     }
@@ -41,8 +41,8 @@ public record Results(
     }
   }
 
-  /// The measurements of `tern conform`, which compares spec and kernel, and of TLC alone on the
-  /// same model.
+  /// Two measurements on the same model: one of `tern conform`, and one of TLC alone. `tern
+  /// conform` compares the TLA+ spec with its Java implementation.
   public record Comparison(String workload, Sample conform, Sample tlc) {
     /// Returns how many times as fast `tern conform` is as TLC alone, in distinct states per
     /// second.
@@ -64,8 +64,8 @@ public record Results(
       return rungs.getLast().bound() + 1;
     }
 
-    /// Returns the estimated number of states if the bound that this series varies were raised once
-    /// more.
+    /// Returns the estimated number of states if the bound were one higher than in the last
+    /// exploration of this series.
     double forecast() {
       return growth.states(next());
     }

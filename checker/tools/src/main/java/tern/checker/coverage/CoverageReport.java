@@ -18,21 +18,21 @@ import tools.jackson.databind.node.ObjectNode;
 public record CoverageReport(Coverage coverage, Matrix matrix) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /// Returns all error messages of the report. The first ones say where `unreached.json`, which
-  /// explains the gaps in coverage, disagrees with the measured coverage. The messages of [#lost]
-  /// follow.
+  /// Returns the error messages of this report. First come the disagreements between the measured
+  /// coverage and `unreached.json`, the file that explains gaps in coverage. They are followed by
+  /// the messages that [#lost] returns.
   public List<String> problems() {
     var problems = new ArrayList<>(matrix.problems());
     problems.addAll(lost());
     return problems;
   }
 
-  /// Checks that the repairs remove no behaviour. Returns a message for each phase transition, and
-  /// each pair of phase and message, that occurs in the unrepaired protocol (`seed`) but not in the
-  /// repaired one (`sound`).
+  /// Checks that the repairs remove no behaviour, and returns an error message for anything that
+  /// they remove. Every phase transition, and every pair of phase and received message, that occurs
+  /// in the unrepaired protocol (`seed`) must also occur in the repaired one (`sound`).
   ///
-  /// Pairs that are listed as `forbidden` are exempt. Phases need no check of their own, because
-  /// each is the target of a transition.
+  /// Pairs that `unreached.json` lists as `forbidden` are exempt. Phases need no check of their
+  /// own, because each is the target of a transition.
   public List<String> lost() {
     var lost = new ArrayList<String>();
     for (var cell : coverage.cells(SEED)) {

@@ -27,8 +27,8 @@ public record Matrix(
 
   /// The coverage status of one cell of the matrix, that is, of one pair of phase and message.
   public sealed interface Entry {
-    /// A cell that is reached: in some model, its message arrives while the receiver is in its
-    /// phase.
+    /// The entry for a pair of phase and message that occurs in at least one model. In such a
+    /// model, the message arrives while its receiver is in that phase.
     ///
     /// @param seed the smallest such model under the unrepaired protocol, if there is one
     /// @param sound the smallest such model under the repaired protocol, if there is one
@@ -41,11 +41,11 @@ public record Matrix(
       }
     }
 
-    /// A cell that no model reaches, for a known reason. A hand-written entry in `unreached.json`
-    /// explains why the cell's message does not arrive in the cell's phase.
+    /// The entry for a pair of phase and message that occurs in no model, for a reason given in
+    /// `unreached.json`.
     ///
-    /// @param number the position of that reason in the matrix's list, from 1
-    /// @param possible whether a larger model could reach the cell
+    /// @param number the position of that reason in the matrix's `reasons`, counted from 1
+    /// @param possible whether the pair could occur in a larger model
     record Explained(int number, boolean possible) implements Entry {}
 
     /// A pair of phase and message that no model reaches, and whose absence is not explained.

@@ -39,7 +39,7 @@ public record Reached(
     rows = Collections.unmodifiableSortedMap(new TreeMap<>(rows));
   }
 
-  /// Collects the coverage of every step in a state graph.
+  /// Returns the parts of the protocol that the steps of a state graph exercise.
   ///
   /// @param rules the constants of the graph's model
   public static Reached in(StateGraph<Cluster, Event> graph, Rules rules) {
@@ -95,8 +95,8 @@ public record Reached(
     }
   }
 
-  /// Records a message that a client receives, together with the client's phase, in `cells`.
-  /// Messages that are lost, or sent to a dead client, do not count.
+  /// Adds to `cells` the pair of a client's phase and the message that the client receives in
+  /// `event`. Messages that are lost, or sent to a dead client, do not count.
   private static void addCells(SortedSet<Cell> cells, Cluster before, Event.Listening event) {
     boolean lost = event instanceof Event.DropCall || event instanceof Event.ResetSession;
     var call = Calls.line(before.calls(), event.c(), event.r()).heard();

@@ -15,8 +15,8 @@ public final class ActionSources {
     this.kernel = kernel;
   }
 
-  /// The source locations of one action in the spec, the kernel and Ceph. A component is empty if
-  /// the action has no definition there.
+  /// The places where one action is defined in the TLA+ spec, in the Java implementation (the
+  /// kernel) and in Ceph. If one of the three does not define the action, its field is empty.
   ///
   /// @param module the name of the spec's module
   /// @param method the kernel's method, as `Type.method`

@@ -65,8 +65,8 @@ final class FindingsParts {
     };
   }
 
-  /// Returns the manual's sentence that names the newer versions of Ceph that were read, to see
-  /// whether they still have the defects found in the model.
+  /// Returns a sentence for the manual that lists newer versions of Ceph. The source code of these
+  /// versions was inspected for the defects found in the model.
   static String compared(Findings findings) {
     return "The later sources are " + findings.compared() + ".\n";
   }

@@ -18,9 +18,9 @@ final class KillPointTables {
 
   private KillPointTables() {}
 
-  /// Returns a table that shows which rank owns a subtree after its exporter and importer have
-  /// crashed during the migration and recovered. The table combines each of the exporter's kill
-  /// points (places for an injected crash) with each of the importer's.
+  /// Returns a table that shows which rank owns a subtree after crashes during its migration. Each
+  /// cell is for one pair of kill points (places for an injected crash), one in the exporter and
+  /// one in the importer, and gives the owner after both have recovered.
   static String matrix(Path spec) {
     var model = ModelFile.find(spec.resolve("models"), MODEL).model(SEED);
     var matrix =

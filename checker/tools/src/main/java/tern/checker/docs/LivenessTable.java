@@ -37,8 +37,9 @@ final class LivenessTable {
     return text.toString();
   }
 
-  /// Returns the table row for one model. Each cell has the result for the unrepaired protocol
-  /// (`seed`), followed by the result for the repaired protocol (`sound`) if that differs.
+  /// Returns the table row with the liveness results of one model. Each cell shows the result for
+  /// the unrepaired protocol (`seed`). If the repaired protocol (`sound`) has a different result,
+  /// the cell shows that too, after an arrow.
   private static String row(ModelFile file) {
     var seed = answers(file, SEED);
     var sound = answers(file, SOUND);

@@ -11,8 +11,9 @@ import tern.checker.phases.Machine;
 final class MatrixTables {
   private MatrixTables() {}
 
-  /// Returns a collapsed table of phases and messages for each state machine. The tables are
-  /// followed by the reasons why some messages never arrive in some phases.
+  /// Returns a Markdown table of phases and received messages for each of the protocol's state
+  /// machines, each in a `<details>` element. The tables are followed by the reasons why some
+  /// messages never arrive in some phases.
   static String of(Matrix matrix) {
     var text = new StringBuilder();
     for (var machine : Machine.all()) {

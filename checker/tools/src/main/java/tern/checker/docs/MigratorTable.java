@@ -29,8 +29,8 @@ final class MigratorTable {
     this.modules = modules(home.resolve("spec"));
   }
 
-  /// Returns the Markdown table that says what models each function of Ceph's `Migrator.cc`. `home`
-  /// is the root directory of the repository.
+  /// Returns a Markdown table of the functions in Ceph's `Migrator.cc`, each with the TLA+
+  /// definitions and kernel methods that model it. `home` is the root directory of the repository.
   static String of(Path home) {
     var table = new MigratorTable(home);
     var text =

@@ -30,8 +30,9 @@ final class PhaseTable {
     this.kernel = KernelMethods.read(home);
   }
 
-  /// Returns the Markdown table that maps each action to its sources. The phase transitions in
-  /// `edges` determine under which phase an action is listed.
+  /// Returns a Markdown table that gives the TLA+ module, the kernel method and the Ceph function
+  /// of each action. Each action is listed under the phases that it leads to, according to the
+  /// phase transitions in `edges`.
   static String of(Path home, SortedSet<Edge> edges) {
     var table = new PhaseTable(home);
     var text =
@@ -47,9 +48,8 @@ final class PhaseTable {
     return text.toString();
   }
 
-  /// Groups the actions by the phase that they lead to, under that phase's title in the table. The
-  /// actions that end an export, an import or a recovery form a group too, which follows the other
-  /// phases of that operation.
+  /// Returns a map from the title of each phase to the actions that lead to that phase. The end of
+  /// an export, an import or a recovery counts as the last phase of that operation.
   private static SequencedMap<String, SequencedSet<String>> actionsByPhase(SortedSet<Edge> edges) {
     var all = new LinkedHashMap<String, SequencedSet<String>>();
     for (var role : Role.values()) {

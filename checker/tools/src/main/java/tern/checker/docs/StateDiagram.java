@@ -10,12 +10,13 @@ import tern.checker.phases.Edge;
 import tern.checker.phases.Machine;
 import tern.checker.phases.Role;
 
-/// Generates a Mermaid diagram of one role's phases from the phase changes that occur in the
-/// models.
+/// Generates a Mermaid state diagram for one role of a rank, such as exporter or importer. The
+/// diagram shows the role's phases, and the phase transitions that occur in the models.
 final class StateDiagram {
   private StateDiagram() {}
 
-  /// Returns the diagram of `role` as a fenced Markdown block. Edges of other roles are ignored.
+  /// Returns the state diagram of `role` as a Markdown code block. The phase transitions in `edges`
+  /// become its arrows; those of other roles are ignored.
   static String of(Role role, Collection<Edge> edges) {
     var arrows =
         edges.stream()

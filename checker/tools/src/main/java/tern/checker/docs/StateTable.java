@@ -12,8 +12,9 @@ import tern.checker.mutation.Unnoticed;
 final class StateTable {
   private StateTable() {}
 
-  /// Returns, as Markdown, the properties that detect a wrong value in each state component, or the
-  /// reason why none does. Reads both from `spec/coverage/noticed.json` and
+  /// Returns a Markdown table of the properties that detect a wrong value in each state component.
+  /// The table is followed by the reasons why wrong values in the other components go undetected.
+  /// The properties are read from `spec/coverage/noticed.json`, and the reasons from
   /// `spec/coverage/unnoticed.json`.
   static String of(Path spec) {
     var reasons = Unnoticed.read(spec.resolve("coverage/unnoticed.json"));

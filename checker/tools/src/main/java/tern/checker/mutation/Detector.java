@@ -86,8 +86,9 @@ public final class Detector {
   /// is given a wrong value. Only a limited number of wrong values is tried, so the sets may be
   /// incomplete.
   ///
-  /// @param enough the number of wrong values that must each add a new name to a component's set
-  ///   before the search for that component stops early
+  /// @param enough the number of successful mutations after which the search moves on to the next
+  ///   component. A mutation is successful if it violates a property or assertion that no earlier
+  ///   mutation of that component violated
   public Map<String, SortedSet<String>> of(SortedSet<String> components, int enough) {
     return of(components, enough, TRIES);
   }

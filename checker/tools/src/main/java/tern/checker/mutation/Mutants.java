@@ -16,8 +16,10 @@ final class Mutants {
   private final String component;
   private final List<Origin> origins;
 
-  /// A reachable state from which mutants are made. `cluster` contains the state component under
-  /// test, and `samples` supplies replacement values from the same model.
+  /// A reachable state in which a value is to be replaced by a wrong one.
+  ///
+  /// @param samples the source of replacement values, sampled from the same model
+  /// @param cluster the state, which contains the component under test
   private record Origin(Samples samples, Cluster cluster) {}
 
   /// A state of a model in which one value has been replaced.
@@ -60,9 +62,9 @@ final class Mutants {
     }
   }
 
-  /// Returns the wrong values that could replace the current value at `place`. They are the values
-  /// in `known` other than the current one, plus one derived from it: a boolean is negated, a
-  /// number is incremented, and a map or set is emptied.
+  /// Returns the wrong values that could replace the current value at `place`. They are all other
+  /// values in `known`, plus a variation of the current value: a boolean is negated, a number is
+  /// incremented, and a map or set is emptied.
   private static List<Optional<Object>> others(Place place, List<Optional<Object>> known) {
     var others = new ArrayList<>(known);
     place

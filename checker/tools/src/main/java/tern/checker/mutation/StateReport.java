@@ -16,9 +16,11 @@ public record StateReport(List<Line> lines) {
     lines = List.copyOf(lines);
   }
 
-  /// The result for one state component.
+  /// One line of the report, which says whether a wrong value in one state component is detected.
   ///
   /// @param noticedBy the properties and assertions that detect a wrong value
+  /// @param reason the hand-written explanation of why nothing detects a wrong value, if there is
+  ///   one
   public record Line(String component, SortedSet<String> noticedBy, Optional<String> reason) {
     /// Returns an error message if `unnoticed.json` is wrong about this line's state component.
     /// That file must list a component if, and only if, no property or assertion detects a wrong

@@ -19,8 +19,8 @@ final class Dirfrags {
     return m.cache().get(d).exists(Dirfrag::auth);
   }
 
-  /// Whether the authority that is set on the dirfrag itself equals `pair`. An authority inherited
-  /// from an ancestor does not count.
+  /// Whether the authority of dirfrag `d`, as recorded in the cache of `m`, is `pair`. Only an
+  /// authority that is set on `d` itself counts, not one inherited from an ancestor.
   static boolean has(Mds m, Dir d, DirAuth pair) {
     return m.cache().get(d).exists(f -> f.dirAuth().equals(pair));
   }

@@ -131,8 +131,8 @@ final class DisambiguateRows {
             .exists(entry -> entry._2.keySet().exists(d -> settles(step, d, entry._1, imported)));
   }
 
-  /// Returns the ambiguous imports that other ranks have reported, including those in this step's
-  /// resolve message.
+  /// Returns the imports of unknown outcome that other ranks have reported to the rank that takes
+  /// this step. If the step delivers a resolve message, the imports that it reports are included.
   private static TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports(RankStep step) {
     var noted = step.recovery().otherAmbiguousImports();
     return step.event() instanceof Delivery d

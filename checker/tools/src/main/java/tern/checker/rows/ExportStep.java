@@ -21,14 +21,16 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
     return step.losesOneBeside(peer());
   }
 
-  /// Whether the step sends the importer a cancel for this export.
+  /// Whether the exporter, in this step, sends the importer an `MExportDirCancel` message for this
+  /// export.
   boolean sendsCancel() {
     return step.recipients(Message.MExportDirCancel.class, m -> m.dir().equals(dir))
         .contains(peer());
   }
 
-  /// Returns the bystanders that, in this step, are sent a notification that this export has been
-  /// aborted.
+  /// Returns the bystanders to which this step sends a notification that the export has been
+  /// aborted. A bystander is a rank that replicates the subtree but is neither its exporter nor its
+  /// importer.
   TreeSet<Rank> abortRecipients() {
     return step.recipients(
         Message.MExportDirNotify.class,

@@ -13,7 +13,8 @@ import tlc2.tool.ITool;
 ///
 /// TLC splits the next-state relation into smaller pieces than the named actions, but keeps the
 /// same order, so one pass over both lists suffices. The pass moves on to the next named action
-/// when TLC's action has other parameter values or, without parameters, another operator.
+/// when it meets a piece that does not belong to the current one. Pieces are matched by their
+/// parameter values, or by their operator if the named action has no parameters.
 final class ActionNumbers {
   private final IdentityHashMap<Action, Integer> numbers = new IdentityHashMap<>();
 
@@ -55,8 +56,9 @@ final class ActionNumbers {
     return number;
   }
 
-  /// Whether TLC's internal `action` belongs to the action `named`. If `named` has parameters,
-  /// `action` must bind them to the same values. Otherwise both must have the same operator.
+  /// Whether `action`, one of the pieces into which TLC splits the next-state relation, is part of
+  /// `named`. If `named` has parameters, `action` must bind them to the same values. Otherwise both
+  /// must have the same operator.
   private static boolean isPart(Action action, NamedAction named) {
     OpDefNode operator = named.action().getOpDef();
     List<?> parameters = named.parameters();

@@ -132,8 +132,9 @@ final class Answers {
     }
   }
 
-  /// Forces the lazy values of a state, as TLC does before it expands one. A lazy function loses
-  /// its `EXCEPT` updates if it is evaluated twice.
+  /// Evaluates the lazy values in `state`, and returns the state. TLC does the same before it
+  /// computes a state's successors. This is needed because a lazy function loses its `EXCEPT`
+  /// updates if it is evaluated twice.
   private static TLCState evaluated(TLCState state) {
     state.fingerPrint();
     return state;

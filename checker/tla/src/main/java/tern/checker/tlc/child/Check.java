@@ -146,7 +146,8 @@ final class Check {
     frames.send(out);
   }
 
-  /// Finds out why TLC did not start the check, by reading the spec again.
+  /// Returns an exception that explains why TLC did not start the check. Loads the spec again to
+  /// reproduce the error.
   private FaultException unreadable() {
     try {
       int actions = LoadedSpec.read(head, workers).actions().size();

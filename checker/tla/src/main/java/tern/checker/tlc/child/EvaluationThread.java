@@ -3,8 +3,8 @@ package tern.checker.tlc.child;
 import tlc2.tool.IWorker;
 import tlc2.util.IdThread;
 
-/// A thread that TLC treats as one of its workers, and therefore gives a private copy of the
-/// mutable evaluation state.
+/// A thread that evaluates a spec in parallel with other threads. TLC treats it as one of its own
+/// workers, so the thread gets a private copy of TLC's mutable evaluation state.
 final class EvaluationThread extends IdThread implements IWorker {
   private final Runnable work;
 

@@ -95,8 +95,9 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  /// Whether TLC marks the successor as new. Older versions pass a boolean; newer ones pass flags,
-  /// which are all clear for a new state.
+  /// Whether `flag`, which TLC passes with each step, says that the step's successor state has not
+  /// been seen before. Older versions of TLC pass a boolean; newer ones pass bit flags, which are
+  /// all clear for a new state.
   private static boolean isNew(Object flag) {
     return flag instanceof Boolean found ? found : ((Number) flag).intValue() == 0;
   }

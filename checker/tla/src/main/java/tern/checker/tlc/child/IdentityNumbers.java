@@ -3,15 +3,15 @@ package tern.checker.tlc.child;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A hash map from objects, compared by identity, to numbers. Identity is enough to recognise most
-/// parts of a successor state, because TLC reuses the objects for values that a step leaves
-/// unchanged.
+/// An identity hash map from objects to `int`s. The encoder uses it to recognise values that the
+/// parent JVM already has. Comparing by identity finds most of them, because TLC reuses the objects
+/// for values that a step leaves unchanged.
 final class IdentityNumbers {
   private @Nullable Object[] keys = new @Nullable Object[1024];
   private int[] numbers = new int[1024];
   private int size;
 
-  /// Returns the number of `key`, or -1 if it has none.
+  /// Returns the number that `key` is mapped to, or -1 if `key` is not in this map.
   @SuppressWarnings("ReferenceEquality") // Keys are compared by identity.
   int get(Object key) {
     int mask = keys.length - 1;

@@ -84,7 +84,8 @@ final class Messages {
     return (int) number(EC.TLC_SEARCH_DEPTH, 0);
   }
 
-  /// Returns the name of the property that the error `code` is about.
+  /// Returns the name of the violated property, taken from TLC's last message with this error code.
+  /// Returns an empty string if there is no such message.
   static String violated(int code) {
     return last(code).stream().findFirst().orElse("");
   }

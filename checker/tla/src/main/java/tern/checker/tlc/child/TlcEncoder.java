@@ -39,9 +39,9 @@ final class TlcEncoder {
   private int message;
   private int stateDomain = -1;
 
-  /// Cached data about a function's domain. It holds the order in which the parent JVM expects the
-  /// keys, the last message that contained the domain, and the domain's back-reference number in
-  /// that message.
+  /// Cached data for encoding the domain of a TLA+ function. `order` is the order in which the
+  /// parent JVM expects the keys. `message` identifies the last message that contained the domain,
+  /// and `number` is the index by which that message refers back to it.
   private static final class Keys {
     final boolean sequence;
     final int[] order;
@@ -70,7 +70,10 @@ final class TlcEncoder {
     }
   }
 
-  /// Begins a reply, which may refer to the values that `request` has decoded.
+  /// Begins a reply to the parent JVM in `to`. The reply may contain back-references to the values
+  /// in the parent's request.
+  ///
+  /// @param request the decoder that has read that request
   void begin(ByteWriter to, TlcDecoder request) {
     begin(to);
     for (StringValue string : request.strings) {

@@ -18,8 +18,8 @@ final class TlcValues {
     return ValueDecoder.decode(out.toByteArray());
   }
 
-  /// Converts a key of a function to a `Value`. [TlcEncoder] caches each key as a `UniqueString`,
-  /// an `Integer` or a `Value`.
+  /// Converts a key from the domain of a TLA+ function to a `Value`. The key must have one of the
+  /// types in which [TlcEncoder] caches keys: `UniqueString`, `Integer` or `Value`.
   static Value keyOf(Object key) {
     return switch (key) {
       case UniqueString string -> Value.of(string.toString());

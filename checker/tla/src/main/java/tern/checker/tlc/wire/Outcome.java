@@ -9,8 +9,8 @@ public enum Outcome {
   INVARIANT,
   /// An action property is violated; its name and the trace follow.
   STEP_PROPERTY,
-  /// A temporal property is violated; the names of all checked properties and the trace with its
-  /// loop follow.
+  /// A temporal property is violated. The data that follows is the names of all checked properties,
+  /// and then the trace, including its loop.
   TEMPORAL,
   /// A state has no successor; the trace follows.
   DEADLOCK,
