@@ -21,8 +21,10 @@ import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
 
 /// The protocol rules that the models should exercise ([Row]) for writing and replaying journal
-/// entries. The kernel replays each entry as soon as it is durable, and a restarted rank begins
-/// with the result.
+/// entries.
+///
+/// The kernel does not replay a whole journal when a rank restarts. It replays each entry as soon
+/// as the entry is durable, and a restarted rank begins with the accumulated state.
 final class JournalRows {
   private JournalRows() {}
 

@@ -201,8 +201,8 @@ final class MapRows {
             step -> step.before().journal().size() > 1);
   }
 
-  /// Adds the coverage rules for the cases in which a message escapes the usual checks. Normally, a
-  /// rank drops stale messages, and handles a message only after the MDS maps that precede it.
+  /// Adds the coverage rules for exceptions to the normal handling of messages. Normally, a rank
+  /// drops a stale message, and handles a message only after the MDS maps that precede it.
   private static Table corrections(Table table) {
     return table
         .section("3.1")

@@ -270,8 +270,8 @@ final class OutcomeRows {
 
   /// Whether the step crashes an importer whose exporter has already crashed.
   ///
-  /// @param keeps true to match only if the exporter's durable journal still lists the subtree as
-  ///   its own, false to match only if it does not
+  /// @param keeps whether the exporter must still own the subtree according to its durable journal;
+  ///   if false, the exporter must not own it
   private static boolean haltsToo(ClusterStep step, boolean keeps) {
     return step.event() instanceof Halt(var r)
         && step.rank(r)

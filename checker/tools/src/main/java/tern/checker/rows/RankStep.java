@@ -123,13 +123,15 @@ public record RankStep(
     return others(q -> map().stateOf(q) == State.FAILED && before.map().isUp(q));
   }
 
-  /// Returns the other ranks that the step's new MDS map shows as taken over by a new daemon in the
-  /// state `replay` or `resolve`. This rank need not have seen them fail.
+  /// Returns the other ranks that a new daemon has taken over, according to the MDS map that the
+  /// step receives. Only ranks in the state `replay` or `resolve` count. This rank may have skipped
+  /// the map that showed their failure.
   TreeSet<Rank> replaced() {
     return others(q -> isNewIncarnation(q) && isReplayOrResolve(map().stateOf(q)));
   }
 
-  /// Returns the other ranks that stopped and restarted in MDS maps that this rank skipped.
+  /// Returns the other ranks that have stopped and started again without this rank noticing,
+  /// because it skipped the MDS maps in between.
   TreeSet<Rank> restarted() {
     return others(
         q -> before.map().isUp(q) && isNewIncarnation(q) && isStartingOrActive(map().stateOf(q)));

@@ -22,7 +22,7 @@ public record Reasons(List<Reason> reasons) {
     ALWAYS("always", "holds by construction"),
     /// The case that the rule describes cannot occur in the protocol.
     CANNOT("cannot", "impossible"),
-    /// Exercising the rule would need larger bounds than any model has.
+    /// No model is large enough to exercise the rule.
     BEYOND("beyond", "beyond the models"),
     /// The rule is exercised outside the coverage report, by a large model or by the counterexample
     /// of a known defect.

@@ -159,10 +159,10 @@ final class ResolveRows {
     return Authority.authorityOf(step.tree(), m, d).equals(DirAuth.sole(who));
   }
 
-  /// Whether the step leaves at least one of `ranks` in a set that the recovery maintains, such as
-  /// the set of ranks whose resolve messages are awaited.
+  /// Whether one of `ranks` belongs to a given set of ranks both before and after the step.
   ///
-  /// @param some extracts that set from the recovery state
+  /// @param some extracts that set from the recovery state; an example is the set of ranks whose
+  ///   resolve messages are awaited
   private static boolean keeps(
       RankStep step, TreeSet<Rank> ranks, Function<Recovery, Set<Rank>> some) {
     return ranks.exists(q ->

@@ -17,14 +17,15 @@ import tern.kernel.Rules;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 
-/// Counts the steps that exercise each protocol rule ([Row]). A rank can take the same step, from
-/// the same state of its own, in many states of the cluster; such a step is counted only once.
+/// Counts the steps that exercise each protocol rule ([Row]). Steps that have the same event and
+/// input, and start from the same local state of a rank, count as one even if the rest of the
+/// cluster differs.
 public final class RowCounter {
   private final Rules rules;
   private final Set<Seen> seen = new HashSet<>();
   private final SortedMap<String, Integer> counts = new TreeMap<>();
 
-  /// Creates a counter for the model with these constants.
+  /// Creates a counter for one model, whose constants are given by `rules`.
   public RowCounter(Rules rules) {
     this.rules = rules;
   }

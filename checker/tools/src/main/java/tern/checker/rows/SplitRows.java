@@ -145,8 +145,9 @@ final class SplitRows {
         .exists(e -> !e._2.restart() && after(s).splits().get(e._1).exists(ExportBase::restart));
   }
 
-  /// Whether the step moves on to the remainder of a large subtree, after the exports of its parts
-  /// have ended. The remainder may be exported, split again, or put first in the export queue.
+  /// Whether the step resumes the export of a large subtree after all the exports of its parts have
+  /// ended. The step may export the rest of the subtree, split it again, or put it at the head of
+  /// the export queue.
   private static boolean requeuesSplitTree(RankStep s) {
     return over(
         s,

@@ -27,7 +27,7 @@ final class Coverages {
     }
   }
 
-  /// Returns the coverage of all but the large models.
+  /// Explores every model except the large ones, and returns their coverage.
   static Coverage exploreAll() {
     return explore(ModelFile.upTo(ModelOptions.directory(), Size.ALL));
   }

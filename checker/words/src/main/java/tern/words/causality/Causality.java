@@ -38,7 +38,7 @@ public final class Causality {
 
   private final List<Link> links = new ArrayList<>();
 
-  /// The step in which each rank last asked the monitor for a state.
+  /// The step in which each rank last asked the monitor to change the rank's state in the MDS map.
   private final Map<Node, Integer> asked = new HashMap<>();
 
   /// The step in which each rank's latest incarnation started.
@@ -74,8 +74,9 @@ public final class Causality {
     return causality;
   }
 
-  /// Returns the step at another node that enables `event` without sending a message, such as a
-  /// rank's request to the monitor. Returns 0 if there is no such step.
+  /// Returns the number of the earlier step at another node that made `event` possible, or 0 if
+  /// there is none. Only dependencies without a message count. For example, the monitor can publish
+  /// a rank's new state only after the rank has asked for it.
   private int enabling(Event event) {
     return switch (event) {
       case Event.FindIdleSessions it -> ended.getOrDefault(Node.of(it.c()), 0);
@@ -126,8 +127,9 @@ public final class Causality {
     return link(step).at();
   }
 
-  /// Returns the step that sent the message that `step` receives, or that enabled `step` from
-  /// another node. The result is empty if there is no such step in the trace.
+  /// Returns the step at another node on which `step` directly depends, or empty if the trace has
+  /// none. That step either sent the message that `step` receives, or made `step` possible without
+  /// a message.
   public OptionalInt sentIn(int step) {
     int sentIn = link(step).sentIn();
     return sentIn == 0 ? OptionalInt.empty() : OptionalInt.of(sentIn);

@@ -41,9 +41,9 @@ public final class Reducer {
     this.breaches = breaches;
   }
 
-  /// Shortens a trace to the steps that are needed to reproduce the violations at its end. If the
-  /// trace ends without a violation, its first violating step is reproduced instead. Returns empty
-  /// if the trace has no violation at all.
+  /// Shortens a trace to the steps that are needed to reproduce the violations at its end. If there
+  /// is no violation at the end, the earliest violations in the trace are used instead. Returns
+  /// empty if the trace has no violation at all.
   public static Optional<Reduced> reduce(Model model, Path<Cluster, Event> path) {
     return wrong(model, path).map(breaches -> new Reducer(model, path, breaches).reduced());
   }

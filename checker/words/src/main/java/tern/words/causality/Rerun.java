@@ -37,8 +37,8 @@ final class Rerun {
     return causality;
   }
 
-  /// Returns the trace without the `dropped` steps, up to the first step that has all wanted
-  /// violations. Returns empty if there is no such step.
+  /// Replays the trace without the steps in `dropped`, until a step reproduces all the required
+  /// violations. Returns the replayed steps, or empty if no step reproduces the violations.
   Optional<Path<Cluster, Event>> without(BitSet dropped) {
     var taken = new ArrayList<Step<Cluster, Event>>();
     var cluster = path.initial();
@@ -64,9 +64,11 @@ final class Rerun {
     return wanted.stream().allMatch(breach -> breach.isIn(model, before, after));
   }
 
-  /// Returns the event to replay for a step. If the event receives an MDS map, it is adjusted to
-  /// that map's current position among the maps in flight. The result is empty if the map is not in
-  /// flight in this replay.
+  /// Returns the event with which to replay step `number` of the original trace.
+  ///
+  /// An event that receives an MDS map identifies the map by its position among the maps in flight,
+  /// so that position is recomputed for this replay. The result is empty if the map is not in
+  /// flight.
   private Optional<Event> event(int number, DeliveryLog log) {
     var event = path.steps().get(number - 1).event();
     if (!(event instanceof Event.Seeing map)) {

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Inspects the kernel's records and sealed interfaces by reflection.
 ///
-/// All of the codec's reflection on records and sealed interfaces is in this class. The browser has
-/// no reflection, so the build of `tern:page` generates a substitute with the same methods from
-/// this class's results.
+/// No other class of the codec inspects them by reflection, because reflection is not available in
+/// the browser. The build of `tern:page` replaces this class with a generated one, whose methods
+/// return precomputed results.
 public final class Anatomy {
   private Anatomy() {}
 

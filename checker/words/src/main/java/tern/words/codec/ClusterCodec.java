@@ -32,7 +32,7 @@ public final class ClusterCodec {
     return new ClusterCodec(KernelTypes.clustersAmong(names));
   }
 
-  /// Returns the structure that all encoded states share.
+  /// Returns the schema of an encoded state: a record with one field for each variable of the spec.
   public Form.RecordOf form() {
     return (Form.RecordOf) codec.form();
   }

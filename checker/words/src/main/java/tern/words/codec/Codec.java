@@ -15,7 +15,7 @@ interface Codec {
   /// @throws CodecException if `value` does not represent an object of the type
   @Nullable Object decode(Value value);
 
-  /// Returns the structure that all encoded values share.
+  /// Returns a schema of the TLA+ values that this codec produces.
   default Form form() {
     return Form.Atom.OTHER;
   }

@@ -19,7 +19,7 @@ final class Scalars {
 
   private Scalars() {}
 
-  /// Returns a codec that uses the two given functions.
+  /// Returns a codec for `type` that converts with the functions `encode` and `decode`.
   static <T> Codec of(Class<T> type, Function<T, Value> encode, Function<Value, T> decode) {
     return of(type, Form.Atom.OTHER, encode, decode);
   }

@@ -18,7 +18,8 @@ import tern.kernel.cluster.Shape.Link;
 import tern.kernel.cluster.Shapes;
 import tern.tla.trace.Fields;
 
-/// Converts topologies ([Shape]s) to and from TLA+ records like those in the spec's `Shapes`.
+/// Converts cluster topologies ([Shape]) to and from TLA+ records. The records have the same form
+/// as the predefined topologies that the spec lists in `Shapes`.
 final class ShapeCodec {
   private static final Codec SHAPE =
       KernelTypes.codecs()

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import tern.checker.value.Value;
 
-/// Converts objects of one kernel type to and from TLA+ values. Decoding reuses one instance for
-/// all equal parts, so decoded objects share memory as objects that the kernel computes do.
+/// Converts objects of one kernel type to and from TLA+ values. Equal parts are decoded to the same
+/// instance, so decoded objects share memory in the same way as those that the kernel computes.
 public final class TypeCodec<T> {
   private final Class<T> type;
   private final Codec codec;

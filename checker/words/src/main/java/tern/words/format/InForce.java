@@ -17,9 +17,9 @@ public record InForce(EnumSet<Repair> repairs) {
     return new InForce(set);
   }
 
-  /// Returns each list of repairs that `sound`, the fully repaired protocol, stood for in an
-  /// earlier version of Tern. The lists are ordered from the newest to that of the first release.
-  /// Each is a prefix of the names in [Repair], because new repairs are appended to that enum.
+  /// Returns the repairs of the fully repaired protocol (`sound`) in each earlier version of Tern,
+  /// from the newest version back to the first release. Each list is a prefix of the names in
+  /// [Repair], because new repairs are appended to that enum.
   public static List<List<String>> formerlySound() {
     var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
     var former = new ArrayList<List<String>>();
@@ -51,8 +51,8 @@ public record InForce(EnumSet<Repair> repairs) {
         : String.join("+", names("seed", repairs));
   }
 
-  /// Returns the label for use in a sentence: `protocol seed`, `protocol seed with MatchCancel`,
-  /// `all repairs but MatchCancel`.
+  /// Names this set of repairs for use in a sentence, such as `protocol seed` (no repairs),
+  /// `protocol seed with MatchCancel` or `all repairs but MatchCancel`.
   public String words() {
     if (isAll()) {
       return "protocol sound";

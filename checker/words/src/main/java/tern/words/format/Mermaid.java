@@ -67,8 +67,9 @@ public final class Mermaid {
     out.append("    ").append(line).append('\n');
   }
 
-  /// Escapes the characters that are special to Mermaid as numbers, such as `#59;`. Mermaid ends a
-  /// text at `;`, reads `%%` as a comment or a directive, and reads the rest as HTML.
+  /// Replaces each character that is special to Mermaid with its numeric escape, such as `#59;`.
+  /// Mermaid ends a text at `;`, reads `%%` as a comment or a directive, and reads the rest as
+  /// HTML.
   private static String text(String text) {
     StringBuilder escaped = new StringBuilder();
     for (char c : Plain.of(text).toCharArray()) {

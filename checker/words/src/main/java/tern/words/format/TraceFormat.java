@@ -18,7 +18,7 @@ public enum TraceFormat {
   ITF,
   /// A log with vector clocks, for ShiViz.
   SHIVIZ,
-  /// A TLA+ module, with a configuration, with which TLC replays the trace.
+  /// A TLA+ module and its configuration, which make TLC replay the trace.
   TLA,
   /// The browser page with the trace embedded. For this format, [#text] returns only the trace to
   /// embed.

@@ -32,11 +32,11 @@ record TraceGoal(
 
   /// The steps that are allowed after the last step of a trace.
   enum Continuation {
-    /// No further step.
+    /// TLC may take no step after the last step of the trace.
     ENDS,
-    /// Only the steps of the trace's final loop, repeated forever, if the trace has such a loop.
+    /// TLC may only repeat the loop at the end of the trace, if the trace has one.
     REPEATS,
-    /// Any step of the spec.
+    /// TLC may continue after the trace with any steps that the spec allows.
     FREELY
   }
 

@@ -55,7 +55,7 @@ public final class TraceModule {
     text.append("    \\/ traceStep = %d /\\ traceStep' = %d /\\ %s\n".formatted(from, to, action));
   }
 
-  /// Returns the TLC configuration for the module.
+  /// Returns the TLC configuration for the generated module that replays the trace.
   public static String configuration(Config config, Account account) {
     TraceGoal goal = TraceGoal.of(account);
     return config

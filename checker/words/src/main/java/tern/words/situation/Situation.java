@@ -46,7 +46,7 @@ public record Situation(String text, Predicate<View> test) {
     return new Situation(text, new SituationParser(new SituationLexer(text), vocabulary).parse());
   }
 
-  /// Returns this predicate for the states of a model. The result is thread-safe.
+  /// Returns a thread-safe test that evaluates this predicate on a state of `model`.
   public Predicate<Cluster> in(Model model) {
     return cluster ->
         test.test(new View(cluster, name -> Vocabulary.property(name).holds(model, cluster)));

@@ -15,7 +15,8 @@ final class SituationLexer {
   private static final String SINGLE = "(),";
   private static final String QUOTES = "\"'`´";
 
-  /// A word and its index in the text. The word is empty at the end of the text.
+  /// A word of the input, with the index of its first character. An empty word marks the end of the
+  /// input.
   record Word(String text, int position) {}
 
   private final String text;

@@ -41,9 +41,9 @@ public record SituationMessage(
     List<Component> subjects) {
   private static final Set<String> ANSWERS = Set.of("success", "pinned");
 
-  /// The names of the fields that say which directories a message is about, as tested by the clause
-  /// `about DIR` of a predicate. This set applies only to messages that have a field `dir`. Any
-  /// other directories in such a message, such as nested subtree roots, only describe the subtree.
+  /// The message fields that a predicate's clause `about DIR` tests, if the message has a field
+  /// named `dir`. The other directories in such a message, such as the roots of nested subtrees,
+  /// are ignored because they only describe the subtree.
   private static final Set<String> MORE = Set.of("dir", "want", "wants", "pinned");
 
   private static final Map<String, SituationMessage> ALL = all();

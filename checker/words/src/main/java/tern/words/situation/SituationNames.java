@@ -44,13 +44,14 @@ final class SituationNames {
         + (clients.isEmpty() ? "" : "a client (" + clientNames() + "), ");
   }
 
-  /// Offers the ranks as completions at the current position.
+  /// Suggests the names of the ranks, and `any`, for auto-completing the next word of the
+  /// predicate.
   void offerRanks() {
     words.offer(ranks.stream().map(Node::toString).toList());
     words.offer(List.of(ANY));
   }
 
-  /// Offers the directories as completions at the current position.
+  /// Suggests the paths of the directories for auto-completing the next word of the predicate.
   void offerDirs() {
     words.offer(names.dirs());
   }
@@ -93,7 +94,8 @@ final class SituationNames {
     return Node.ofClient(words.oneOf(names.clients(), "a client:"));
   }
 
-  /// Parses a rank, `any` or a client.
+  /// Parses the name of a rank or a client, and returns that node. Returns all ranks for the word
+  /// `any`.
   List<Node> nodes() {
     if (isClient()) {
       return List.of(client());

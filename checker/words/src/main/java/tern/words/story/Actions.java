@@ -16,9 +16,11 @@ import tern.words.codec.Anatomy;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 
-/// The actions of the spec by name, for traces that name an action without giving an [Event].
+/// The catalogue of the spec's actions, indexed by name. It serves traces that record only an
+/// action's name and parameters, and no [Event] object.
 ///
-/// The names and parameters are those of the kernel's events. A test compares them with `Next`.
+/// The names and parameters are those of the kernel's events. A test compares them with the spec's
+/// next-state relation, `Next`.
 public final class Actions {
   /// An action of the spec, with the texts that describe it to a user.
   public static final class Action {

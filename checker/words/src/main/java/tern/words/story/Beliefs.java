@@ -65,7 +65,7 @@ public record Beliefs(
     return CLUSTERS.decode(state).mds().values().map(mds -> of(mds, dirs)).toJavaList();
   }
 
-  /// Returns the monitor's current map in everyday words.
+  /// Describes the monitor's current MDS map in everyday words.
   public static String map(Value state) {
     return Labels.of(CLUSTERS.decode(state).monitor().map()).says();
   }

@@ -72,7 +72,8 @@ abstract class Changes<T> {
     each(field.apply(before), field.apply(after), change);
   }
 
-  /// Calls `change`, in the order of the keys, where two maps differ. Null stands for an empty map.
+  /// Calls `change` for each key whose entry differs between two maps, in key order. A null map
+  /// counts as empty.
   static <K, V> void each(
       @Nullable TreeMap<K, V> old, @Nullable TreeMap<K, V> now, Change<K, V> change) {
     var keys = new java.util.TreeSet<K>();

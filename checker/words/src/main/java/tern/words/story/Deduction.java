@@ -20,8 +20,8 @@ import tern.kernel.session.Client;
 import tern.tla.trace.Call;
 
 /// Deduces the action of a step from its effect, for traces that do not name their actions. TLC's
-/// text output names only an operator that the action uses, mostly `Receive`, and the ITF trace
-/// format names nothing.
+/// text output labels a step only with a helper operator of the spec, usually `Receive`, and traces
+/// in the ITF format have no labels at all.
 ///
 /// The action can be deduced if the step receives a message, runs a queued callback, completes a
 /// journal entry, crashes a rank, or is taken by a client.

@@ -75,8 +75,8 @@ public final class DeliveryLog {
     return deliveries.getLast();
   }
 
-  /// Returns how many of the messages that left a channel in one step may have reached the
-  /// receiver. Any further messages that left the channel were lost.
+  /// Returns the largest number of messages that a step can have delivered from `channel`. If the
+  /// step removed more messages than this from the channel, the rest were lost.
   private int receives(Channel channel, @Nullable Event event, Cluster next) {
     if (event == null) {
       boolean crash =

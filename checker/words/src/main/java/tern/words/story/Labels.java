@@ -674,7 +674,9 @@ public final class Labels {
     };
   }
 
-  /// Returns the label of a message about `dir`. In `says`, `@` stands for `dir`.
+  /// Builds the texts that describe a message about the dirfrag `dir`.
+  ///
+  /// @param says the message in everyday words; each `@` in it is replaced with the path of `dir`
   private static MessageLabel label(Object message, Dir dir, String says) {
     return named(name(message), dir, says.replace("@", dir.path()));
   }
@@ -758,9 +760,11 @@ public final class Labels {
     return label(m, dir, says).with(dir + ": cap " + capId + more);
   }
 
-  /// Describes the counterpart, at another rank, of a client capability (cap) that is migrating.
-  /// Returns `format` filled in with the counterpart's id and rank, or `none` if `peer` names no
-  /// cap.
+  /// Describes `peer`, the capability (cap) at another rank that corresponds to a client's
+  /// migrating cap.
+  ///
+  /// @param format the text to return, with a placeholder for that cap's id and rank
+  /// @param none the text to return if there is no such cap
   private static String peer(Cap.Peer peer, String format, String none) {
     return peer.capId() == 0
         ? none

@@ -28,8 +28,9 @@ import tern.words.codec.ClusterCodec;
 
 /// Describes how one step has changed a rank: first its migrations, then its cache, then the rest.
 ///
-/// Bookkeeping is omitted: `draining`, `lastTid`, the rank's own nonces, and the flags EXPORTING
-/// and IMPORTING, which follow from the migrations.
+/// Bookkeeping is omitted: the fields `draining` and `lastTid`, and the nonces of the rank's own
+/// replicas. The flags EXPORTING and IMPORTING are omitted too, because they follow from the
+/// migrations.
 
 final class RankChanges extends Changes<Mds> {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
@@ -110,7 +111,8 @@ final class RankChanges extends Changes<Mds> {
     sayIf(differs(Mds::assertion), "✗ aborts on assertion " + after.assertion());
   }
 
-  /// Describes the export queue. Its counters are omitted, because they follow from the exports.
+  /// Describes the changes to the export queue. The queue's counters are omitted, because they can
+  /// be derived from the rank's exports.
   private void queue(ExportQueue old, ExportQueue now) {
     sayIf(old.maxSize() != now.maxSize(), "size limit for one export: " + now.maxSize());
     for (var split : without(now.splits(), old.splits())) {
@@ -205,9 +207,10 @@ final class RankChanges extends Changes<Mds> {
     removed(Mds::uncommitted).forEach(dir -> say(dir + " is committed"));
   }
 
-  /// Describes the changes to client sessions, including the marks with which an import keeps
-  /// sessions open. The rank also keeps a total count of these marks. A change in that count gets
-  /// its own line only if no line already reports the marks of a particular session.
+  /// Describes the changes to the rank's client sessions.
+  ///
+  /// An import marks sessions to keep them open, and the rank counts these marks. A change in the
+  /// count is reported only if no other line reports a change in the marks.
   private void sessions() {
     lines.addAll(SessionChanges.between(before.sessionMap(), after.sessionMap()));
     if (differs(Mds::importing)
@@ -248,8 +251,8 @@ final class RankChanges extends Changes<Mds> {
     }
   }
 
-  /// Describes a change in the set of ranks from which a recovery awaits messages. The rank itself
-  /// is omitted: it is in that set only while it opens its client sessions.
+  /// Describes a change in the set of ranks whose recovery messages this rank is waiting for. The
+  /// rank itself is not listed: it is in that set only while it opens its client sessions.
   private void awaited(Function<Recovery, TreeSet<Rank>> gather, String messages) {
     var now = gather.apply(after.recovery()).remove(after.rank());
     if (!now.equals(gather.apply(before.recovery()).remove(after.rank()))) {

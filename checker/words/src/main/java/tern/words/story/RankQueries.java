@@ -11,7 +11,8 @@ import tern.kernel.cache.Dirfrag;
 public final class RankQueries {
   private RankQueries() {}
 
-  /// Returns the state that the rank has in its own map, or `halted`.
+  /// Returns the rank's state according to its own MDS map, such as `active`, or `halted` if the
+  /// rank has crashed.
   public static String state(Mds mds) {
     return mds.halted() ? "halted" : mds.state().toString();
   }
@@ -32,7 +33,7 @@ public final class RankQueries {
     return authority(mds, slash <= 0 ? Dir.ROOT : new Dir(dir.path().substring(0, slash)));
   }
 
-  /// Whether the rank has the auth bit of a dirfrag.
+  /// Whether the rank's cache marks it as the authority of a dirfrag (Ceph's auth bit).
   public static boolean owns(Mds mds, Dir dir) {
     return mds.cache().get(dir).exists(Dirfrag::auth);
   }

@@ -27,7 +27,7 @@ public record Story(
   /// The line that describes a step which changes nothing and sends nothing.
   public static final String NOTHING = "nothing changes";
 
-  /// The placeholder node that takes every step if the kernel cannot decode a trace's states.
+  /// The placeholder node to which every step is attributed if a trace's states cannot be decoded.
   private static final Node SYSTEM = Node.ofClient("system");
 
   public Story {

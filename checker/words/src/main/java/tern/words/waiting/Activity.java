@@ -29,10 +29,11 @@ record Activity(
     REQUEST("leftover request for the export of %s", "%s's leftover request for the export of %s"),
     /// The holding of auth pins on behalf of another rank's export.
     GRANT("auth pins held for %2$s's request", "%1$s, which holds auth pins for %3$s's request,"),
-    /// A deferred reply to a request from another rank. It appears only inside a [Chain].
+    /// A reply that the rank owes to another rank, whose request it has deferred. This kind of
+    /// activity appears only inside a [Chain].
     REPLY("reply to %2$s", "%1$s's reply to %3$s"),
-    /// A request for a replica of an inode (`MDiscover`) that has been deferred. It appears only
-    /// inside a [Chain].
+    /// A deferred request (`MDiscover`) for a replica of an inode. This kind of activity appears
+    /// only inside a [Chain].
     DISCOVER("discover of the inode of %s", "%s's discover of the inode of %s"),
     /// An import that journal replay has left ambiguous: the rank does not know whether it has
     /// authority.
@@ -70,7 +71,7 @@ record Activity(
     return new Activity(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
   }
 
-  /// Returns the activity in which rank `m` has yet to reply to a deferred request from rank `to`.
+  /// Returns the activity of answering a request from rank `to` that rank `m` has deferred.
   static Activity ofReply(Mds m, Rank to) {
     return new Activity(Kind.REPLY, m.rank(), m.incarnation(), Dir.NONE, to, 0, "");
   }
@@ -113,7 +114,8 @@ record Activity(
     return name() + (phase.isEmpty() ? "" : ", " + phase + ",");
   }
 
-  /// Returns [#subject] without the phase, such as `r0's export of /a to r1`.
+  /// Returns a name for the activity that includes its rank but not its phase, such as `r0's export
+  /// of /a to r1`.
   String name() {
     return kind.subject.formatted("r" + at, dir, "r" + peer);
   }

@@ -59,7 +59,7 @@ record ClusterView(Model model, Cluster cluster, History history) {
     return Instance.of(mds(r)) == Instance.RUNS;
   }
 
-  /// Whether rank `to` knows the current incarnation of rank `r` from its own MDS map.
+  /// Whether the MDS map of rank `to` shows the current incarnation of rank `r`.
   boolean isKnown(Rank r, Rank to) {
     return mds(to).map().incarnationOf(r) == mds(r).incarnation();
   }
@@ -149,8 +149,9 @@ record ClusterView(Model model, Cluster cluster, History history) {
         : step(fact, Enabled.maps(mds(r), unseen(r).size())).or(() -> busy(r));
   }
 
-  /// Returns the step in which rank `r` receives its next MDS map, if the current map of `r` has an
-  /// outdated state or incarnation for rank `q`.
+  /// Returns the delivery of rank `r`'s next MDS map as a [Blocker], if `r` has an outdated view of
+  /// rank `q`. The view is outdated if the monitor's map shows a different state or incarnation for
+  /// `q`.
   Optional<Blocker> outdatedMap(Rank r, Rank q) {
     var known = mds(r).map();
     boolean current =

@@ -20,10 +20,11 @@ record ContextWaits(ClusterView view) {
   static final String NO_CONTEXT = "no queued or waiting context can resume the operation";
 
   /// Returns the things that an activity's callbacks are waiting for. If the activity has no
-  /// callback, returns a single wait that nothing can end.
+  /// callback, returns one wait, which can never end.
   ///
   /// @param mine selects the activity's callbacks among all callbacks at its rank
-  /// @param what the description of that single wait, as the object of "waits for"
+  /// @param what the description of the wait that can never end, phrased to follow the words "waits
+  ///   for"
   List<Wait> waits(Activity activity, Predicate<Context> mine, String what) {
     return waits(activity, mine, new Wait(activity, what, Optional::empty, NO_CONTEXT));
   }

@@ -60,8 +60,9 @@ record Freezes(ClusterView view, Activity activity, Dir root) {
     }
   }
 
-  /// Adds a wait for each auth pin on `d` that is held by another export, or by the internal
-  /// request through which an export takes its pins.
+  /// Adds a wait for each auth pin on `d` that is held for an export other than the waiting
+  /// activity. The holder is either that export, or the internal request that the export started to
+  /// take its pins.
   private void migrations(Dir d, List<Wait> waits) {
     var r = activity.at();
     var m = view.mds(r);
@@ -96,16 +97,18 @@ record Freezes(ClusterView view, Activity activity, Dir root) {
         || e instanceof Export.Cancelling;
   }
 
-  /// Finds what blocks a client's request that holds an auth pin on `d` and needs a second auth pin
-  /// at the same rank.
+  /// Finds what keeps a client's request from getting a second auth pin at the same rank. The
+  /// request already holds an auth pin on `d`.
   private Optional<Blocker> localPin(Dir d) {
     return new ContextWaits(view)
         .blocker(activity, c -> c instanceof Context.RetryRequest it && it.dir().equals(d));
   }
 
-  /// Finds what keeps a client's request from getting an auth pin at rank `q`, while it already
-  /// holds one on `d`. Either the message that asks for the pin is in flight, or the reply is, or
-  /// `q` has deferred the message because the directory is frozen.
+  /// Finds what keeps a client's request from getting an auth pin at another rank, `q`. The request
+  /// already holds a local auth pin on `d`.
+  ///
+  /// There are three cases: the message that asks for the pin is in flight, the reply is in flight,
+  /// or `q` has deferred the message because the directory is frozen.
   private Optional<Blocker> remotePin(Rank q, Dir d) {
     var r = activity.at();
     Predicate<Context> deferred =

@@ -29,7 +29,7 @@ final class History {
     return new History(new Path<>(path.initial(), path.steps().subList(0, steps)));
   }
 
-  /// Returns the empty history of a state whose past is unknown.
+  /// Returns a history that has no steps and consists only of the state `cluster`.
   static History of(Cluster cluster) {
     return new History(new Path<>(cluster, List.of()));
   }
@@ -86,8 +86,9 @@ final class History {
     return sentIn == 0 ? "" : " of step " + sentIn;
   }
 
-  /// Describes whether a message was received, dropped or lost. Chooses the last message that
-  /// matches `wanted` and has left the channel, and returns empty if there is none.
+  /// Describes whether a message from one rank to another was received, dropped or lost. Of the
+  /// matching messages that are no longer in flight, describes the one that left the channel last.
+  /// Returns empty if there is none.
   Optional<String> fate(Rank from, Rank to, Predicate<Message> wanted) {
     return steps() == 0 ? Optional.empty() : log().fate(from, to, wanted);
   }

@@ -14,7 +14,7 @@ import tern.kernel.journal.Entry;
 ///
 /// @param activity the export, import or request that waits
 record Migration(ClusterView view, Activity activity) {
-  /// Whether a directory and an attempt number are those of this migration.
+  /// Whether this migration has the subtree root `dir` and the attempt number `tid`.
   boolean is(Dir dir, int tid) {
     return dir.equals(activity.dir()) && tid == activity.attempt();
   }
@@ -28,8 +28,8 @@ record Migration(ClusterView view, Activity activity) {
   /// Returns the wait for bystander `q` to ack an `MExportDirNotify`.
   ///
   /// @param purpose the purpose of the notification, such as "warning"
-  /// @param counts recognises the relevant notification and its ack by the new authority that they
-  ///   name
+  /// @param counts selects the notification and its ack; it tests the new authority that each of
+  ///   these messages carries
   Wait notifyAck(Rank q, String purpose, Predicate<DirAuth> counts) {
     return reply(
         q,

@@ -41,8 +41,9 @@ record Recoveries(ClusterView view) {
     return isUnreported(q) ? blocker(q) : view.outdatedMap(r, q);
   }
 
-  /// Returns a dependency on the recovery of the first rank that has crashed, or that the monitor's
-  /// map shows as failed or in one of `states`.
+  /// Finds the first rank that is down or whose recovery is in one of `states`, and returns its
+  /// recovery as a [Blocker]. The states are read from the monitor's map. A crashed rank counts as
+  /// down even if that map does not show its failure yet.
   Optional<Blocker> late(State... states) {
     var early = List.of(states);
     return Blocker.first(

@@ -43,8 +43,9 @@ record ReplicasToTrim(Stops stop) {
         "the cache entry is still in use");
   }
 
-  /// Finds what keeps the inode of `d` from being trimmed from the cache. That is the dirfrag `d`
-  /// itself while it is cached, and otherwise the first other thing that needs the inode.
+  /// Finds what keeps the inode of `d` from being trimmed from the cache. If the dirfrag `d` is
+  /// still cached, the dirfrag is the obstacle. Otherwise returns the first thing that still needs
+  /// the inode.
   private Optional<Blocker> inodeUser(Dir d) {
     if (!stop.m().holds(d)) {
       return Blocker.behind(users(d));

@@ -50,8 +50,9 @@ final class Reporter {
     this.search = search;
   }
 
-  /// Removes assertion failures, which would disable every step: a failed rank becomes a crashed
-  /// rank, and a failed client becomes a client that is gone.
+  /// Returns a copy of the cluster in which each rank or client that has failed an assertion has
+  /// crashed instead. This is necessary because no step is enabled in a state with a failed
+  /// assertion.
   private Cluster withoutDead(Cluster cluster) {
     var now = cluster;
     for (var m : cluster.mds().values()) {
@@ -187,15 +188,15 @@ final class Reporter {
     };
   }
 
-  /// Builds the report entry for a wait that the search could not end. Its explanation consists of
-  /// the lines in `first`, followed by those in `then`.
+  /// Builds the report entry for a wait for which the search found no end. The entry's explanation
+  /// consists of the lines in `first`, followed by those in `then`.
   private OfWait endless(Wait wait, List<String> first, List<String> then, Ending ending) {
     var lines = Stream.concat(first.stream(), then.stream()).toList();
     return new OfWait(wait.what(), since(wait.key()), lines, ending, List.of());
   }
 
-  /// Returns the first step of a path that contributes causally to the path's last step. If no
-  /// earlier step does, returns the last step itself.
+  /// Returns the earliest step of a path on which the path's last step causally depends. Returns
+  /// the last step itself if it depends on no earlier step.
   private static Event nextStep(Path<Cluster, Event> path) {
     var causality = Causality.of(path);
     int step = 1;
@@ -236,7 +237,8 @@ final class Reporter {
         List.of());
   }
 
-  /// Returns the kind of actor that takes a step, as the JSON field `kind` names it.
+  /// Returns the category of a step, such as `message` or `journal`, for the report's JSON field
+  /// `kind`.
   private static String actor(Event event) {
     return switch (event) {
       case Event.Delivery _ -> "message";
@@ -285,7 +287,8 @@ final class Reporter {
         key.activity().at(), task -> task.waits().stream().anyMatch(w -> w.key().equals(key)));
   }
 
-  /// Returns the step since which rank `r` has continuously had a task that matches `wanted`.
+  /// Finds the step in which rank `r` began a task that matches `wanted`. Only the latest
+  /// uninterrupted period with such a task counts.
   private Since since(Rank r, Predicate<Task> wanted) {
     var tasks = earlier.computeIfAbsent(r, _ -> new HashMap<>());
     int since =

@@ -37,9 +37,9 @@ final class Search {
   /// The number of states that a report's search visits for one wait before it gives up.
   static final int LIMIT = 5_000;
 
-  /// The number of states that are searched breadth first, which finds short paths. Further states
-  /// are searched depth first, which is better at finding a distant end of the wait when many steps
-  /// are enabled.
+  /// The number of states that a search visits breadth first before it switches to depth first.
+  /// Breadth first finds short paths. Depth first is better when many steps are enabled and the
+  /// wait ends only after a long path.
   private static final int BREADTH_FIRST = 300;
 
   /// The verdict of a search.
@@ -48,8 +48,8 @@ final class Search {
     ENDS,
     /// The wait cannot end. The result's path leads to a state that shows the reason.
     STUCK,
-    /// The wait cannot end, and an assertion fails before the cluster runs out of steps that must
-    /// happen. The result's path leads to a state that shows why the wait is stuck.
+    /// The wait cannot end, and the steps that must eventually happen lead to a failed assertion.
+    /// The result's path leads to a state that shows why the wait is stuck.
     ABORTS,
     /// The wait cannot end, and the cluster keeps taking steps forever. The result's path is empty.
     LOOPS,
@@ -170,7 +170,7 @@ final class Search {
         .toList();
   }
 
-  /// The search for one wait.
+  /// A single search, which decides whether one wait can end.
   private final class Run {
     private final Visit start;
     private final Wait.Key key;
@@ -202,9 +202,9 @@ final class Search {
       return frontier.isEmpty() ? endless() : result(Answer.UNDECIDED, start);
     }
 
-    /// Tries to end the wait by always taking the step that it ultimately depends on, which is the
-    /// end of its [Chain]. Starts at `first`, and returns the state in which the wait has ended, or
-    /// empty if these steps do not end it.
+    /// Tries to end the wait greedily, starting from the state `first`. In each state, takes the
+    /// step at the end of the wait's [Chain] of dependencies. Returns the state in which the wait
+    /// has ended, or empty if these steps do not end it.
     private Optional<Visit> follow(Visit first) {
       var next = Optional.of(first);
       while (next.isPresent() && seen.size() < limit && seen.add(next.get().vertex())) {
@@ -249,10 +249,11 @@ final class Search {
           .map(Optional::get);
     }
 
-    /// Chooses the state in which the report explains a stuck wait: the nearest visited state that
-    /// gives the same explanation as `last`. Only a state in which the cluster can make no more
-    /// progress, such as `last`, is sure to show the true reason, but a shorter path is easier to
-    /// read.
+    /// Chooses the state that the report uses to explain a stuck wait.
+    ///
+    /// The true reason is certain to show only in a state in which the cluster can make no more
+    /// progress; `last` is such a state. A shorter path is easier to read, so this method returns
+    /// the visited state that is nearest to the start and gives the same explanation as `last`.
     private Visit nearestLike(Open last) {
       var explanation = last.chain().explanation();
       return visited.stream()

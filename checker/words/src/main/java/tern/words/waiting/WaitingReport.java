@@ -109,8 +109,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
     NOBODY,
     /// The wait cannot end, because it depends on waits that form a cycle.
     DEADLOCK,
-    /// The wait cannot end, and an assertion fails before the cluster runs out of steps that must
-    /// happen.
+    /// The wait cannot end, and the steps that must eventually happen lead to a failed assertion.
     ABORT,
     /// The search reached its state limit before it found an answer.
     UNDECIDED

@@ -51,7 +51,8 @@ public record Ending(
     return new Ending(bad, headline, joined(lines, notes), violated, fair);
   }
 
-  /// Combines this outcome with another violation of the same trace.
+  /// Merges this outcome with `other`, for a trace that has two violations. The result takes its
+  /// fairness conditions from `other`.
   public Ending and(Ending other) {
     return new Ending(
         true,

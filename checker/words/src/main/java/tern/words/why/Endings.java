@@ -69,7 +69,10 @@ public final class Endings {
     return new Endings(state, breaches, repairs).ending("");
   }
 
-  /// Describes the end of a trace whose model is unknown. Only failed assertions can be detected.
+  /// Describes the end of a trace whose model is unknown. Without the model, failed assertions can
+  /// be detected but violated properties cannot.
+  ///
+  /// @param otherwise the headline if there is no violation
   public static Ending of(Behaviour behaviour, String otherwise) {
     return new Endings(behaviour.last(), List.of(), Repairs.NONE).ending(otherwise);
   }

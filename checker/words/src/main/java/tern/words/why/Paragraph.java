@@ -14,10 +14,10 @@ import tern.words.story.Node;
 abstract class Paragraph {
   final TraceIndex trace;
 
-  /// The number of the last step.
+  /// The number of the trace's last step.
   final int last;
 
-  /// The last state.
+  /// The state of the cluster at the end of the trace.
   final Cluster end;
 
   final List<String> sentences = new ArrayList<>();
@@ -39,12 +39,14 @@ abstract class Paragraph {
     return trace.since(last, at(rank, reading));
   }
 
-  /// Turns a function of a rank's state into a function of the whole state.
+  /// Returns a function that finds this rank in a state of the cluster, and applies `reading` to
+  /// the rank's state.
   static <T> Function<Cluster, T> at(Mds rank, Function<Mds, T> reading) {
     return state -> reading.apply(Node.of(rank.rank()).mds(state));
   }
 
-  /// Turns a function of a client's state into a function of the whole state.
+  /// Returns a function that finds this client in a state of the cluster, and applies `reading` to
+  /// the client's state.
   static <T> Function<Cluster, T> at(Client client, Function<ClientState, T> reading) {
     return state -> reading.apply(Node.of(client).clientState(state));
   }

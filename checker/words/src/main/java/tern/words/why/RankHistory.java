@@ -80,8 +80,8 @@ record RankHistory(TraceIndex trace, Node node, int step) {
     return "has been " + Words.state(mds().state()) + " since " + trace.cite(since(Mds::state));
   }
 
-  /// Describes the state of `other` in the rank's map, unless it is active: `has known since step 5
-  /// (HandleMdsMap) that r1 is stopping`.
+  /// Describes what this rank's MDS map says about the rank `other`, such as `has known since step
+  /// 5 (HandleMdsMap) that r1 is stopping`. The result is empty if the map shows `other` as active.
   Optional<String> view(Rank other) {
     var state = mds().map().stateOf(other);
     var since = trace.cite(since(mds -> mds.map().stateOf(other)));

@@ -38,8 +38,9 @@ public final class TraceClaims {
     requireNames(trace, model, Set.of());
   }
 
-  /// Checks that a trace uses only valid names, as [#requireNames(Trace, Model)] does. In addition,
-  /// the violation that the trace declares may have one of the names in `more`.
+  /// Checks that a trace uses only valid names, as [#requireNames(Trace, Model)] does.
+  ///
+  /// @param more additional names to accept for the violation that the trace's header declares
   public static void requireNames(Trace trace, Model model, Set<String> more) {
     requireViolable(trace, more);
     Names names = Names.of(model.shape());
