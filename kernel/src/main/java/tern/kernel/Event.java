@@ -46,8 +46,8 @@ public sealed interface Event {
 
   /// An event in which a rank receives an MDS map from the monitor.
   sealed interface Seeing extends AtRank {
-    /// Returns the position, counted from 1, of the received map among the rank's pending MDS maps.
-    /// The rank skips the maps before that position.
+    /// Returns which of its pending MDS maps the rank receives, counted from 1. The rank skips the
+    /// earlier ones.
     int k();
   }
 
@@ -77,8 +77,8 @@ public sealed interface Event {
   /// `Server::handle_slave_auth_pin_ack`.
   record HandleExportAuthPinAck(Rank r, Rank p) implements Delivery {}
 
-  /// A rank learns that an exporter's request has ended, and drops the auth pins that it granted.
-  /// Ceph: `Server::handle_slave_request`.
+  /// A rank learns that an exporter no longer needs the auth pins that this rank granted it, and
+  /// drops them. Ceph: `Server::handle_slave_request`.
   record HandleExportRequestFinish(Rank r, Rank p) implements Delivery {}
 
   /// The importer receives the first message of a migration, and looks up the subtree's inode.
@@ -106,8 +106,8 @@ public sealed interface Event {
   /// (nested subtree roots). Ceph: `Migrator::handle_export_prep`.
   record HandleExportPrep(Rank r, Rank p) implements Delivery {}
 
-  /// The importer continues once the bounds (nested subtree roots) that it requested are in its
-  /// cache. Ceph: `Migrator::handle_export_prep`.
+  /// The importer resumes preparing for an import, now that it has cached the subtree's bounds
+  /// (nested subtree roots). Ceph: `Migrator::handle_export_prep`.
   record ResumeExportPrep(Rank r) implements RunsContext {}
 
   /// The exporter learns that the importer is ready, or has given up. Ceph:
@@ -149,8 +149,8 @@ public sealed interface Event {
   /// `Migrator::handle_export_finish`.
   record HandleExportFinish(Rank r, Rank p) implements Delivery {}
 
-  /// A journal entry that nothing waits for becomes durable: the end of an import, or a subtree
-  /// map. Ceph: `MDLog::submit_entry`.
+  /// A journal entry without a callback becomes durable. The entry records either the end of an
+  /// import or the rank's subtree map. Ceph: `MDLog::submit_entry`.
   record JournalSafe(Rank r) implements Completes {}
 
   /// The exporter cancels an export whose freeze makes no progress and blocks other work. Ceph:
@@ -164,7 +164,8 @@ public sealed interface Event {
   /// A rank receives a request for replicas. Ceph: `MDCache::handle_discover`.
   record HandleDiscover(Rank r, Rank p) implements Delivery {}
 
-  /// A rank retries a request for replicas that it had put off. Ceph: `C_MDS_RetryMessage`.
+  /// A rank tries again to answer another rank's request for replicas, which had to wait. Ceph:
+  /// `C_MDS_RetryMessage`.
   record RetryDiscover(Rank r) implements RunsContext {}
 
   /// A rank receives the replicas that it requested, or a hint at which rank to ask. Ceph:
@@ -358,12 +359,12 @@ public sealed interface Event {
   /// A client request takes an auth pin in a dirfrag. Ceph: `CDir::auth_pin`.
   record AuthPin(Rank r, Dir d) implements AtRank, Environment {}
 
-  /// A client request takes an auth pin in `d`, and asks another rank for one in `x`. Ceph:
-  /// `Locker::acquire_locks`.
+  /// A client request starts and needs two auth pins. It takes one on dirfrag `d`, and asks another
+  /// rank for one on dirfrag `x`. Ceph: `Locker::acquire_locks`.
   record BeginRequest(Rank r, Dir d, Dir x) implements AtRank, Environment {}
 
-  /// A client request with an auth pin in `d` finds `x` frozen, and waits without dropping the pin.
-  /// Ceph: `Server::validate_dentry_dir`.
+  /// A client request starts to wait for the frozen dirfrag `x`. While it waits, it keeps its auth
+  /// pin on dirfrag `d`. Ceph: `Server::validate_dentry_dir`.
   record WaitWithPin(Rank r, Dir d, Dir x) implements AtRank, Environment {}
 
   /// Client requests remove the last entry of a dirfrag. Ceph: `CDir::unlink_inode`.
@@ -445,7 +446,8 @@ public sealed interface Event {
   /// still in flight. Ceph: `Migrator::handle_export_discover`.
   record FailExportDiscover(Rank r, Rank p) implements Delivery {}
 
-  /// The exporter receives an acknowledgement for a cancelled export whose dirfrag has since been
-  /// split. Ceph: `MDCache::dispatch_fragment_dir`.
+  /// The exporter receives the importer's late acknowledgement for an export that has been
+  /// cancelled. The subtree's root dirfrag has been split in the meantime, and so no longer exists.
+  /// Ceph: `MDCache::dispatch_fragment_dir`.
   record HandleAckAfterSplit(Rank r, Rank p) implements Delivery {}
 }

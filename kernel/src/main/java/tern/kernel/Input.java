@@ -28,6 +28,7 @@ public sealed interface Input {
   /// `IsBlacklisted(clients[c])`.
   record Blacklisted() implements Input {}
 
-  /// The rank's state in the monitor's current map. TLA+: `monitor.map.state[r]`.
+  /// An input that reports the state of the event's rank in the monitor's current MDS map. TLA+:
+  /// `monitor.map.state[r]`.
   record Standing(MdsMap.State state) implements Input {}
 }

@@ -28,16 +28,17 @@ import tern.kernel.session.SessionMap;
 /// @param incarnation the number of the daemon that holds the rank, or held it last
 /// @param map the latest MDS map that the rank has received
 /// @param cache the cached dirfrags
-/// @param inodes the cached directory inodes, by the name of their dirfrag, with the migrator's
-///   pins
+/// @param inodes the cached directory inodes, keyed by the name of their dirfrag, each with the
+///   reasons (pins) for which migrations keep it cached
 /// @param exports the exports in progress, by subtree root
 /// @param exportQueue the queued exports, and the counters that throttle them
 /// @param imports the imports in progress, by subtree root
-/// @param ambiguousImports the imports whose outcome is unknown, with their bounds (nested subtree
-///   roots): the exporter failed before the end, or replay found no end
-/// @param recovery the progress of resolve and rejoin
+/// @param ambiguousImports the imports whose outcome is unknown, each with its bounds (nested
+///   subtree roots). Either the exporter failed during the import, or this rank replayed a journal
+///   that records only the import's start
+/// @param recovery the progress of the resolve and rejoin phases of a recovery
 /// @param contexts the continuations that are ready to run
-/// @param draining whether `contexts` must run to the end before the rank does anything else
+/// @param draining whether the rank must run all of `contexts` before it does anything else
 /// @param waiting the continuations that wait for a condition
 /// @param journal the submitted journal entries that are not durable yet
 /// @param durable the dirfrags that the rank would own after a replay of its durable journal
@@ -46,19 +47,20 @@ import tern.kernel.session.SessionMap;
 /// @param delayedExpires the cache expire messages that were put off, by subtree root
 /// @param flushes the session flushes for which `ExportSessionsFlushed` is still to happen
 /// @param clientPins the dirfrags in which a client request holds an auth pin
-/// @param locked the inodes that a client request has locked, and whether it also holds an auth pin
+/// @param locked the inodes that a client request has locked, each with whether that request also
+///   holds an auth pin
 /// @param uncommitted the dirfrags whose inode has no committed dentry yet
 /// @param lastTid the id of the rank's latest export attempt
-/// @param importing how many imports have marked client sessions, which keeps those from being
-///   closed; one count for all sessions. Ceph: `Session::importing_count`
+/// @param importing how many imports are keeping client sessions open, as one count for all
+///   sessions. Ceph: `Session::importing_count`
 /// @param sessionMap the sessions and caps of the rank's clients
 /// @param askedToStop whether the rank has asked the monitor to mark it as stopped
 /// @param readonly whether the rank is read-only because a write was refused
 /// @param requests the dirfrags in which a waiting client request holds an auth pin. Each maps to
 ///   the rank that was asked for a second pin, or to this rank if the request waits for another
 ///   subtree to unfreeze
-/// @param remoteRequests the requests that outlive this rank's exports, and the auth pins granted
-///   to other ranks' exports
+/// @param remoteRequests the auth pin requests that are left over from this rank's ended exports,
+///   and the auth pins granted to other ranks' exports
 /// @param halted whether the rank's daemon has crashed and no other has started
 /// @param assertion the assertion that the rank has failed, or null (the spec's "")
 public record Mds(
@@ -94,8 +96,9 @@ public record Mds(
     boolean halted,
     @With @Nullable Assertion assertion) {
 
-  /// Restores a halted rank from its journal alone; `BootStart` then starts its next incarnation.
-  /// The size limit of an export is set to the largest that the rules allow.
+  /// Rebuilds the state of a crashed rank from its journal alone. The rank stays halted until the
+  /// event `BootStart` starts its next incarnation. The size limit of an export is set to the
+  /// largest that the rules allow.
   ///
   /// @param incarnation the incarnation that ran last
   /// @param entries the durable entries, beginning with [tern.kernel.journal.Segments#head]
@@ -202,8 +205,9 @@ public record Mds(
         .withDurableError(next.error());
   }
 
-  /// Returns the rank's state after a crash. Only the journal (without its pending syncs),
-  /// `askedToStop` and the configuration survive. TLA+: `Halted`.
+  /// Returns the rank's state after a crash. Only the journal, `askedToStop` and the configuration
+  /// survive. Pending `ExportGo` entries are dropped from the journal, since they only flush it and
+  /// write nothing. TLA+: `Halted`.
   ///
   /// @param firstMap the MDS map to keep until the next incarnation starts
   public Mds blank(MdsMap firstMap) {

@@ -7,8 +7,9 @@ import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 
 /// A message from one rank to another. Each message carries the incarnations of its sender and
-/// receiver, and the epoch of the sender's MDS map, which the receiver must have reached. A reply
-/// on the request's own connection has epoch 0. Handlers leave these three fields at 0, and
+/// receiver, and the epoch of the sender's MDS map. The receiver handles the message only once its
+/// own map is at least that recent. A reply that is sent over the request's connection has epoch 0,
+/// and so never waits for a map. Handlers leave the epoch and the incarnations at 0, and
 /// [Step#send] fills them in.
 ///
 /// In a migration's messages, `dir` is the root of the subtree and `tid` identifies the export
@@ -58,9 +59,9 @@ public sealed interface Message {
     }
   }
 
-  /// The exporter's request that the importer cache the subtree's bounds (nested subtree roots).
-  /// The message carries replicas of dirfrags, and `trace` holds the nonce (version number) of
-  /// each.
+  /// The exporter's request that the importer cache the subtree's bounds (nested subtree roots). It
+  /// carries replicas of the dirfrags that lead to those bounds: `trace` maps each such dirfrag to
+  /// the nonce (version number) of its replica.
   record MExportDirPrep(
       int epoch,
       int sender,
@@ -223,7 +224,8 @@ public sealed interface Message {
     }
   }
 
-  /// A request to an authority for replicas of the path from `base` to `want`, or of `base` itself.
+  /// A request to an authority for replicas of the dirfrags and inodes on the path from `base` down
+  /// to `want`. If `want` is `Dir.NONE`, only the dirfrag `base` is requested.
   record MDiscover(int epoch, int sender, int receiver, Dir base, boolean wantsBaseDir, Dir want)
       implements Message {
     /// Creates an unsent message, whose epoch and incarnations are still 0.
@@ -270,8 +272,8 @@ public sealed interface Message {
     }
   }
 
-  /// A notice to the authority that the sender has dropped its replica of `dir` with this nonce
-  /// (replica version number).
+  /// A notice to the authority that the sender has dropped its replica of `dir`. `nonce` is that
+  /// replica's version number, and `container` is the root of the subtree that contains `dir`.
   record MCacheExpire(int epoch, int sender, int receiver, Dir container, Dir dir, int nonce)
       implements Message {
     /// Creates an unsent message, whose epoch and incarnations are still 0.
@@ -315,8 +317,9 @@ public sealed interface Message {
     }
   }
 
-  /// An exporter's request to an authority for auth pins on the inodes of `wants`, to be granted or
-  /// refused without waiting. Ceph: `MMDSSlaveRequest` with `OP_AUTHPIN`, marked `nonblock`.
+  /// An exporter's request for auth pins on the inodes of the dirfrags in `wants`. The authority of
+  /// those inodes must grant or refuse the pins without waiting. Ceph: `MMDSSlaveRequest` with
+  /// `OP_AUTHPIN`, marked `nonblock`.
   record MMDSExportAuthPin(
       int epoch, int sender, int receiver, Dir dir, int tid, TreeSet<Dir> wants)
       implements Message {
@@ -386,7 +389,9 @@ public sealed interface Message {
     }
   }
 
-  /// An authority's request that the holder of a replica hand over its caps on the file in `dir`.
+  /// A request from a file's authority that a rank with a replica of the file hand over the caps
+  /// that it has issued on it. Each dirfrag has one file in the model, so `dir` identifies the
+  /// file.
   record MGatherCaps(int epoch, int sender, int receiver, Dir dir) implements Message {
     /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MGatherCaps(Dir dir) {
@@ -399,7 +404,8 @@ public sealed interface Message {
     }
   }
 
-  /// The caps on the file in `dir`, handed from the holder of a replica to the authority.
+  /// A message that hands the caps issued on a replica of a file over to the file's authority. Each
+  /// dirfrag has one file in the model, so `dir` identifies the file.
   record MExportCaps(
       int epoch, int sender, int receiver, Dir dir, TreeMap<Client, Cap.Exported> caps)
       implements Message {
@@ -414,10 +420,10 @@ public sealed interface Message {
     }
   }
 
-  /// The authority's reply to [MExportCaps], by which a replica holder handed over its clients'
-  /// caps. The reply lists the clients that the authority could not notify, so that the replica
-  /// holder can redirect them to the authority. `capIds` gives the ids of those clients' caps at
-  /// the replica holder.
+  /// The authority's reply to [MExportCaps], sent to the replica holder that handed over its
+  /// clients' caps. The reply lists the clients that the authority could not notify, so that the
+  /// replica holder can redirect them to the authority. `capIds` gives the ids of those clients'
+  /// caps at the replica holder.
   record MExportCapsAck(
       int epoch,
       int sender,
@@ -515,7 +521,8 @@ public sealed interface Message {
     }
   }
 
-  /// A recovering rank's question whether the receiver is the authority of the file in `dir`.
+  /// A query from a recovering rank, which asks whether the receiver is the authority of a file.
+  /// Each dirfrag has one file in the model, so `dir` identifies the file.
   record MMDSOpenIno(int epoch, int sender, int receiver, Dir dir) implements Message {
     /// Creates an unsent message, whose epoch and incarnations are still 0.
     public MMDSOpenIno(Dir dir) {

@@ -6,9 +6,9 @@ package tern.kernel;
 ///
 /// @param number 0 or more for a real rank, negative for a placeholder
 public record Rank(int number) implements Comparable<Rank> {
-  /// A placeholder for no rank. It also stands for a pending flush of client sessions in
-  /// `warningAckWaiting`, the set of ranks that an export waits for. TLA+: `NoRank`. Ceph:
-  /// `MDS_RANK_NONE`.
+  /// A placeholder for no rank. An export also adds it to `warningAckWaiting`, the ranks whose
+  /// acknowledgements it awaits, while it waits for client sessions to be flushed. TLA+: `NoRank`.
+  /// Ceph: `MDS_RANK_NONE`.
   public static final Rank NONE = new Rank(-1);
 
   /// A placeholder for an unknown rank, and for the unused second half of an authority pair. TLA+:

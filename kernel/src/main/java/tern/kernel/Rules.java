@@ -43,8 +43,8 @@ public record Rules(
     }
   }
 
-  /// A client request at a rank that works in dirfrag `dir` and also needs an auth pin in `want`.
-  /// TLA+: `<<r, d, x>>` of `Tree.requests`.
+  /// A client request that needs two auth pins. It runs at rank `at`, works in dirfrag `dir`, and
+  /// needs its second pin in dirfrag `want`. TLA+: `<<r, d, x>>` of `Tree.requests`.
   public record Request(Rank at, Dir dir, Dir want) implements Comparable<Request> {
     @Override
     public int compareTo(Request other) {

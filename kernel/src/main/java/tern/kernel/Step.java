@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.cache.Tree;
 import tern.kernel.journal.Entry;
 
-/// A step of one rank in progress: the state and effects so far. Each operation returns a new
-/// value.
+/// An unfinished step of one rank: the state and the effects that an event's handler has produced
+/// so far. It is immutable, so each operation returns a new value.
 ///
 /// Once an assertion has failed, further operations do nothing and `mds` is meaningless. They also
 /// do nothing once the rank has crashed at a [KillPoint], but earlier messages and journal writes
@@ -27,7 +27,7 @@ import tern.kernel.journal.Entry;
 /// @param mds the rank's state so far
 /// @param effects the effects so far, in order (the spec's `out`)
 /// @param died the assertion that has failed, or null (the spec's "")
-/// @param killed whether the step has reached an armed kill point
+/// @param killed whether the rank has crashed at a kill point during this step
 /// @param running whether the step is already working through the export queue
 public record Step(
     Rules rules,
@@ -118,16 +118,17 @@ public record Step(
     return ranks.foldLeft(this, (step, to) -> step.send(to, message));
   }
 
-  /// Sends a reply on the connection that the request came on. Unlike [#send], it does not require
-  /// the receiver to have this rank's MDS map, and it also sends to a rank that is down. TLA+:
-  /// `Reply`. Ceph: `MDSRank::send_message`.
+  /// Sends a reply over the connection on which the request arrived. Unlike with [#send], the
+  /// receiver can handle the message without having this rank's MDS map, and the message is sent
+  /// even if the receiver is down. TLA+: `Reply`. Ceph: `MDSRank::send_message`.
   ///
   /// @param instance the incarnation that sent the request
   public Step reply(Rank to, int instance, Message message) {
     return owe(new Effect.Send(to, message.stamped(0, mds.incarnation(), instance)));
   }
 
-  /// Appends an effect.
+  /// Adds an effect, such as sending a message, to those that the caller must perform after this
+  /// step.
   public Step owe(Effect effect) {
     return isOver() ? this : withEffects(effects.append(effect));
   }
@@ -155,9 +156,9 @@ public record Step(
     return strike(w -> w.on() == on ? w.dirs() : TreeSet.empty());
   }
 
-  /// Wakes the continuations that wait in a dirfrag, except those that wait for an MDS map, for the
-  /// rank to become active, or for a client to connect. TLA+: `TakeWaiting`. Ceph:
-  /// `CDir::take_waiting`.
+  /// Wakes the continuations that are waiting for dirfrag `d` or for one of its entries.
+  /// Continuations that wait for an MDS map, for the rank to become active, or for a client to
+  /// connect are not woken. TLA+: `TakeWaiting`. Ceph: `CDir::take_waiting`.
   public Step takeWaiting(Dir d) {
     return strike(w ->
         switch (w.on()) {
@@ -167,8 +168,8 @@ public record Step(
         });
   }
 
-  /// Makes two kinds of continuation wait for `d` to unfreeze instead: those that wait for a dentry
-  /// in `d`, and those that wait for `d` to have a single authority. TLA+: `DeferToUnfreeze`. Ceph:
+  /// Postpones some waiting continuations until `d` unfreezes. This affects those that were waiting
+  /// for a dentry in `d`, or for `d` to have a single authority. TLA+: `DeferToUnfreeze`. Ceph:
   /// `Migrator::decode_import_dir`.
   public Step deferToUnfreeze(Dir d) {
     return with(m -> m.withWaiting(m.waiting().map(w -> deferred(w, d))));
@@ -196,9 +197,9 @@ public record Step(
     };
   }
 
-  /// Removes from each [Waiter] the dirfrags at which its condition has now occurred. The function
-  /// `met` returns those dirfrags for a waiter. If a waiter has no dirfrag left, its continuation
-  /// is queued. TLA+: `Strike`.
+  /// Queues the continuations whose wait is over. For each [Waiter], `met` returns the dirfrags at
+  /// which the awaited condition has just occurred. These are removed from the waiter, whose wait
+  /// is over once it has no dirfrag left. TLA+: `Strike`.
   private Step strike(Function<Waiter, TreeSet<Dir>> met) {
     if (mds.waiting().isEmpty()) {
       return this;

@@ -23,7 +23,7 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
   /// A handler for one type of message from another rank.
   @FunctionalInterface
   public interface Handler<M extends Message> {
-    /// Continues the step `t` by handling a message.
+    /// Handles a message from rank `from` as part of the step `t`, and returns the updated step.
     Step handle(Step t, Rank from, M message);
   }
 
@@ -39,7 +39,8 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
     return failed != null || holds.test(mds) ? this : new Turn(rules, mds, conjunct);
   }
 
-  /// Adds the guards that the rank has not failed an assertion, crashed or stopped. TLA+: `Runs`.
+  /// Adds guards that require the rank to be running: it has not failed an assertion, crashed or
+  /// stopped. TLA+: `Runs`.
   public Turn runs() {
     return when("Alive", m -> m.assertion() == null)
         .when("~mds[r].halted", m -> !m.halted())
@@ -91,7 +92,7 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
   /// A handler for one message from a client.
   @FunctionalInterface
   public interface Ear {
-    /// Continues the step `t` by handling a client's message.
+    /// Handles a message from client `from` as part of the step `t`, and returns the updated step.
     Step hear(Step t, Client from, Call.FromClient call);
   }
 

@@ -7,7 +7,7 @@ import lombok.With;
 ///
 /// TLA+: a record of `waiting`. Ceph: `MDSCacheObject::add_waiter`, gathers.
 ///
-/// @param on the condition
+/// @param on the condition to wait for
 /// @param dirs the dirfrags at which the condition has not occurred yet
 /// @param context the continuation to queue when `dirs` is empty
 public record Waiter(On on, @With TreeSet<Dir> dirs, Context context) {

@@ -60,8 +60,8 @@ public final class Authority {
     return Walk.inheriting(tree, m, d, _ -> true).names().add(d);
   }
 
-  /// Returns the dirfrags of [#region] with their cache entries, ordered by name. `d` must be in
-  /// the cache.
+  /// Returns `d` and the dirfrags that inherit its authority, like [#region], but with their cache
+  /// entries and ordered by name. `d` must be in the cache.
   public static List<Tuple2<Dir, Dirfrag>> dirfrags(Tree tree, Mds m, Dir d) {
     return Region.of(tree, m, d).entries();
   }

@@ -5,8 +5,9 @@ import io.vavr.collection.List;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 
-/// The fast path of a [Walk] over a large part of the cache: one pass in name order instead of a
-/// look-up for each dirfrag. `WalkProperties` compares the two.
+/// A faster way to run a [Walk] that covers a large part of the cache. It scans the cache once in
+/// name order instead of looking up each dirfrag. The test `WalkProperties` checks that both ways
+/// give the same result.
 final class CacheScan {
   /// The approximate cost of one look-up in a large cache, as a multiple of the cost of scanning
   /// one entry.
@@ -14,14 +15,14 @@ final class CacheScan {
 
   private CacheScan() {}
 
-  /// Whether one scan of the whole cache is faster than looking up each dirfrag below `d`. False if
-  /// the tree's names are not paths, which the scan requires.
+  /// Whether one scan of the whole cache is faster than looking up each dirfrag below `d`. Always
+  /// false unless every dirfrag is named by its path, because the scan relies on that.
   static boolean isFaster(Tree tree, Mds m, Dir d) {
     int many = m.cache().size() / LOOK_UP;
     return many >= LOOK_UP && tree.paths() && count(tree, d, many) >= many;
   }
 
-  /// Counts the dirfrags at and below `d`, and stops at `enough`.
+  /// Counts `d` and its descendants, but stops counting once the total reaches `enough`.
   private static int count(Tree tree, Dir d, int enough) {
     int size = 1;
     for (var rest = tree.childrenOf(d).iterator(); size < enough && rest.hasNext(); ) {
@@ -31,9 +32,9 @@ final class CacheScan {
   }
 
   /// Returns the dirfrags below `d` that `walk` selects, in one pass over the cache. Each dirfrag's
-  /// name must be its path, so that its descendants are adjacent in name order and come after it.
-  /// The local stack `closed` holds the path prefixes to skip, with the prefix that the pass
-  /// reaches next on top.
+  /// name must be its path, so that its descendants follow it as one block in name order. The local
+  /// variable `closed` is a stack of the path prefixes to skip; its top is the prefix that the pass
+  /// will reach first.
   static Region below(Walk walk, Mds m, Dir d) {
     var inside = d.equals(Dir.ROOT) ? "/" : d.path() + "/";
     List<Tuple2<Dir, Dirfrag>> all = List.empty();

@@ -15,9 +15,9 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
-/// Fetches replicas of other ranks' inodes and dirfrags. A rank asks the authority, which adds that
-/// rank to its map of replica holders and replies. This class has the requesting side, and the
-/// cache updates of both sides.
+/// Fetches replicas of other ranks' inodes and dirfrags. A rank asks the authority, which records
+/// that rank as a replica holder and replies. This class sends the requests, handles the replies,
+/// and updates the cache of either rank; `Answering` answers the requests.
 ///
 /// TLA+: module `Discovery`. Ceph: `MDCache`.
 public final class Discovery {
@@ -31,8 +31,9 @@ public final class Discovery {
             d, f -> f.withReplicas(f.replicas().put(to, f.replicas().getOrElse(to, 0) + 1))));
   }
 
-  /// Caches a replica of a dirfrag, or updates its nonce (replica version number). A new replica
-  /// becomes a subtree root unless its sender is also the only authority of its inode. TLA+:
+  /// Caches a replica of dirfrag `d` that rank `from` has sent, or updates the nonce (version
+  /// number) of an existing one. A new replica inherits its parent's authority if `from` is also
+  /// the only authority of the inode of `d`; otherwise it becomes a subtree root. TLA+:
   /// `AddReplicaDir`. Ceph: `MDCache::add_replica_dir`.
   public static Step addReplicaDir(Step t, Dir d, int nonce, Rank from) {
     return t.then(x -> x.mds().holds(d) ? renew(x, d, nonce) : add(x, d, nonce, from));
@@ -81,7 +82,7 @@ public final class Discovery {
         : discoverPathFromInode(t, gap, d, context);
   }
 
-  /// Requests the path to `want`, starting from the cached dirfrag `d`. TLA+:
+  /// Requests replicas of the path from dirfrag `d`, which is cached, down to `want`. TLA+:
   /// `DiscoverPathFromDir`. Ceph: `MDCache::discover_path`.
   private static Step discoverPathFromDir(Step t, Dir d, Dir want, Context context) {
     var m = t.mds();
@@ -95,8 +96,9 @@ public final class Discovery {
     return asked.waitFor(On.Dentry, TreeSet.of(next), context);
   }
 
-  /// Requests the path to `want`, starting from the cached inode of the uncached dirfrag `d`. TLA+:
-  /// `DiscoverPathFromInode`. Ceph: `MDCache::discover_path`.
+  /// Requests replicas of dirfrag `d` and of the path from it down to `want`. This is used when the
+  /// inode of `d` is cached but the dirfrag is not. TLA+: `DiscoverPathFromInode`. Ceph:
+  /// `MDCache::discover_path`.
   private static Step discoverPathFromInode(Step t, Dir d, Dir want, Context context) {
     var m = t.mds();
     var auth = inodeAuthority(t.tree(), m, d);
@@ -108,8 +110,9 @@ public final class Discovery {
     return asked.waitFor(On.Dir, TreeSet.of(d), context);
   }
 
-  /// Requests dirfrags whose inodes are cached. The continuation runs when all have arrived. TLA+:
-  /// `OpenRemoteDirfrags`. Ceph: `MDCache::open_remote_dirfrag`.
+  /// Requests replicas of the given dirfrags, whose inodes must be cached already. The continuation
+  /// `context` runs when all the replicas have arrived. TLA+: `OpenRemoteDirfrags`. Ceph:
+  /// `MDCache::open_remote_dirfrag`.
   public static Step openRemoteDirfrags(Step t, TreeSet<Dir> dirs, Context context) {
     return t.foldDown(dirs, Discovery::openRemoteDirfrag).waitFor(On.Dir, dirs, context);
   }

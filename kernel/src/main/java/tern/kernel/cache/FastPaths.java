@@ -14,7 +14,7 @@ import tern.kernel.Step;
 import tern.kernel.Waiter;
 
 /// Operations on a whole subtree, written for speed on large trees. The spec does each of them one
-/// dirfrag at a time, and `FastPathsProperties` compares the two.
+/// dirfrag at a time, and the test `FastPathsProperties` checks that the results are the same.
 @Internal
 public final class FastPaths {
   private FastPaths() {}
@@ -25,12 +25,12 @@ public final class FastPaths {
     return m.holds(x) && Authority.subtreeRoot(tree, m, x).equals(root);
   }
 
-  /// Creates or replaces the cache entry of each dirfrag in `dirs`. Consecutive dirfrags usually
-  /// have equal inputs, and then share one entry object.
+  /// Creates or replaces the cache entry of each dirfrag in `dirs`. Consecutive dirfrags share one
+  /// entry object if `input` returns equal data for them, as it usually does.
   ///
-  /// @param dirs the name of each dirfrag, with a value for `input`
-  /// @param input extracts from a name and its value the data that determines the entry
-  /// @param entry builds an entry from that data
+  /// @param dirs the name of each dirfrag, paired with a value to pass to `input`
+  /// @param input computes, from a name and its value, the data that determines the cache entry
+  /// @param entry builds a cache entry from that data
   public static <V, I> Mds putAll(
       Mds m,
       Iterable<Tuple2<Dir, V>> dirs,
@@ -61,12 +61,14 @@ public final class FastPaths {
         .withDirfrag(root, _ -> m.dirfrag(root).handedOver(nonce));
   }
 
-  /// Calls [Step#wake] for each dirfrag of a region, unless nothing waits.
+  /// Calls [Step#wake] for each dirfrag of a region. Skips the calls if the rank has no waiting
+  /// continuation.
   static Step wake(Step t, Waiter.On on, Region region) {
     return t.mds().waiting().isEmpty() ? t : t.foldDown(region.names(), (x, d) -> x.wake(on, d));
   }
 
-  /// Calls [Step#deferToUnfreeze] for each key of `dirs`, unless nothing waits.
+  /// Calls [Step#deferToUnfreeze] for each key of `dirs`. Skips the calls if the rank has no
+  /// waiting continuation.
   public static Step deferToUnfreeze(Step t, TreeMap<Dir, ?> dirs) {
     return t.mds().waiting().isEmpty() ? t : dirs.keysIterator().foldLeft(t, Step::deferToUnfreeze);
   }

@@ -83,8 +83,8 @@ public final class Freezing {
         });
   }
 
-  /// Freezes the importer's replica of a subtree immediately, since a replica has no auth pins.
-  /// TLA+: `FreezeReplicaTree`. Ceph: `CDir::_freeze_tree`.
+  /// Freezes the importer's replica of a subtree. The freeze completes immediately, since a replica
+  /// has no auth pins to wait for. TLA+: `FreezeReplicaTree`. Ceph: `CDir::_freeze_tree`.
   public static Step freezeReplicaTree(Step t, Dir d) {
     return t.then(x -> {
       var m = x.mds();
@@ -105,10 +105,10 @@ public final class Freezing {
         });
   }
 
-  /// Updates the root of a subtree that has just been unfrozen. If the subtree was still freezing,
-  /// drops the auth pin that the freeze held. If it was fully frozen and this rank owns it,
-  /// restores this rank as the single authority, since a freeze names the owner twice in the
-  /// authority pair.
+  /// Finishes unfreezing a subtree by updating its root `d`. If the subtree was still freezing,
+  /// drops the auth pin that the freeze held. If it was frozen and this rank owns it, makes this
+  /// rank its single authority again: while a subtree is frozen, its authority pair names the owner
+  /// twice.
   private static Step settle(Step thawed, Dir d, Dirfrag before) {
     if (!before.frozen()) {
       return authUnpinOn(
@@ -127,8 +127,8 @@ public final class Freezing {
     return FastPaths.changeAll(m, dirs, f -> f.withFreeze(root, frozen));
   }
 
-  /// Completes a freeze if its own auth pin is the only one left. TLA+: `MaybeFinishFreeze`. Ceph:
-  /// `CDir::maybe_finish_freeze`.
+  /// Completes the freeze of subtree `d` if no auth pin is left in it, apart from the one that the
+  /// freeze itself holds. TLA+: `MaybeFinishFreeze`. Ceph: `CDir::maybe_finish_freeze`.
   private static Step maybeFinishFreeze(Step t, Dir d) {
     var m = t.mds();
     if (!m.holds(d)) {

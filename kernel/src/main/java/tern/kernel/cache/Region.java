@@ -42,7 +42,8 @@ public record Region(List<Tuple2<Dir, Dirfrag>> entries) {
         TreeMap.empty(Dir.ORDER), (all, entry) -> all.put(entry._1, value.apply(entry._2)));
   }
 
-  /// Continues a step with each dirfrag in turn.
+  /// Applies `next` to the step `t` once for each dirfrag of this region, and returns the resulting
+  /// step.
   public Step fold(Step t, Function3<Step, Dir, Dirfrag, Step> next) {
     return entries.foldLeft(t, (x, entry) -> next.apply(x, entry._1, entry._2));
   }

@@ -13,9 +13,9 @@ import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 
-/// Announcements of new snapshots, which go to all ranks. A migration waits only for the ranks that
-/// hold a replica of the subtree. So it can finish while an announcement is still in flight to a
-/// rank without a replica.
+/// Announcements of new snapshots, which go to all ranks. A migration can overtake such an
+/// announcement, because it waits only for the ranks that hold a replica of the subtree. The
+/// announcement to any other rank may still be in flight when the migration ends.
 ///
 /// TLA+: module `Snapshots`. Ceph: `MDCache`.
 public final class Snapshots {

@@ -52,8 +52,9 @@ public final class Trimming {
     return remove(sendExpire(t, d, d), d);
   }
 
-  /// Whether the replica of an inode is unused and may be dropped, together with its dirfrag. A
-  /// dirfrag that is a subtree root must be dropped first. TLA+: `MayTrimInode`. Ceph:
+  /// Whether this rank may drop its replica of the inode of `d`, together with the dirfrag `d` if
+  /// that is cached. Both must be unused. The result is false while `d` is cached as a subtree
+  /// root, since such a dirfrag must be dropped separately first. TLA+: `MayTrimInode`. Ceph:
   /// `MDCache::trim`.
   public static boolean mayTrimInode(Tree tree, Mds m, Dir d) {
     return !d.equals(Dir.ROOT)

@@ -22,7 +22,8 @@ record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<
     return inheriting(tree, m, d, free).with(d, m.dirfrag(d));
   }
 
-  /// Returns the dirfrags of [#region] without `d` itself.
+  /// Returns the dirfrags below `d` that inherit its authority. This is the result of [#region]
+  /// without `d` itself.
   static Region inheriting(Tree tree, Mds m, Dir d, Predicate<Dirfrag> free) {
     return new Walk((_, f) -> !f.isSubtreeRoot() && free.test(f), _ -> true, _ -> true)
         .below(tree, m, d);
@@ -35,7 +36,7 @@ record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<
         .names();
   }
 
-  /// Returns the subtree roots below a dirfrag, except those at or below `bounds`.
+  /// Returns all subtree roots below `d`, except the members of `bounds` and their descendants.
   static TreeSet<Dir> roots(Tree tree, Mds m, Dir d, TreeSet<Dir> bounds) {
     return new Walk((x, _) -> !bounds.contains(x), Dirfrag::isSubtreeRoot, _ -> true)
         .below(tree, m, d)
@@ -49,8 +50,8 @@ record Walk(BiPredicate<Dir, Dirfrag> enter, Predicate<Dirfrag> take, Predicate<
     return member.test(m.dirfrag(d)) ? below.with(d, m.dirfrag(d)) : below;
   }
 
-  /// Returns the topmost dirfrags below `d` that inherit its authority, but are not freezing or
-  /// frozen together with `d`.
+  /// Returns the topmost dirfrags that the freeze of subtree `d` leaves out. These lie below `d`
+  /// and inherit its authority, but are not part of its freeze.
   static TreeSet<Dir> outside(Tree tree, Mds m, Dir d) {
     Predicate<Dirfrag> shares = f -> f.freeze().equals(d);
     return new Walk((_, f) -> !f.isSubtreeRoot(), shares.negate(), shares)

@@ -12,16 +12,17 @@ import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.session.Cap;
 
-/// The state of one client.
+/// The state of one client. Each dirfrag has one file in the model, so a dirfrag also identifies
+/// the file that a cap is for.
 ///
 /// TLA+: `clients[c]`. Ceph: `Client`.
 ///
 /// @param sessions the state of the client's session with each rank
 /// @param caps the client's caps on the file in each dirfrag, by the rank that issued them
 /// @param authCap for each dirfrag, the rank whose cap is the authoritative one (the auth cap)
-/// @param instances the latest incarnation of each rank that has asked the client to reconnect
-/// @param unheard the dirfrags whose cap the client gave up because it had moved to an incarnation
-///   that no longer exists, and for which no new cap has arrived
+/// @param instances for each rank, the latest incarnation that has asked the client to reconnect
+/// @param unheard the dirfrags for which the client has given up its cap and not yet received a new
+///   one. It gives up a cap that has moved to an incarnation that no longer exists
 /// @param gone whether the client has disappeared for good
 /// @param pushes how many cap messages the client has received in its session with each rank; empty
 ///   in models without unmounts, which need no count
@@ -59,8 +60,8 @@ public record ClientState(
     /// The client failed an assertion because it found no address for the rank when opening the
     /// session.
     NO_ADDRESS,
-    /// The client failed an assertion on an out-of-date `CapImport` message, which named a
-    /// different cap id from that of the client's cap.
+    /// The client failed an assertion because an out-of-date `CapImport` message had a cap id that
+    /// did not match the client's cap.
     OTHER_CAP;
 
     @Override
@@ -120,13 +121,14 @@ public record ClientState(
         .withUnmounting(true);
   }
 
-  /// Returns a copy that keeps a count of the cap messages that it receives from each of the given
-  /// ranks. TLA+: `FirstClient`.
+  /// Returns a copy of this client that counts the cap messages from each of the given ranks,
+  /// starting at 0. TLA+: `FirstClient`.
   public ClientState counting(TreeSet<Rank> ranks) {
     return withPushes(ranks.foldLeft(pushes, (all, r) -> all.put(r, 0)));
   }
 
-  /// Returns the number of cap messages counted in the session with a rank. TLA+: `Pushes`.
+  /// Returns how many cap messages the client has received in its session with rank `r`, or 0 if it
+  /// does not count them. TLA+: `Pushes`.
   int pushesOf(Rank r) {
     return pushes.getOrElse(r, 0);
   }
@@ -151,23 +153,25 @@ public record ClientState(
     return ranks.foldLeft(this, (k, r) -> k.with(r, Standing.OPEN));
   }
 
-  /// Returns a copy with a cap and its session, for the initial state. TLA+: `FirstClient`.
+  /// Returns a copy that has an open session with rank `r`, and a cap from `r` on the file in `d`.
+  /// Used to build the initial state. TLA+: `FirstClient`.
   public ClientState withFirstCap(Dir d, Rank r, Cap cap) {
     return with(r, Standing.OPEN).put(d, r, new Held(cap.capId(), cap.seq(), cap.mseq()));
   }
 
-  /// Whether the client holds a cap in `d` from rank `r`. TLA+: `HasCap`.
+  /// Whether the client holds a cap from rank `r` on the file in dirfrag `d`. TLA+: `HasCap`.
   boolean has(Dir d, Rank r) {
     return caps.get(d).exists(from -> from.containsKey(r));
   }
 
-  /// Returns the cap in `d` from rank `r`, which must exist. TLA+: `k.caps[d][r]`.
+  /// Returns the client's cap from rank `r` on the file in dirfrag `d`. The cap must exist. TLA+:
+  /// `k.caps[d][r]`.
   Held cap(Dir d, Rank r) {
     return caps.get(d).get().get(r).get();
   }
 
-  /// Whether the client's cap in `d` from rank `r` is its auth cap, the one that it treats as
-  /// authoritative.
+  /// Whether the client treats its cap from rank `r` as the authoritative one (the auth cap) for
+  /// the file in dirfrag `d`.
   boolean counts(Dir d, Rank r) {
     return authCap.get(d).contains(r);
   }
@@ -178,20 +182,22 @@ public record ClientState(
     return withCaps(caps.put(d, from)).withUnheard(unheard.remove(d));
   }
 
-  /// Returns a copy without the cap in `d` from rank `r`, which must exist. TLA+: `RemoveCap`.
+  /// Returns a copy without the cap from rank `r` on the file in dirfrag `d`. The cap must exist.
+  /// TLA+: `RemoveCap`.
   ClientState remove(Dir d, Rank r) {
     var rest = caps.get(d).get().remove(r);
     var left = withCaps(rest.isEmpty() ? caps.remove(d) : caps.put(d, rest));
     return counts(d, r) ? left.withAuthCap(authCap.remove(d)) : left;
   }
 
-  /// Returns a copy that has given up the cap in `d` from rank `r`. A client does this when the cap
-  /// has migrated to another rank, and that rank has since restarted with a new incarnation.
+  /// Returns a copy that has given up its cap from rank `r` on the file in dirfrag `d`. A client
+  /// does this when the cap has migrated to a rank that has since restarted.
   ClientState giveUp(Dir d, Rank r) {
     return remove(d, r).withUnheard(unheard.add(d));
   }
 
-  /// Returns a copy that treats the cap from rank `r` as its authoritative cap (auth cap) in `d`.
+  /// Returns a copy that treats its cap from rank `r` as the authoritative one (the auth cap) for
+  /// the file in dirfrag `d`.
   public ClientState withAuthCap(Dir d, Rank r) {
     return withAuthCap(authCap.put(d, r));
   }
@@ -238,14 +244,14 @@ public record ClientState(
     return this;
   }
 
-  /// Whether this client has yet to learn of the incarnation of a rank that `peer` names. A client
+  /// Whether `peer` refers to a newer incarnation of its rank than this client knows of. A client
   /// learns of a new incarnation when that incarnation asks it to reconnect. TLA+: `Awaits`.
   boolean isUnknownIncarnation(Cap.Peer peer) {
     return peer.instance() > instances.getOrElse(peer.rank(), 1);
   }
 
-  /// Whether this client knows that the rank of `peer` has restarted since the incarnation that
-  /// `peer` names. TLA+: `Replaced_`.
+  /// Whether `peer` refers to an older incarnation of its rank than this client knows of, which
+  /// means that the rank has since restarted. TLA+: `Replaced_`.
   boolean isReplaced(Cap.Peer peer) {
     return instances.get(peer.rank()).exists(known -> peer.instance() < known);
   }

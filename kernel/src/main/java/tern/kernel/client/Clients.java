@@ -232,9 +232,10 @@ public final class Clients {
         : again;
   }
 
-  /// Returns the release of the old cap that a `CapImport` message replaces. The release goes to
-  /// the rank that issued the old cap on its replica. The result is empty unless `message` asks for
-  /// a release and the client still holds the old cap. TLA+: `GivesBack`.
+  /// Returns the `CapRelease` message, if any, that the client sends in response to a `CapImport`
+  /// message. It gives the replaced cap back to the rank that had issued it on a replica. The
+  /// result is empty unless `message` asks for a release and the client still holds the replaced
+  /// cap. TLA+: `GivesBack`.
   private static Vector<Say> givenBack(Rules rules, ClientState k, Call.CapImport message) {
     var d = message.dir();
     var from = message.peer().rank();
@@ -245,8 +246,9 @@ public final class Clients {
     return Vector.of(new Say(from, new Call.CapRelease(d, cap.capId(), cap.seq())));
   }
 
-  /// Handles the message that a cap has moved to another rank, and opens a session with that rank
-  /// if there is none. TLA+: `CapExport`. Ceph: `Client::handle_cap_export`.
+  /// Handles rank `r`'s notice that it has exported one of the client's caps. The client opens a
+  /// session with the importing rank if it has none. TLA+: `CapExport`. Ceph:
+  /// `Client::handle_cap_export`.
   private static Reaction capExport(
       Rules rules, ClientState k, Rank r, Call.CapExport message, TreeSet<Rank> down) {
     var d = message.dir();
@@ -294,7 +296,7 @@ public final class Clients {
     return rules.repairs(Repair.ReplaceStaleCap) ? theirs(k, r, message, known) : k;
   }
 
-  /// Whether the cap that the client already holds from the importing rank is left over from an
+  /// Whether the client's cap from the rank to which `message` exports a cap is left over from an
   /// earlier migration. Always false without the repair `ReplaceStaleCap`.
   private static boolean isStale(Rules rules, ClientState k, Rank r, Call.CapExport message) {
     var peer = message.peer();
@@ -321,8 +323,8 @@ public final class Clients {
         && (cap.seq() > 0 || cap.mseq() > 0);
   }
 
-  /// Whether the client still holds the old cap that an import message replaces. TLA+:
-  /// `HasExported`.
+  /// Whether the client still holds the exporter's cap, which the given `CapImport` message
+  /// replaces. TLA+: `HasExported`.
   private static boolean hasExported(Rules rules, ClientState k, Call.CapImport message) {
     var peer = message.peer();
     return k.has(message.dir(), peer.rank())
@@ -330,8 +332,8 @@ public final class Clients {
         && !isOfAnother(rules, k, message);
   }
 
-  /// Whether an import message is out of date: the client already holds a cap from rank `r` with
-  /// the same or a higher sequence number. TLA+: `IsLate`.
+  /// Whether a `CapImport` message from rank `r` is out of date: the client already holds a cap
+  /// from `r` with the same or a higher sequence number. TLA+: `IsLate`.
   private static boolean isLate(ClientState k, Rank r, Call.CapImport message) {
     return k.has(message.dir(), r) && message.seq() <= k.cap(message.dir(), r).seq();
   }
@@ -343,8 +345,8 @@ public final class Clients {
     return isLate(k, r, message) && k.cap(message.dir(), r).capId() != message.capId();
   }
 
-  /// Handles the message that a cap has arrived from another rank. TLA+: `CapImport`. Ceph:
-  /// `Client::handle_cap_import`.
+  /// Handles rank `r`'s notice that it has imported one of the client's caps from another rank.
+  /// TLA+: `CapImport`. Ceph: `Client::handle_cap_import`.
   private static ClientState capImport(Rules rules, ClientState k, Rank r, Call.CapImport message) {
     var d = message.dir();
     var cap =

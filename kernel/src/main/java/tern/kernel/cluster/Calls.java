@@ -44,7 +44,7 @@ public final class Calls {
       return new Line(call instanceof Call.Reconnect ? Vector.empty() : up, down.append(call));
     }
 
-    /// Returns the first message from the rank, or null.
+    /// Returns the first message in flight from the rank to the client, or null if there is none.
     public @Nullable Call heard() {
       return down.headOption().getOrNull();
     }

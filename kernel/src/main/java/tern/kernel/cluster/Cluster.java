@@ -218,7 +218,8 @@ public record Cluster(
         budget.after(spentBy(event)));
   }
 
-  /// Returns the connections without the client's message that the event has consumed, if any.
+  /// Returns the connections between clients and ranks after an event. If the event consumed a
+  /// client's message, that message is removed.
   private TreeMap<Client, TreeMap<Rank, Calls.Line>> withoutClientMessage(Event.AtRank event) {
     return event instanceof Event.Hearing hearing && !clients.get(hearing.c()).get().gone()
         ? Calls.takeUp(calls, hearing.c(), hearing.r())

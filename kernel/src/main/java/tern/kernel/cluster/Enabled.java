@@ -55,7 +55,8 @@ public final class Enabled {
 
   /// Whether an enabled event must happen eventually, rather than being optional. TLA+: `Owing`.
   ///
-  /// @param failing whether the event belongs to a failure whose other half has already happened
+  /// @param failing whether the event would complete a rank's failure. A failure consists of two
+  ///   events, in either order: the rank crashes, and the monitor marks it as failed
   public static boolean isOwed(Event event, boolean failing) {
     return switch (event) {
       case Event.Environment _,
@@ -105,7 +106,8 @@ public final class Enabled {
         new Event.ReconnectTick(r, c));
   }
 
-  /// Returns an event for each blacklisted client that the rank does not know of yet.
+  /// Returns an `ApplyBlacklist` event for each client in `blacklisted` that the rank does not yet
+  /// know to be blacklisted.
   public static Vector<Event.AtRank> blacklistings(Mds m, TreeSet<Client> blacklisted) {
     return blacklisted
         .diff(m.sessionMap().blacklist())
@@ -113,7 +115,7 @@ public final class Enabled {
         .map(c -> new Event.ApplyBlacklist(m.rank(), c));
   }
 
-  /// Returns the event that runs a continuation at the head of a rank's queue.
+  /// Returns the event in which rank `r` runs `context`, the first continuation in its queue.
   public static Event.AtRank run(Rank r, Context context) {
     return switch (context) {
       case Context.DispatchExportDir _ -> new Event.DispatchExportDir(r);
@@ -129,7 +131,8 @@ public final class Enabled {
     };
   }
 
-  /// Returns the event that completes a rank's oldest pending journal entry.
+  /// Returns the event in which `entry`, the oldest pending journal entry of rank `r`, becomes
+  /// durable.
   public static Event.AtRank complete(Rank r, Entry entry) {
     return switch (entry) {
       case Entry.ExportGo _ -> new Event.ExportGoSynced(r);

@@ -10,8 +10,8 @@ import tern.kernel.cache.Tree;
 ///
 /// TLA+: the constants of module `State`. Those named `Max...` are in `bounds`.
 ///
-/// @param shape the directory tree, its initial placement and the possible exports; the spec refers
-///   to it by name
+/// @param shape the directory tree, the ranks that first own its subtrees, and the possible
+///   exports; the spec selects a shape by its name
 /// @param bounds how often each optional action may happen
 /// @param rules the constants that a rank's step needs, including the repairs
 public record Model(Shape shape, Budget bounds, Rules rules) {

@@ -69,9 +69,10 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
 
   /// Assigns a failed rank to a standby daemon, once the old daemon has halted.
   ///
-  /// The model loses no behaviour by waiting for the halt. The old daemon could exchange messages
-  /// only with ranks that lack the new map, so the order of its steps relative to those of the new
-  /// daemon makes no difference. TLA+: `PublishReplay`.
+  /// Waiting for the halt excludes no behaviour from the model. If the old daemon kept running, it
+  /// could exchange messages only with ranks that have not yet received the new MDS map. It would
+  /// therefore make no difference whether its steps came before or after those of the new daemon.
+  /// TLA+: `PublishReplay`.
   private Publication publishReplay(Rank r, Instance instance) {
     if (map.stateOf(r) != State.FAILED) {
       return new Publication.Disabled("monitor.map.state[r] = \"failed\"");
@@ -167,8 +168,8 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
         : new Publication.Disabled("monitor.map.state[r] \\in Serving");
   }
 
-  /// Publishes a map to every rank that was up until now, including a rank that the map marks as
-  /// stopped. TLA+: `Publish`.
+  /// Publishes the MDS map `changed` to every rank that is up in the current map. A rank therefore
+  /// also receives the map that marks it as stopped. TLA+: `Publish`.
   private Publication publish(MdsMap changed) {
     return published(changed, map.up());
   }

@@ -10,8 +10,8 @@ import tern.kernel.Rules.Wish;
 import tern.kernel.Settings;
 import tern.kernel.session.Client;
 
-/// The layout of a model: its ranks, directory tree and clients, their initial placement, and the
-/// exports that may be requested.
+/// The layout of a model: its ranks, directory tree and clients, what each rank and client holds at
+/// first, and the exports that may be requested.
 ///
 /// TLA+: a field of `Shapes`; `Tree`.
 ///
@@ -21,9 +21,11 @@ import tern.kernel.session.Client;
 /// @param holds the extra replicas that each rank holds at first, beyond those that its own
 ///   subtrees need
 /// @param exports the migrations that the balancer may ask for
-/// @param caps the dirfrags with caps of anonymous clients, for which only the flush is modelled
+/// @param caps the dirfrags in which unnamed clients hold caps. The model represents such clients
+///   only by the session flush that an export must wait for
 /// @param clients the clients, each with its initial caps and sessions
-/// @param untargeted the pairs of ranks that the first MDS map does not list as export targets
+/// @param untargeted the pairs of ranks for which the first MDS map does not allow an export from
+///   the first rank to the second
 /// @param uncommitted dirfrags whose inode has no committed parent dentry yet
 /// @param requests the client requests that may need a second auth pin, at another rank or in
 ///   another frozen subtree
@@ -98,20 +100,23 @@ public record Shape(
     }
   }
 
-  /// A client's initial caps and sessions.
+  /// A client's initial caps and sessions. Each dirfrag has one file in the model, so a dirfrag
+  /// identifies the file that a cap is for.
   ///
-  /// @param caps the dirfrags in which the client holds a cap from the authority
-  /// @param ranks further ranks with which the client has a session
-  /// @param elsewhere for each rank, the dirfrags in which the client holds a cap from that rank's
-  ///   replica
+  /// @param caps the dirfrags for which the client holds a cap from the authority
+  /// @param ranks the ranks with which the client has a session, besides those that issued its caps
+  /// @param elsewhere for each rank, the dirfrags for which that rank has issued the client a cap
+  ///   on a replica
   public record Holding(
       TreeSet<Dir> caps, TreeSet<Rank> ranks, TreeMap<Rank, TreeSet<Dir>> elsewhere) {
-    /// Whether the client holds a cap in `d` from the replica at rank `r`. TLA+: `Elsewhere`.
+    /// Whether rank `r` has issued the client a cap on its replica of the file in dirfrag `d`.
+    /// TLA+: `Elsewhere`.
     public boolean isElsewhere(Rank r, Dir d) {
       return elsewhere.get(r).exists(dirs -> dirs.contains(d));
     }
 
-    /// Returns the dirfrags in which the client holds a cap from any rank.
+    /// Returns the dirfrags on whose file the client holds a cap, from either the authority or a
+    /// replica holder.
     public TreeSet<Dir> dirs() {
       return elsewhere.values().foldLeft(caps, TreeSet::addAll);
     }
@@ -154,8 +159,8 @@ public record Shape(
     return TreeSet.rangeClosed(0, ranks - 1).map(Rank::new);
   }
 
-  /// Returns the ranks that, in the initial state, hold a replica of `d` and have issued a client a
-  /// cap in it. TLA+: `OnReplica`.
+  /// Returns the ranks that start with a replica of the file in dirfrag `d` and have issued a cap
+  /// on that replica. TLA+: `OnReplica`.
   public TreeSet<Rank> onReplica(Dir d) {
     return clients.foldLeft(
         TreeSet.empty(),

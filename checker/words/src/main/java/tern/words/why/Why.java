@@ -35,8 +35,10 @@ final class Why {
     return String.join(" ", sentences);
   }
 
-  /// Describes how the last state violates the properties in `breaches`. Also describes step number
-  /// `begin`, in which the violation began.
+  /// Describes how the trace's last state violates the properties in `breaches`, and how the
+  /// violation began.
+  ///
+  /// @param begin the number of the step in which the violation began, or 0 for the initial state
   private static List<String> broken(
       Model model, TraceIndex trace, List<Breach> breaches, int begin) {
     var facts = new ArrayList<String>();

@@ -21,7 +21,7 @@ import tern.words.story.Words;
 /// lists the failing node's steps that the message's sender could not have known about.
 
 final class WhyAborted extends Paragraph {
-  /// The largest number of steps that one sentence cites.
+  /// The most steps of the trace that one sentence of the explanation may cite.
   private static final int MOST = 3;
 
   /// The rank or client at which the assertion fails.
@@ -83,7 +83,8 @@ final class WhyAborted extends Paragraph {
     return Side.both(history.mds()).map(Side.Migration::dir).distinct().sorted();
   }
 
-  /// Describes the failing node's migrations, map and sessions before the last step.
+  /// Describes the failing rank's migrations, MDS map and client sessions as they were just before
+  /// the trace's last step.
   private void state() {
     var mds = history.mds();
     var facts = new ArrayList<String>();
@@ -106,18 +107,18 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Whether it is worth reporting that the failing rank has no migration of `dir` on the given
-  /// side (export or import). This is true if the rank had such a migration earlier. For the import
-  /// side, it is also true if the rank never exported `dir`.
+  /// Whether the explanation should mention that the failing rank is not exporting, or not
+  /// importing, `dir`. `side` selects which of the two. It is mentioned if the rank had such a
+  /// migration earlier. A missing import is also mentioned if the rank never exported `dir`.
   private boolean absenceMatters(Side side) {
     return history.everHad(side, dir)
         || (side == Side.IMPORT && !history.everHad(Side.EXPORT, dir));
   }
 
-  /// Describes one earlier step of the failing node that led up to the failure. If a message
-  /// triggered the failure, chooses the step that received the previous message from the same
-  /// sender about the same dirfrag. Otherwise chooses the last step in which the node sent a
-  /// migration message.
+  /// Describes one earlier step of the rank that fails the assertion. If a message triggered the
+  /// failure, this is the step in which the rank received the previous message with the same sender
+  /// and dirfrag. Otherwise it is the last step in which the rank sent a message about one of its
+  /// current migrations.
   private void earlier() {
     var steps =
         fatal != null
@@ -167,8 +168,8 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Describes the step that sent the message that triggered the assertion, and what led to that
-  /// step.
+  /// Explains why the message that triggered the assertion was sent. Describes step number
+  /// `sentIn`, which sent it, and what led to that step.
   private void sender(int sentIn) {
     var scene = trace.scene(sentIn);
     var sender = scene.actor();
@@ -204,8 +205,8 @@ final class WhyAborted extends Paragraph {
     return dir.equals(Dir.NONE) && !trace.scene(sentIn).actor().isMonitor();
   }
 
-  /// Lists the failing node's steps that were unknown to the sender of the message that triggered
-  /// the assertion.
+  /// Lists what the failing node did concurrently with the message that triggered the assertion.
+  /// These are the node's steps that the message's sender could not have known about.
   ///
   /// @param sentIn the step in which the message was sent
   /// @param known the failing node's last step that causally precedes `sentIn`
@@ -226,8 +227,8 @@ final class WhyAborted extends Paragraph {
     }
   }
 
-  /// Whether the given step changed the failing rank's exports, its imports or its own state in its
-  /// MDS map. Always true if the failing node is a client.
+  /// Whether a step changed the failing rank's exports, imports or MDS state (such as `REJOIN`).
+  /// Always true if the assertion fails at a client instead of a rank.
   private boolean progresses(int step) {
     Function<Mds, Object> progress = mds -> List.of(mds.state(), mds.exports(), mds.imports());
     return node.isClient() || trace.since(step, state -> progress.apply(node.mds(state))) == step;

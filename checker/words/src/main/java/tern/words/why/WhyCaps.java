@@ -21,7 +21,8 @@ import tern.words.story.Words;
 /// and which steps brought each side into its state.
 
 final class WhyCaps extends Paragraph {
-  /// One side's record of a cap, either the rank's or the client's; [#NONE] stands for no cap.
+  /// A cap as recorded by either the rank that issued it or the client that holds it. [#NONE]
+  /// stands for no cap.
   private record Copy(int capId, int mseq, boolean importing) {
     static final Copy NONE = new Copy(0, 0, false);
 
@@ -29,8 +30,8 @@ final class WhyCaps extends Paragraph {
       return !equals(NONE);
     }
 
-    /// Formats this record, such as `cap 1` or `no cap`. If the other side's record `other` also
-    /// holds a cap, the text adds how often this cap has migrated.
+    /// Formats this cap, such as `cap 1` or `no cap`. `other` is the same cap as recorded at the
+    /// other end of the session. If both exist, the text adds how often this cap has migrated.
     String name(Copy other) {
       var migrated = other.exists() ? " (migrated " + Words.times(mseq) + ")" : "";
       return exists() ? "cap " + capId + migrated : "no cap";
@@ -113,8 +114,9 @@ final class WhyCaps extends Paragraph {
     history(Node.of(it.client()), it::atClient, "from " + it.rank());
   }
 
-  /// Describes when a rank and a client each lost their record of a cap, if they ever had one. Also
-  /// says if the rank is the authority but has no session with the client.
+  /// Explains why a client no longer has a cap from a rank. Says when each of the two dropped its
+  /// record of the cap, if it ever had one. Also reports if the rank is the file's authority but
+  /// has no session with the client.
   private void loss(Issue it) {
     var rank = it.rank().mds(end);
     Function<Mds, Boolean> session = mds -> mds.sessionMap().sessions().containsKey(it.client());

@@ -55,8 +55,8 @@ final class WhyStuck extends Paragraph {
     return new RankHistory(trace, Node.of(rank), last);
   }
 
-  /// Describes which messages a recovering rank waits for. Also says if the rank, whether
-  /// recovering or not, delays its resolve messages until its migrations end.
+  /// Describes what a recovering rank is waiting for. For any rank, also reports if it is delaying
+  /// its resolve messages until its migrations end.
   private void recovery(Mds mds) {
     var rank = mds.rank();
     var recovery = mds.recovery();
@@ -107,7 +107,10 @@ final class WhyStuck extends Paragraph {
     return side == Side.EXPORT ? mds.exports().get(dir).getOrNull() : null;
   }
 
-  /// Whether a lock on the inode of `lock` blocks the export of `dir` in its current phase.
+  /// Whether a locked inode blocks an export in the export's current phase.
+  ///
+  /// @param lock the dirfrag whose inode is locked
+  /// @param dir the root of the subtree that is being exported
   private static boolean blocks(Dir lock, @Nullable Export export, Dir dir) {
     boolean below = lock.path().startsWith(dir + "/");
     return export instanceof Export.Locking

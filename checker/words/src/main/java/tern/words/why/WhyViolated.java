@@ -18,7 +18,8 @@ import tern.words.story.Node;
 import tern.words.story.RankQueries;
 import tern.words.story.Words;
 
-/// Describes how the last state violates an invariant, and which steps brought that about.
+/// Describes how the last state of a trace violates an invariant, and which steps caused the
+/// violation.
 
 final class WhyViolated extends Paragraph {
   WhyViolated(TraceIndex trace) {
@@ -44,8 +45,8 @@ final class WhyViolated extends Paragraph {
     return sentences;
   }
 
-  /// Returns a phrase that says when the value of the function `reading` last changed, such as
-  /// `since step 3 (Halt)`. Returns `from the start` if the value never changed.
+  /// Returns a phrase that says when a value last changed during the trace, such as `since step 3
+  /// (Halt)` or, if it never did, `from the start`. `reading` extracts the value from a state.
   private String since(Function<Cluster, ?> reading) {
     return since(reading, "from the start");
   }
@@ -90,9 +91,9 @@ final class WhyViolated extends Paragraph {
     return mds.sessionMap().sessions().get(client).map(Session::importing).getOrElse(0);
   }
 
-  /// Returns the number of import marks that a client's session should have. Each pending journal
-  /// entry that opens the session accounts for one mark, as does each import in the `ACKING` phase
-  /// that uses the session.
+  /// Returns the correct value of a session's `importing` counter, which keeps the session open
+  /// while imports need it. Counts the pending journal entries that open the client's session, and
+  /// the imports in the `ACKING` phase that use it.
   private static int marking(Mds mds, Client client) {
     return mds.imports()
             .count(it -> it._2 instanceof Import.Acking a && a.sessions().containsKey(client))
@@ -106,8 +107,9 @@ final class WhyViolated extends Paragraph {
                 });
   }
 
-  /// Counts a rank's imports that should have marked client sessions. These are the imports whose
-  /// `EImportStart` journal entry is pending, and those in the `ACKING` phase.
+  /// Returns the correct value of a rank's `importing` counter, the number of imports that keep
+  /// client sessions open. Counts the imports whose `EImportStart` journal entry is pending, and
+  /// those in the `ACKING` phase.
   private static int started(Mds mds) {
     return mds.journal().count(it -> it instanceof Entry.EImportStart)
         + mds.imports().count(it -> it._2 instanceof Import.Acking);
@@ -209,8 +211,8 @@ final class WhyViolated extends Paragraph {
     }
   }
 
-  /// Returns every dirfrag that ever occurs as a key of one of the ranks' maps during the trace.
-  /// `field` selects that map from a rank's state.
+  /// Returns the dirfrags that a field of `Mds`, such as the cache, contains at any rank in any
+  /// state of the trace. `field` selects the field, which is a map keyed by dirfrag.
   private TreeSet<Dir> dirs(Function<Mds, TreeMap<Dir, ?>> field) {
     var ranks = Vector.rangeClosed(0, last).flatMap(step -> trace.state(step).mds().values());
     return TreeSet.ofAll(ranks.flatMap(mds -> field.apply(mds).keySet()));
