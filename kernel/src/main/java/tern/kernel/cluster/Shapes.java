@@ -110,8 +110,8 @@ public final class Shapes {
         plain(2, CHAIN, owner, wish(0, "/a/b", 1)));
   }
 
-  /// Returns the shapes in which a third rank holds a replica of a subtree that leaves rank 0,
-  /// returns to it, or both.
+  /// Returns the shapes in which a subtree migrates between ranks 0 and 1 while rank 2 holds a
+  /// replica of it. The subtree moves to rank 1, to rank 0, or to rank 1 and back.
   private static TreeMap<String, Shape> watches() {
     var away = owned("/a", 1);
     return TreeMap.of(
@@ -295,14 +295,14 @@ public final class Shapes {
                     TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(2)))));
   }
 
-  /// Returns the initial caps of a client whose only cap is on the file in `/a`, and was issued by
-  /// the given rank on its replica of that file.
+  /// Returns the initial caps of a client that holds only one cap, on the file in `/a`. The given
+  /// rank issued that cap, and holds only a replica of the file.
   private static Holding elsewhere(int rank) {
     return new Holding(TreeSet.empty(), TreeSet.empty(), from(rank));
   }
 
-  /// Returns a client's initial caps by issuing rank: each of the given ranks has issued one on the
-  /// file in `/a`. TLA+: `From`.
+  /// Returns a client's initial caps, grouped by the rank that issued them. Each of the given ranks
+  /// has issued one cap, on the file in `/a`. TLA+: `From`.
   private static TreeMap<Rank, TreeSet<Dir>> from(int... ranks) {
     return Vector.ofAll(ranks)
         .foldLeft(TreeMap.empty(), (all, r) -> all.put(rank(r), TreeSet.of(dir("/a"))));
@@ -353,8 +353,9 @@ public final class Shapes {
         sized(plain(2, PAIR, owned("/a", 1).put(dir("/b"), rank(1))), 1500));
   }
 
-  /// Adds sizes to a shape. A dirfrag has one dentry for each subdirectory, or one file if it has
-  /// none. TLA+: `Sized`, `Dentries`.
+  /// Returns a copy of a shape with dirfrag sizes and a size limit for exports. Each dirfrag's size
+  /// assumes one dentry for each subdirectory, or a single dentry if it has no subdirectory. TLA+:
+  /// `Sized`, `Dentries`.
   private static Shape sized(Shape shape, int maxSize, int... resizes) {
     var children = Tree.of(shape.parent());
     TreeMap<Dir, Integer> size =
@@ -411,8 +412,8 @@ public final class Shapes {
         .foldLeft(TreeMap.empty(), (holds, r) -> holds.put(rank(r), TreeSet.empty()));
   }
 
-  /// Returns the extra replicas of each of `ranks` ranks: `/a` for the ranks in `holders`, and none
-  /// for the others. TLA+: `Replicas`.
+  /// Returns the extra replicas that each rank holds initially, in a cluster of size `ranks`. The
+  /// ranks in `holders` hold a replica of `/a`, and the others hold none. TLA+: `Replicas`.
   private static TreeMap<Rank, TreeSet<Dir>> replicas(int ranks, int... holders) {
     return Vector.ofAll(holders)
         .foldLeft(nobody(ranks), (holds, r) -> holds.put(rank(r), TreeSet.of(dir("/a"))));

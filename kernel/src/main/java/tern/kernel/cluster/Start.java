@@ -150,8 +150,8 @@ record Start(
         .withSessionMap(sessionMap);
   }
 
-  /// Returns the ranks from which a client holds a cap in `d` at first: the owner, or holders of a
-  /// replica. TLA+: `FirstIssuers`.
+  /// Returns the ranks that have issued a client's initial caps on the file in `d`. Each of them
+  /// either owns `d` or holds a replica of it. TLA+: `FirstIssuers`.
   private TreeSet<Rank> firstIssuers(Dir d, Shape.Holding has) {
     var elsewhere =
         TreeSet.ofAll(has.elsewhere().keysIterator().filter(r -> has.isElsewhere(r, d)));
@@ -181,8 +181,9 @@ record Start(
     return maps;
   }
 
-  /// Returns a client's initial state. A cap issued on a replica is never the client's
-  /// authoritative cap (auth cap). TLA+: `FirstClient`.
+  /// Returns a client's initial state. Only a cap from a file's owner is recorded as the client's
+  /// authoritative cap (auth cap); a cap from the holder of a replica never is. TLA+:
+  /// `FirstClient`.
   private ClientState firstClient(
       ClientState blank, Client c, Shape.Holding has, TreeMap<Rank, SessionMap> maps) {
     var k = blank.withFirstSessions(has.ranks());

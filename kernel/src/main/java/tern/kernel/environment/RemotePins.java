@@ -27,8 +27,9 @@ import tern.kernel.exporting.Export;
 public final class RemotePins {
   private RemotePins() {}
 
-  /// Starts a client request that pins `d` here and asks the authority of `x` for a second auth
-  /// pin. TLA+: `BeginRequest`. Ceph: `Locker::acquire_locks`.
+  /// Starts a client request that needs auth pins at two ranks. It pins dirfrag `d` at this rank,
+  /// and asks the authority of dirfrag `x` to pin `x`. TLA+: `BeginRequest`. Ceph:
+  /// `Locker::acquire_locks`.
   public static Transition beginRequest(Turn turn, Dir d, Dir x) {
     var rules = turn.rules();
     return wanting(turn, d, x)
@@ -49,9 +50,9 @@ public final class RemotePins {
         });
   }
 
-  /// Adds the guards for a client request that has an auth pin on `d` and needs another on `x`. The
-  /// model must list such a request, and no other request that has pinned `d` may be waiting. TLA+:
-  /// `MayWant`.
+  /// Adds to `turn` the preconditions for a client request that auth-pins `d` and then needs an
+  /// auth pin on `x`. The model must declare such a request, and no other waiting request may have
+  /// pinned `d`. TLA+: `MayWant`.
   static Turn wanting(Turn turn, Dir d, Dir x) {
     var requests = turn.rules().requests();
     return turn.serving()

@@ -81,8 +81,8 @@ public final class Cancel {
     return unlock(afterEnd(eraseExporting(told, d), d), d, e);
   }
 
-  /// Completes a cancellation that involves bystanders. The export ends now if no acknowledgement
-  /// is outstanding.
+  /// Continues the cancellation of an export that has reached `PREPPING`. The export ends now,
+  /// unless a bystander has yet to acknowledge the cancellation.
   private static Step await(Step reverted, Dir d, Export.Notified e, boolean notifyPeer) {
     var told = notifyPeer ? sendCancel(reverted, d, e) : reverted;
     var ended = e.notifyAckWaiting().isEmpty() ? afterEnd(eraseExporting(told, d), d) : told;
@@ -134,7 +134,7 @@ public final class Cancel {
         .with(m -> erase(m, d));
   }
 
-  /// Returns the state without the export of `d` and its `EXPORTING` flag.
+  /// Returns a copy of `m` with the export of `d` removed, and the `EXPORTING` flag of `d` cleared.
   static Mds erase(Mds m, Dir d) {
     return m.withExports(m.exports().remove(d)).withDirfrag(d, f -> f.unflag(Flag.EXPORTING));
   }

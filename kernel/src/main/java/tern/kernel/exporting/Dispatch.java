@@ -32,8 +32,8 @@ import tern.kernel.queue.Split;
 /// The exporter's first steps: it acquires its locks (`LOCKING`) and contacts the importer
 /// (`DISCOVERING`).
 public final class Dispatch {
-  /// The highest retry count at which an export still waits for the MDS map to list its importer as
-  /// an export target. Above this count, the export is cancelled.
+  /// The retry limit for an export that waits for the MDS map to list its importer as an export
+  /// target. The export is cancelled if its retry count exceeds this limit.
   private static final int LOOKS_FOR_TARGET = 3;
 
   private Dispatch() {}
@@ -118,8 +118,8 @@ public final class Dispatch {
   }
 
   /// Suspends an export until the next MDS map, because the current map does not list the importer
-  /// as an export target. The export drops the auth pins for its locks while it waits, and is
-  /// cancelled on the fifth try. TLA+: `AwaitTarget`.
+  /// as an export target. While it waits, the export drops the auth pins that it took for its
+  /// locks. If it has already waited four times, it is cancelled instead. TLA+: `AwaitTarget`.
   private static Step awaitTarget(Step t, Dir d, Export.Locking e, int count) {
     if (count > LOOKS_FOR_TARGET) {
       return Cancel.exportTryCancel(t, d, true);
@@ -238,9 +238,9 @@ public final class Dispatch {
   }
 
   /// Makes `d` the root of a separate subtree if Ceph's debug option `mds_thrash_exports` is set.
-  /// This requires that `d` has a nested dirfrag that is neither freezing nor frozen. `d` stays a
-  /// subtree root even if its export fails. The option is meant to make the nested dirfrag a
-  /// subtree root, but Ceph applies it to `d`. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
+  /// It does so only if `d` has a child in the same subtree that is neither freezing nor frozen.
+  /// The option is meant to make that child a subtree root, but Ceph applies it to `d` instead. `d`
+  /// stays a subtree root even if its export fails. TLA+: `Thrash`. Ceph: `mds_thrash_exports`.
   private static Step thrash(Step t, Dir d) {
     var nested = new HeldTree(t.rules(), t.mds()).nested(d);
     return t.rules().settings().thrashExports()
@@ -252,8 +252,8 @@ public final class Dispatch {
         : t;
   }
 
-  /// Creates an export in `LOCKING`, pins the subtree's root, and makes the first attempt at its
-  /// locks. TLA+: `EnterExport`.
+  /// Creates an export in `LOCKING`, auth-pins the subtree's root, and tries to acquire the
+  /// export's locks. TLA+: `EnterExport`.
   private static Step enterExport(Step t, Dir d, Rank dest, UnaryOperator<ExportQueue> counted) {
     int tid = t.mds().lastTid() + 1;
     var locking = new Export.Locking(dest, tid, TreeSet.empty());

@@ -51,8 +51,8 @@ final class ImportLoss {
     };
   }
 
-  /// Whether a lost rank stopped rather than failed. The MDS map may already show it starting or
-  /// active again.
+  /// Whether rank `who` left the cluster by an orderly stop, and not by a failure. The MDS map may
+  /// already show it as starting or active again.
   private static boolean hasStopped(Step t, Rank who) {
     var state = t.mds().map().stateOf(who);
     return state == State.STOPPED || state == State.STARTING || state == State.ACTIVE;

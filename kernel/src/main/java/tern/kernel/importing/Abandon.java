@@ -79,9 +79,9 @@ public final class Abandon {
     return t.with(m -> m.withImports(m.imports().remove(d)));
   }
 
-  /// Ends an import that is still looking up its inode. The look-up itself is not cancelled, so its
-  /// continuation stays registered. TLA+: `ImportReverseDiscovering`. Ceph:
-  /// `Migrator::import_reverse_discovering`.
+  /// Ends an import that is still looking up the inode of the subtree's root. The look-up is not
+  /// cancelled, so its callback still runs when it completes. TLA+: `ImportReverseDiscovering`.
+  /// Ceph: `Migrator::import_reverse_discovering`.
   public static Step importReverseDiscovering(Step t, Dir d) {
     return t.rules().repairs(Repair.SendPendingResolves) ? importReverseFinal(t, d) : erase(t, d);
   }

@@ -54,10 +54,11 @@ public final class Abort {
     return importNotifyAbort(reversed, d, aborting(e), bounds);
   }
 
-  /// Releases what an aborted import holds for its clients, as Ceph Nautilus intends to. The files
-  /// whose caps were being imported are unpinned. If the import was acknowledged, its caps are also
-  /// removed, and the import counts of its clients' sessions are decremented. Otherwise those
-  /// counts are decremented when the import's journal entry becomes durable.
+  /// Releases the pins, caps and sessions that an aborted import holds for its clients. This is the
+  /// clean-up that Ceph Nautilus is meant to perform. The files whose caps were being imported are
+  /// unpinned. If the import was acknowledged, its caps are also removed, and the import counts of
+  /// its clients' sessions are decremented. Otherwise those counts are decremented when the
+  /// import's journal entry becomes durable.
   private static Step release(Step t, Import.Taken e) {
     var unpinned = Caps.unpin(t, e.peerExports());
     return e instanceof Import.Acking acking

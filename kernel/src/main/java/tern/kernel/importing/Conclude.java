@@ -41,9 +41,12 @@ public final class Conclude {
         : t.die(Assertion.HandleExportFinishTid);
   }
 
-  /// Makes this rank the only authority of an imported subtree, and ends the import if `last` is
-  /// true. If `notify` is true, this rank also notifies the bystanders, because the exporter no
-  /// longer can. TLA+: `ImportFinish`. Ceph: `Migrator::import_finish`.
+  /// Makes this rank the only authority of an imported subtree. TLA+: `ImportFinish`. Ceph:
+  /// `Migrator::import_finish`.
+  ///
+  /// @param notify whether this rank must notify the bystanders, because the exporter no longer can
+  /// @param last whether the import ends now, instead of waiting for the exporter's last finish
+  ///   message
   public static Step importFinish(Step t, Dir d, boolean notify, boolean last) {
     return switch (t.mds().importOf(d)) {
       case Import.Acking e when last -> conclude(takeOver(t, d, e), d, e, notify);

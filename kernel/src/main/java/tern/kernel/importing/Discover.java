@@ -76,8 +76,9 @@ public final class Discover {
         .send(from, discoverAck(message, false));
   }
 
-  /// Requests the inode if it is not cached; otherwise pins it and acknowledges to the exporter.
-  /// TLA+: `FindInode`.
+  /// Looks up the inode of the subtree to be imported. If the inode is cached, this rank pins it
+  /// and acknowledges the exporter's discover message; otherwise it requests a replica. TLA+:
+  /// `FindInode`.
   private static Step findInode(Step t, Rank from, Message.MExportDirDiscover message) {
     var d = message.dir();
     var looking = t.killAt(KillPoint.ImportDiscovering);

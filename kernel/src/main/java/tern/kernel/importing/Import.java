@@ -29,7 +29,7 @@ public sealed interface Import {
     /// Returns the other ranks that hold a replica of the subtree's root.
     TreeSet<Rank> bystanders();
 
-    /// Returns a copy with other bystanders.
+    /// Returns a copy whose set of bystanders is `next`.
     Named withBystanders(TreeSet<Rank> next);
   }
 

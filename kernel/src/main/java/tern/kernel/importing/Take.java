@@ -42,18 +42,18 @@ public final class Take {
         : handleDir(t, from, message);
   }
 
-  /// Handles the message with the subtree's data again, after it had to wait for a client to
-  /// connect. Does nothing if the exporter is down or has restarted. TLA+: `RetryExportDir`. Ceph:
-  /// `C_MDS_RetryMessage`.
+  /// Retries the message that carries a subtree's data, which was put aside until a client
+  /// connected. Does nothing if the exporter is down or has restarted. TLA+: `RetryExportDir`.
+  /// Ceph: `C_MDS_RetryMessage`.
   public static Step retryExportDir(Step t, Context.RetryExportDir c) {
     var map = t.mds().map();
     boolean up = map.isUp(c.from()) && map.incarnationOf(c.from()) == c.message().sender();
     return up ? handleDir(t, c.from(), c.message()) : t;
   }
 
-  /// Imports the subtree's data and journals it. The authority pair now names this rank first, and
-  /// the sessions of the subtree's clients are marked as importing. TLA+: `HandleDir`. Ceph:
-  /// `Migrator::handle_export_dir`.
+  /// Imports the subtree's data and journals it. Afterwards this rank comes first in the subtree's
+  /// authority pair, and the import keeps the sessions of the subtree's clients from being closed.
+  /// TLA+: `HandleDir`. Ceph: `Migrator::handle_export_dir`.
   private static Step handleDir(Step received, Rank from, Message.MExportDir message) {
     var t = received.killAt(KillPoint.ImportDirReceived);
     var m = t.mds();

@@ -10,10 +10,10 @@ import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cluster.Model;
 
-/// One active or stopping rank's record of who owns each dirfrag in its cache.
+/// The owner of each cached dirfrag, according to one active or stopping rank.
 ///
 /// @param authorities the authority pair of each cached dirfrag
-/// @param auth the dirfrags whose auth bit the rank has
+/// @param auth the dirfrags that the rank has marked as authoritative (their auth bit is set)
 record AuthorityView(TreeMap<Dir, DirAuth> authorities, TreeSet<Dir> auth) {
   static Option<AuthorityView> of(Model model, Mds m) {
     var tree = model.rules().tree();

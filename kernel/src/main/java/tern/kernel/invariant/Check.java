@@ -10,8 +10,9 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 
-/// The test that decides a [Property]. Each subtype reads a different part of the system's state,
-/// so an explorer can evaluate a test just once for a part that many states share.
+/// The test that decides whether a [Property] holds. Each subtype reads a different part of the
+/// system's state. When many states have the same value for that part, an explorer needs to run the
+/// test only once.
 public sealed interface Check {
   /// A test of one rank at a time.
   record OfRank(BiPredicate<Model, Mds> test) implements Check {}

@@ -11,8 +11,9 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Replay.Standing;
 import tern.kernel.session.Session;
 
-/// The reachability claims. Each must be true in some state of some model, or else the invariants
-/// about that state hold vacuously.
+/// The reachability claims, each of which says that some situation can occur. Each claim must be
+/// true in at least one state of one model; otherwise the invariants about that situation hold
+/// vacuously.
 ///
 /// TLA+: module `Reachability`.
 final class ReachClaims {

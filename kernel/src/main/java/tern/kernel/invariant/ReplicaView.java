@@ -28,8 +28,8 @@ record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boo
                 isUndeclared(m)));
   }
 
-  /// Whether this rank has restarted, and some other rank that is up has not been sent its rejoin
-  /// message, which lists its replicas. That happens if either of the two ranks was started again
+  /// Whether this rank has restarted without reporting its replicas to some other rank that is up.
+  /// Replicas are reported in a rejoin message, and none is sent if either rank was started again
   /// after an orderly stop. TLA+: `Undeclared`.
   private static boolean isUndeclared(Mds m) {
     return m.incarnation() > 1

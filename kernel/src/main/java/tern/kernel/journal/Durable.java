@@ -18,7 +18,7 @@ import tern.kernel.journal.Replay.Standing;
 public record Durable(
     TreeMap<Dir, Standing> standing, TreeSet<Dir> imports, @Nullable Assertion error) {
 
-  /// Returns a copy with other dirfrags and imports.
+  /// Returns a copy with `standing` and `imports` replaced.
   Durable with(TreeMap<Dir, Standing> nextStanding, TreeSet<Dir> nextImports) {
     return new Durable(nextStanding, nextImports, error);
   }

@@ -39,8 +39,8 @@ public record Remote(
     return new Remote(pinned, asked.addAll(wants), waitingOnSlave.add(q), aborted);
   }
 
-  /// Returns a copy that records the reply of rank `q`, with the pins that the request now holds
-  /// there.
+  /// Returns a copy that records the reply of rank `q`. `now` is the set of pins that the request
+  /// holds at `q` after that reply.
   public Remote answered(Rank q, TreeSet<Dir> now, boolean refused) {
     return new Remote(pinned.put(q, now), asked, waitingOnSlave.remove(q), aborted || refused);
   }

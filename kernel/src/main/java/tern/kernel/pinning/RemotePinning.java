@@ -54,7 +54,8 @@ public final class RemotePinning {
   /// ranks.
   @FunctionalInterface
   public interface Noting {
-    /// Stores `remote` in the export, and returns the updated step.
+    /// Stores `remote` in the export that is requesting the auth pins, and returns the updated
+    /// step.
     Step note(Step t, Remote remote);
   }
 

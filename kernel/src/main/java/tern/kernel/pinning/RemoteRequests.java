@@ -49,12 +49,12 @@ public record RemoteRequests(
     return withGranted(granted.add(pin));
   }
 
-  /// Returns a copy without a granted pin.
+  /// Returns a copy in which `pin` is no longer granted.
   RemoteRequests withdraw(Grant pin) {
     return withGranted(granted.remove(pin));
   }
 
-  /// Returns a copy with an aborted request added or replaced.
+  /// Returns a copy that stores `request` as the aborted request of export attempt `tid`.
   public RemoteRequests abort(int tid, AbortedRequest request) {
     return withAborted(aborted.put(tid, request));
   }

@@ -65,7 +65,7 @@ public record ExportQueue(
     return withEntries(entries.append(new Queued(d, dest)));
   }
 
-  /// Returns a copy without its first export.
+  /// Returns a copy without the export at the front of the queue.
   public ExportQueue taken() {
     return withEntries(entries.tail());
   }

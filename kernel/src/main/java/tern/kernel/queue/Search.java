@@ -52,9 +52,9 @@ record Search(Nesting tree, int maxSize) {
     }
   }
 
-  /// Searches `d` and its descendants for parts to export. If the subtree at `d` reaches the size
-  /// limit, and the parts found so far exceed half of that limit, the search stops instead of
-  /// selecting the whole subtree. TLA+: `Look`.
+  /// Searches `d` and its descendants for parts to export. The search stops without selecting the
+  /// subtree at `d` as a whole if two conditions hold: that subtree has a size of at least
+  /// `maxSize`, and the parts found so far add up to more than half of `maxSize`. TLA+: `Look`.
   Seen look(Dir d, Seen before) {
     int own = tree.size(d);
     var all = tree.nested(d).foldLeft(before.enter(own), this::take);
@@ -76,8 +76,9 @@ record Search(Nesting tree, int maxSize) {
     return tree.busy(nested) ? outer.unfinished() : leave(outer, nested, look(nested, outer));
   }
 
-  /// Merges a child's result into its parent's, and stops the search if it has found enough. TLA+:
-  /// `leave` of `Look`.
+  /// Returns the state of the search after it has visited the child dirfrag `nested`. It merges
+  /// `inner`, the state at that child, into `outer`, the state at its parent. The search stops once
+  /// the parts found add up to `maxSize`. TLA+: `leave` of `Look`.
   private Seen leave(Seen outer, Dir nested, Seen inner) {
     var whole = !inner.stopped() && inner.complete();
     var parts =

@@ -12,8 +12,8 @@ public sealed interface Split {
   /// @param size its estimated size
   record Whole(int size) implements Split {}
 
-  /// Only these descendants are exported for now. The list is empty if nothing can be exported:
-  /// every dirfrag is either being exported already, or has a descendant that is.
+  /// The decision to export only the descendants in `dirs` for now. The list is empty if nothing
+  /// can be exported: every dirfrag is either being exported already, or has a descendant that is.
   record Parts(Vector<Dir> dirs) implements Split {}
 
   /// Decides whether to export the subtree at `d` whole or in parts. A depth-first search collects

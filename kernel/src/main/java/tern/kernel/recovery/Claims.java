@@ -77,7 +77,8 @@ public final class Claims {
                 && !subtree._2.exists(b -> t.tree().isWithin(d, b)));
   }
 
-  /// Records the sender as the authority of a subtree that it claims, if its root is cached.
+  /// Records the sender of a resolve message as the authority of the subtree at `d`, which the
+  /// message claims. Does nothing if `d` is not cached.
   private static Step note(Step t, Dir d, Rank from, Message.MMDSResolve message) {
     return t.mds().holds(d) ? assign(t, d, message.subtrees().get(d).get(), from) : t;
   }

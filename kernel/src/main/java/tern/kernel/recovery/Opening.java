@@ -59,9 +59,9 @@ public final class Opening {
     return map.stateOf(q) == State.REJOIN || map.isActiveOrStopping(q);
   }
 
-  /// Continues the searches for a file's authority after rank `who` has failed or become able to
-  /// answer. This affects the searches that wait for `who`, or for any rank at all. TLA+:
-  /// `KickOpenInoPeers`. Ceph: `MDCache::kick_open_ino_peers`.
+  /// Continues the searches for files' authorities after rank `who` has failed or become able to
+  /// answer. A search continues if it was waiting for a reply from `who`, or had no rank to ask.
+  /// TLA+: `KickOpenInoPeers`. Ceph: `MDCache::kick_open_ino_peers`.
   public static Step kickOpenInoPeers(Step t, Rank who) {
     return t.foldDown(
         t.mds().recovery().unopened(),
@@ -72,8 +72,9 @@ public final class Opening {
         });
   }
 
-  /// Replies whether this rank is the authority of a file. The holder of a replica names the
-  /// authority as a hint. TLA+: `HandleOpenIno`. Ceph: `MDCache::handle_open_ino`.
+  /// Tells the sender whether this rank is the authority of a file. If this rank holds only a
+  /// replica, the reply suggests the rank that it believes to be the authority. TLA+:
+  /// `HandleOpenIno`. Ceph: `MDCache::handle_open_ino`.
   public static Step handleOpenIno(Step t, Rank from, Message.MMDSOpenIno message) {
     var m = t.mds();
     var d = message.dir();
@@ -101,8 +102,8 @@ public final class Opening {
     return doOpenInoPeer(t, d, lookUp(m, d).checked().add(from).remove(hint), hint);
   }
 
-  /// Sends the pending rejoin messages once the last file has been found. TLA+:
-  /// `RejoinOpenInoFinish`. Ceph: `MDCache::rejoin_open_ino_finish`.
+  /// Sends the pending rejoin messages if this rank has found the authority of every file that it
+  /// was searching for. TLA+: `RejoinOpenInoFinish`. Ceph: `MDCache::rejoin_open_ino_finish`.
   private static Step rejoinOpenInoFinish(Step t) {
     var recovery = t.mds().recovery();
     if (!recovery.unopened().isEmpty()) {

@@ -35,7 +35,7 @@ public record Recovery(
     TreeSet<Rank> rejoinAckSent,
     TreeMap<Dir, OpenIno> openInos) {
 
-  /// The value before any recovery.
+  /// The state of a rank that has not yet taken part in a recovery.
   public static final Recovery NONE =
       new Recovery(
           TreeSet.empty(),
@@ -72,12 +72,14 @@ public record Recovery(
         TreeMap.empty());
   }
 
-  /// Returns the dirfrags whose file has no known authority yet. TLA+: `Unopened`.
+  /// Returns the dirfrags for which this rank is still searching for a file's authority. The model
+  /// has one file in each dirfrag. TLA+: `Unopened`.
   public TreeSet<Dir> unopened() {
     return foundAt(Rank.NONE);
   }
 
-  /// Returns the dirfrags whose file was found at rank `q`. TLA+: `FoundAt`.
+  /// Returns the dirfrags for which the search for a file's authority has found rank `q`. The model
+  /// has one file in each dirfrag. TLA+: `FoundAt`.
   TreeSet<Dir> foundAt(Rank q) {
     return TreeSet.ofAll(openInos.filterValues(info -> info.owner().equals(q)).keySet());
   }

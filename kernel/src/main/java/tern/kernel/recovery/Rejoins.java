@@ -70,10 +70,11 @@ public final class Rejoins {
         : unsent.filter(q -> m.map().stateOf(q) == State.REJOIN);
   }
 
-  /// Checks the subtrees' authorities before rejoin messages are sent to the ranks in `to`. Every
-  /// subtree must have a known authority. If a subtree's authority is ambiguous, its exporter must
-  /// be in `to` and its importer must not. In Ceph Nautilus this assertion fails if the exporter
-  /// was sent its rejoin message earlier, before another rank failed. TLA+: `CheckSubtrees`.
+  /// Asserts that this rank may send rejoin messages to the ranks in `to`. Every cached subtree
+  /// must have a known authority. If a subtree's authority is ambiguous, its exporter must be in
+  /// `to` and its importer must not. In Ceph Nautilus the assertion fails if the exporter is
+  /// missing from `to` because it was already sent a rejoin message, before another rank failed.
+  /// TLA+: `CheckSubtrees`.
   private static Step checkSubtrees(Step t, TreeSet<Rank> to) {
     boolean counts = t.rules().repairs(Repair.CountSentRejoins);
     var rejoining = counts ? to.addAll(t.mds().recovery().rejoinSent()) : to;
@@ -111,9 +112,9 @@ public final class Rejoins {
                         t.mds(), t.mds().recovery().foundAt(q).addAll(replicas.keySet()))));
   }
 
-  /// Returns this rank's replicas of the dirfrags of rank `q`, with their nonces (version numbers).
-  /// Subtrees with an ambiguous authority are left out. Such a subtree belongs to a rank that did
-  /// not fail, and this rank is still waiting for a message from that rank.
+  /// Returns the replicas that this rank holds of dirfrags owned by rank `q`, with their nonces
+  /// (version numbers). Subtrees with an ambiguous authority are left out. Such a subtree belongs
+  /// to a rank that did not fail, and this rank is still waiting for a message from that rank.
   private static TreeMap<Dir, Integer> replicasOf(Step t, Rank q) {
     var m = t.mds();
     return m.cache()
@@ -168,9 +169,9 @@ public final class Rejoins {
             clientsWithSession(t.mds()));
   }
 
-  /// Records that this rank has acknowledged the rejoin message of rank `to`. The record prevents a
-  /// second acknowledgement when this rank later sends those left over from its own recovery. TLA+:
-  /// `NoteAnswer`.
+  /// Records that this rank has acknowledged the rejoin message of rank `to`. This rank may still
+  /// owe acknowledgements from its own recovery. When it sends those, the record keeps it from
+  /// acknowledging `to` twice. TLA+: `NoteAnswer`.
   private static Step noteAnswer(Step t, Rank to) {
     boolean owes = t.mds().recovery().rejoinAckGather().contains(t.mds().rank());
     return owes && t.rules().repairs(Repair.OpenRejoinSessions)
@@ -188,15 +189,16 @@ public final class Rejoins {
         (x, d) -> x.with(m -> m.withDirfrag(d, f -> f.withReplicas(f.replicas().remove(holder)))));
   }
 
-  /// Gives a new nonce (version number) to each replica listed in a rejoin message from a
-  /// recovering rank, which Ceph calls a weak rejoin. Ceph: `MDCache::handle_cache_rejoin_weak`.
+  /// Handles a weak rejoin, which is Ceph's term for the rejoin message of a recovering rank. Each
+  /// replica that the message lists gets a new nonce (version number). Ceph:
+  /// `MDCache::handle_cache_rejoin_weak`.
   private static Step weak(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return t.foldDown(declared(t, message), (x, d) -> Discovery.replicateDir(x, d, from));
   }
 
-  /// Records each replica, with its existing nonce (version number), that is listed in a rejoin
-  /// message from a rank that did not fail. Ceph calls this a strong rejoin. Ceph:
-  /// `MDCache::handle_cache_rejoin_strong`.
+  /// Handles a strong rejoin, which is Ceph's term for the rejoin message of a rank that did not
+  /// fail. Each replica that the message lists is recorded with its existing nonce (version
+  /// number). Ceph: `MDCache::handle_cache_rejoin_strong`.
   private static Step strong(Step t, Rank from, Message.MMDSCacheRejoin message) {
     return t.foldDown(
         declared(t, message),
@@ -324,8 +326,8 @@ public final class Rejoins {
   }
 
   /// Acknowledges the rejoin messages that are still unacknowledged when this rank becomes active.
-  /// They are left over if the rank was waiting for another rejoin message before answering them
-  /// all. This needs the repair `AnswerWhenActive`; Ceph Nautilus never sends these
+  /// A recovering rank acknowledges them only once all have arrived, so some can be left over. This
+  /// method acts only with the repair `AnswerWhenActive`; Ceph Nautilus never sends these
   /// acknowledgements. TLA+: `AnswerOwed`.
   static Step answerOwed(Step t) {
     if (!t.rules().repairs(Repair.AnswerWhenActive) || owed(t).isEmpty()) {

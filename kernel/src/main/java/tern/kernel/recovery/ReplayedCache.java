@@ -61,8 +61,9 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
     return durable.standing().containsKey(d);
   }
 
-  /// Returns the authority pair of a dirfrag that the rank owns. It is a subtree root if it is the
-  /// root of an ambiguous import, or if its ownership differs from its parent's.
+  /// Returns the authority pair of dirfrag `d`, which the rank owns or may own. `d` becomes a
+  /// subtree root if it is the root of an ambiguous import, or if the journal records a different
+  /// ownership for its parent. Otherwise `d` inherits its parent's pair.
   private DirAuth ownAuth(Dir d) {
     if (durable.imports().contains(d)) {
       return new DirAuth(rank, rank);

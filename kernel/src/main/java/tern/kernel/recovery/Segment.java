@@ -13,7 +13,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
 
-/// The start of a journal segment.
+/// The action in which a rank starts a new segment of its journal.
 public final class Segment {
   private Segment() {}
 

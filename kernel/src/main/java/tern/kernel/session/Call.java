@@ -75,8 +75,8 @@ public sealed interface Call {
   /// the caps that the client holds from that rank. Ceph: `MClientReconnect`.
   record ClientReconnect(TreeMap<Dir, Integer> caps) implements FromClient {}
 
-  /// A pseudo-message that models the absence of a reconnect message. A client that knows of no
-  /// session with a restarted rank sends it, and its delivery stands for the rank giving up waiting
-  /// for that client.
+  /// A pseudo-message that stands for a client's failure to reconnect. A client sends it to a
+  /// restarted rank if the client knows of no session with that rank. On its delivery, the rank
+  /// stops waiting for the client, as if after a timeout.
   record Silence() implements FromClient {}
 }

@@ -21,16 +21,16 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     return new Cap(capId, seq + 1, mseq, importing);
   }
 
-  /// Returns a copy that counts as migrated and sent once, for a cap that another rank has handed
-  /// over in a rejoin message. A cap that this rank had already issued is returned unchanged. TLA+:
-  /// `sent` of `ImportCap`.
+  /// Returns this cap as it is after being imported from another rank's rejoin message. A new cap
+  /// counts one migration and one message to the client. A cap that this rank has already sent to
+  /// the client is returned unchanged. TLA+: `sent` of `ImportCap`.
   Cap migrated() {
     return seq == 0 ? new Cap(capId, 1, mseq + 1, importing) : this;
   }
 
-  /// Returns the importer's cap as it is once the exporter has committed. It takes its migration
-  /// count from the exporter's cap `from`, and counts as sent once more. TLA+: `merged`. Ceph:
-  /// `Capability::merge`.
+  /// Returns this imported cap as it is after the exporter has committed the export. The result has
+  /// the migration count of `from`, the exporter's cap, and counts one more message to the client.
+  /// TLA+: `merged`. Ceph: `Capability::merge`.
   Cap merged(Exported from) {
     return new Cap(capId, seq + 1, from.mseq, false);
   }
@@ -46,14 +46,14 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
     return new Imported(capId, seq + 1, from.mseq, instance);
   }
 
-  /// Describes this cap for the acknowledgement to the rank that handed it over outside a
-  /// migration. That rank either held a replica of the file, or sent the cap in a rejoin message.
-  /// TLA+: `imported` of `LoggedImportCaps`, of `RejoinedCaps`.
+  /// Returns the description of this cap that is sent back to the rank that handed the cap over. It
+  /// is used when a cap moves without its subtree: from the holder of a replica, or in a rejoin
+  /// message. TLA+: `imported` of `LoggedImportCaps`, of `RejoinedCaps`.
   Imported taken(int instance) {
     return new Imported(capId, seq, mseq, instance);
   }
 
-  /// A cap as the exporter sends it. Ceph: `Capability::Export`.
+  /// A cap in the form that the exporter sends to the importer. Ceph: `Capability::Export`.
   ///
   /// @param mseq how often the cap will have migrated after this move
   /// @param instance the exporter's incarnation

@@ -25,9 +25,10 @@ import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap.Exported;
 import tern.kernel.session.Cap.Imported;
 
-/// The transfer of caps to a file's authority from a rank that issued them on its replica of the
-/// file. Ceph also checks a flag for caps that are already being exported. The model omits that
-/// check, since the flag is set only in subtrees where the sending rank still holds the
+/// The handover of caps from a rank that holds a replica of a file to the file's authority.
+///
+/// Before a handover, Ceph checks a flag that marks caps as already being exported. The model omits
+/// that check, since the flag is set only in subtrees where the sending rank still holds the
 /// authoritative copy.
 ///
 /// TLA+: module `CapExports`. Ceph: the functions of `Migrator` with `export_caps` or `import_caps`
@@ -48,8 +49,9 @@ public final class CapExports {
                 TreeSet.ofAll(t.mds().dirfrag(d).replicas().keySet()), new Message.MGatherCaps(d)));
   }
 
-  /// Hands this rank's caps in a dirfrag to its authority, if that is a single other rank. TLA+:
-  /// `HandleGatherCaps`. Ceph: `Migrator::handle_gather_caps`.
+  /// Handles a request to hand over the caps that this rank has issued on its replica of a dirfrag.
+  /// The caps go to the dirfrag's authority, unless that authority is ambiguous or is this rank.
+  /// TLA+: `HandleGatherCaps`. Ceph: `Migrator::handle_gather_caps`.
   public static Step handleGatherCaps(Step t, Rank from, Message.MGatherCaps message) {
     var m = t.mds();
     var d = message.dir();

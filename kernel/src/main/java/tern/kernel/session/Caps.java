@@ -52,8 +52,8 @@ public final class Caps {
     return TreeSet.ofAll(exports.keySet());
   }
 
-  /// Filters the exported caps, keeping those whose client is a key of `sessions`, the sessions
-  /// that the importer has opened. TLA+: `Admitted`.
+  /// Returns the exported caps of those clients for which the importer has opened a session. These
+  /// clients are the keys of `sessions`. TLA+: `Admitted`.
   public static TreeMap<Dir, TreeMap<Client, Exported>> admitted(
       TreeMap<Dir, TreeMap<Client, Exported>> exports, TreeMap<Client, Integer> sessions) {
     return exports.mapValues(caps -> caps.filterKeys(sessions::containsKey));

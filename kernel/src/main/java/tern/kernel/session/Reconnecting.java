@@ -21,9 +21,10 @@ import tern.kernel.Turn;
 public final class Reconnecting {
   private Reconnecting() {}
 
-  /// Asks the monitor for the state that follows `RESOLVE`. This is `RECONNECT` if the rank has
-  /// sessions, and otherwise `REJOIN`. Without sessions, `RECONNECT` would only announce the new
-  /// incarnation to the clients. TLA+: `AfterResolve`.
+  /// Asks the monitor to move this rank on from the state `RESOLVE`. The next state is `RECONNECT`
+  /// if the rank has sessions, and otherwise `REJOIN`. A rank without sessions can skip
+  /// `RECONNECT`, since it would only announce its new incarnation to the clients there. TLA+:
+  /// `AfterResolve`.
   public static Step goOn(Step t) {
     return t.then(x ->
         x.owe(

@@ -24,7 +24,7 @@ public record Rejoin(
     TreeSet<Client> sessions,
     TreeMap<Dir, TreeMap<Client, TreeMap<Rank, Integer>>> capImports) {
 
-  /// The value with no caps and no sessions. TLA+: `NoRejoin`.
+  /// The empty instance, with no caps and no sessions. TLA+: `NoRejoin`.
   public static final Rejoin NONE = new Rejoin(TreeSet.empty(), TreeSet.empty(), TreeMap.empty());
 
   /// Creates an instance that holds only the caps from the rejoin message of rank `from`.
@@ -32,7 +32,8 @@ public record Rejoin(
     return NONE.noted(from, caps);
   }
 
-  /// Returns a copy that also records the caps from a rank. TLA+: `NoteCapImports`.
+  /// Returns a copy that also holds the caps from the rejoin message of rank `from`. TLA+:
+  /// `NoteCapImports`.
   Rejoin noted(Rank from, TreeMap<Dir, TreeMap<Client, Integer>> caps) {
     return withCapImports(
         caps.foldLeft(
@@ -48,7 +49,8 @@ public record Rejoin(
         (all, cap) -> all.put(cap._1, all.getOrElse(cap._1, TreeMap.empty()).put(from, cap._2)));
   }
 
-  /// Returns a copy without the caps from a rank. TLA+: `ForgetCapImports`.
+  /// Returns a copy without the caps from the rejoin message of rank `who`. TLA+:
+  /// `ForgetCapImports`.
   Rejoin without(Rank who) {
     return withCapImports(
         capImports
@@ -57,7 +59,7 @@ public record Rejoin(
             .filterValues(caps -> !caps.isEmpty()));
   }
 
-  /// Returns the clients whose caps came from a rank, by dirfrag.
+  /// Returns, for each dirfrag, the clients whose caps arrived in the rejoin message of rank `r`.
   TreeMap<Dir, TreeSet<Client>> from(Rank r) {
     return capImports
         .mapValues(caps -> TreeSet.ofAll(caps.filterValues(from -> from.containsKey(r)).keySet()))

@@ -36,9 +36,9 @@ public final class RejoinedCaps {
     return eachOwn(t, own, RejoinedCaps::reclaim);
   }
 
-  /// Sends reconnecting clients the caps that this rank has recreated for them on its own dirfrags
-  /// (`own`), and discards their reports of those caps. TLA+: `ReissueCaps`. Ceph:
-  /// `MDCache::reissue_all_caps`.
+  /// Sends reconnecting clients the caps that this rank has recreated for them in `own`, the
+  /// dirfrags that it owns. The rank then forgets which caps the clients had reported in those
+  /// dirfrags. TLA+: `ReissueCaps`. Ceph: `MDCache::reissue_all_caps`.
   public static Step reissueCaps(Step t, TreeSet<Dir> own) {
     return back(t, own)
         .foldLeft(
@@ -112,8 +112,9 @@ public final class RejoinedCaps {
     return change(t, rejoin -> rejoin.withCapImports(TreeMap.empty()));
   }
 
-  /// Starts to open the sessions that the rejoin phase has recorded as needed, and submits one
-  /// journal entry for them. TLA+: `OpenRejoinedSessions`. Ceph: `MDCache::process_imported_caps`.
+  /// Starts to open sessions for the clients that were found to need one during the rejoin phase.
+  /// One journal entry covers all these sessions. TLA+: `OpenRejoinedSessions`. Ceph:
+  /// `MDCache::process_imported_caps`.
   public static Step openSessions(Step t) {
     var clients = t.mds().sessionMap().rejoin().clients();
     var expected = Sessions.expected(t.mds(), clients);

@@ -85,8 +85,8 @@ public record Session(
     }
   }
 
-  /// A flush of this session that an export waits for. It ends when the client has acknowledged
-  /// `seq` cap messages.
+  /// An export's wait for this session to be flushed. The wait ends when the client confirms that
+  /// it has received `seq` cap messages.
   public record Waiting(int seq, Dir dir, int tid) implements Comparable<Waiting> {
     @Override
     public int compareTo(Waiting other) {

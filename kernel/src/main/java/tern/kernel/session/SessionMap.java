@@ -128,7 +128,8 @@ public record SessionMap(
                         cap._1, x.getOrElse(cap._1, TreeMap.empty()).put(on._1, cap._2.capId()))));
   }
 
-  /// Whether caps, or an import of caps, keep a dirfrag in the cache. TLA+: `Unused`.
+  /// Whether dirfrag `d` must stay cached because caps on its file are issued or are being
+  /// imported. TLA+: `Unused`.
   public boolean keeps(Dir d) {
     return caps.containsKey(d) || importingCaps.containsKey(d);
   }
@@ -175,14 +176,15 @@ public record SessionMap(
     return withFirstSession(c).withReclaimed(d, c, new Cap(lastCapId + 1, 1, 0, false), true);
   }
 
-  /// Returns a copy in which one more import pins the file in a dirfrag. TLA+: `PinImportingCaps`.
+  /// Returns a copy that counts one more pin on the file in `d`. An import pins each file whose
+  /// caps it is importing. TLA+: `PinImportingCaps`.
   SessionMap pin(Dir d) {
     int pins = importingCaps.getOrElse(d, 0);
     return withImportingCaps(importingCaps.put(d, pins + 1));
   }
 
-  /// Returns a copy in which one import fewer pins the file in a dirfrag. TLA+:
-  /// `UnpinImportingCaps`.
+  /// Returns a copy that counts one pin fewer on the file in `d`. An import pins each file whose
+  /// caps it is importing. TLA+: `UnpinImportingCaps`.
   SessionMap unpin(Dir d) {
     int pins = importingCaps.get(d).get();
     return withImportingCaps(pins == 1 ? importingCaps.remove(d) : importingCaps.put(d, pins - 1));

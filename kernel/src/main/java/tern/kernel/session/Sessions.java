@@ -95,9 +95,10 @@ public final class Sessions {
         (x, c) -> x.mds().sessionMap().has(c) ? endSpared(change(x, c, s -> s.marked(-1)), c) : x);
   }
 
-  /// Ends a session whose end was put off while imports kept it open. The session's client is
-  /// either blacklisted or has asked to close it. This needs a repair: in Ceph Nautilus nothing
-  /// happens when the last import releases the session. TLA+: `EndSpared`.
+  /// Ends a session that would have ended earlier if imports had not kept it open. Its client has
+  /// either been blacklisted or asked to close it. This method acts only with the repair
+  /// `KillBlacklisted` or `DeferClose`; Ceph Nautilus does nothing when the last import releases
+  /// the session. TLA+: `EndSpared`.
   private static Step endSpared(Step t, Client c) {
     var map = t.mds().sessionMap();
     if (!map.isKillable(c)) {
@@ -117,8 +118,9 @@ public final class Sessions {
     return fold(t, expected.keySet(), (x, c) -> finishForceOpen(x, c, expected.get(c).get()));
   }
 
-  /// Completes the opening of sessions for imported caps, and also decrements their import counts,
-  /// so that they can be closed again. TLA+: `OpenedByForce`.
+  /// Finishes opening the sessions of clients whose caps are being imported. Also decrements each
+  /// session's import count, so that the import no longer keeps it from being closed. TLA+:
+  /// `OpenedByForce`.
   public static Step openedByForce(Step t, TreeMap<Client, Integer> expected) {
     return finishForceOpenSessions(t, expected)
         .then(x -> release(x, TreeSet.ofAll(expected.keySet())));

@@ -86,7 +86,8 @@ public final class Maps {
     return !before.isUp(q) || before.incarnationOf(q) != now.incarnationOf(q);
   }
 
-  /// Whether rank `q` has restarted empty after a stop, which needs no recovery.
+  /// Whether rank `q` has started again after an orderly stop. Such a rank owns nothing and needs
+  /// no recovery.
   private static boolean isNew(MdsMap before, MdsMap now, Rank q) {
     return !before.isUp(q) && (now.stateOf(q) == State.STARTING || now.isActiveOrStopping(q));
   }
