@@ -54,9 +54,9 @@ import tern.tla.trace.TraceHead;
       "TLC's results are cached in the user's cache directory, so an interrupted run can "
           + "continue. The kernel is always explored, and TLC runs again if the spec, the model "
           + "or the kernel's state graph has changed.",
-      "Exit code: 0 no difference, and no violation except those expected in "
-          + "spec/models/manifest.json; 1 a difference or another violation; 2 bad input, or a "
-          + "limit cut the search short.",
+      "Exit code: 0 spec and kernel are equal, and all results match "
+          + "spec/models/manifest.json; 1 spec and kernel differ, or a count or a violation is "
+          + "unexpected; 2 bad input, or a limit cut the search short.",
     },
     footer = {
       "  tern check                              all small models, both protocols",

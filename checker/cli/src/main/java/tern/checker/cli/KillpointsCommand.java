@@ -28,7 +28,8 @@ import tern.tla.UserError;
           + "It explores every order of the recovery steps, journal writes and messages that "
           + "follow. It prints the actual and the expected owner once every rank is active and "
           + "no message is in flight, and marks the combinations that cannot occur.",
-      "Exit code: 0 the owners are as expected and match spec/killpoints.json; 1 otherwise; 2 bad input.",
+      "Exit code: 0 after each crash, the expected rank owns the subtree, and the results "
+          + "match spec/killpoints.json; 1 otherwise; 2 bad input.",
     },
     footer = {
       "  tern killpoints                               every pair of kill points",

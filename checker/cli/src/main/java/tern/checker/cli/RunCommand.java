@@ -39,8 +39,8 @@ import tern.tla.trace.TraceHead;
       "Runs the kernel in real processes, under load and failures.",
       "The processes are Tern's servers, not Ceph's. After the run, the command verifies "
           + "the files that the clients wrote, and replays every logged step on the kernel.",
-      "Exit code: 0 all checks pass (with --lead: each bug's trace ends as expected); 1 "
-          + "otherwise; 2 bad input.",
+      "Exit code: 0 all checks pass, or with --lead, each finding has its expected outcome "
+          + "on the real processes; 1 otherwise; 2 bad input.",
     },
     footer = {
       "  tern run",

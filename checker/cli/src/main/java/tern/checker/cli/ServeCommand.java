@@ -9,8 +9,8 @@ import picocli.CommandLine.Mixin;
     description = {
       "Serves the lessons on 127.0.0.1, like tern page --serve.",
       "Opens the page in a browser, and runs until interrupted.",
-      "Exit code: 0 never, because the server runs until interrupted; 2 bad input, port "
-          + "in use, or interrupted.",
+      "Exit code: 0 is never returned, because the server runs until interrupted; 2 bad "
+          + "input, port in use, or interrupted.",
     },
     footer = {"  tern serve", "  tern serve --port 0"})
 final class ServeCommand extends Subcommand {

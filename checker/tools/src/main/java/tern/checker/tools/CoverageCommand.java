@@ -33,7 +33,10 @@ import tern.tla.UserError;
     description = {
       "Reports which parts of the protocol the models cover.",
       "By default, lists each phase transition and each pair of phase and incoming message, with the smallest model that reaches it or the reason why none does.",
-      "Exit code: 0 everything is covered or explained, or MODEL was given; 1 a reason in spec/coverage is missing or outdated, or a repair removes coverage; 2 bad input.",
+      "Exit code: 0 success; 1 a gap in coverage is not explained in spec/coverage, an "
+          + "explanation there is outdated, or the repaired protocol covers less than the "
+          + "unrepaired one; 2 bad input. If you name a MODEL, gaps are only listed, and never "
+          + "cause exit code 1.",
     },
     footerHeading = "%nExamples:%n",
     footer = {
