@@ -367,7 +367,7 @@ public sealed interface Event {
   /// pin on dirfrag `d`. Ceph: `Server::validate_dentry_dir`.
   record WaitWithPin(Rank r, Dir d, Dir x) implements AtRank, Environment {}
 
-  /// Client requests remove the last entry of a dirfrag. Ceph: `CDir::unlink_inode`.
+  /// A dirfrag becomes empty, because clients delete all its entries. Ceph: `CDir::unlink_inode`.
   record EmptyDir(Rank r, Dir d) implements AtRank, Environment {}
 
   /// A client request takes a lock that a migration would need. Ceph: `Locker::acquire_locks`.

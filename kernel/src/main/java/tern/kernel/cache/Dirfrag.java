@@ -12,12 +12,12 @@ import tern.kernel.Rank;
 ///
 /// TLA+: `mds[r].cache[d]`. Ceph: `CDir`.
 ///
-/// @param dirAuth the authority if it is a subtree root, and otherwise [DirAuth#INHERIT]
+/// @param dirAuth the authority of a dirfrag that is a subtree root; otherwise [DirAuth#INHERIT]
 /// @param auth the auth bit: whether this is the authoritative copy rather than a replica
 /// @param replicas the ranks that hold a replica, each with its nonce; empty in a replica
 /// @param nonce the number that distinguishes this replica from earlier ones at the same rank
 /// @param authPins the number of auth pins on the dirfrag and its entries
-/// @param freeze the root of the freezing or frozen subtree that contains it, or [Dir#NONE]
+/// @param freeze the root of the freezing or frozen subtree around the dirfrag, or [Dir#NONE]
 /// @param frozen whether that freeze is complete
 /// @param state the migrator's flags, and whether the dirfrag is empty
 public record Dirfrag(

@@ -51,9 +51,9 @@ public final class Take {
     return up ? handleDir(t, c.from(), c.message()) : t;
   }
 
-  /// Imports the subtree's data and journals it. Afterwards this rank comes first in the subtree's
-  /// authority pair, and the import keeps the sessions of the subtree's clients from being closed.
-  /// TLA+: `HandleDir`. Ceph: `Migrator::handle_export_dir`.
+  /// Imports the subtree's data and journals it. Afterwards the subtree's authority is ambiguous:
+  /// it names this rank first and the exporter second. The import also keeps the sessions of the
+  /// subtree's clients from being closed. TLA+: `HandleDir`. Ceph: `Migrator::handle_export_dir`.
   private static Step handleDir(Step received, Rank from, Message.MExportDir message) {
     var t = received.killAt(KillPoint.ImportDirReceived);
     var m = t.mds();

@@ -14,8 +14,8 @@ import tern.kernel.importing.Import.Finishing;
 import tern.kernel.importing.Import.LoggingStart;
 import tern.kernel.importing.Import.Prepped;
 
-/// The protocol rules that the models should exercise ([Row]) for a rank's imports when another
-/// rank fails or stops.
+/// The rules for a rank's imports when another rank fails or stops. Each [Row] is one rule that the
+/// models should exercise.
 final class ImportLossRows {
   private ImportLossRows() {}
 

@@ -11,9 +11,9 @@ import tern.kernel.importing.Import.Acking;
 import tern.kernel.importing.Import.LoggingStart;
 import tern.kernel.importing.Import.Prepped;
 
-/// The protocol rules that the models should exercise ([Row]) for the details of handling a rank's
-/// failure or stop: how often it is handled, in which order, and which subtrees are pinned
-/// meanwhile.
+/// The rules for the details of handling a rank's failure or stop: how often it is handled, in
+/// which order, and which subtrees are pinned meanwhile. Each [Row] is one rule that the models
+/// should exercise.
 final class LossRows {
   private LossRows() {}
 

@@ -25,8 +25,8 @@ import tern.kernel.Waiter;
 import tern.kernel.exporting.Export;
 import tern.kernel.exporting.Export.Prepping;
 
-/// The protocol rules that the models should exercise ([Row]) for the guarantees of MDS maps,
-/// message delivery and the journal.
+/// The rules for the guarantees of MDS maps, message delivery and the journal. Each [Row] is one
+/// rule that the models should exercise.
 final class MapRows {
   private MapRows() {}
 

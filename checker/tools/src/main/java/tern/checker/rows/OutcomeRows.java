@@ -13,8 +13,8 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
-/// The protocol rules that the models should exercise ([Row]) for a crash of the exporter or the
-/// importer, one for each combination of their phases. A rule's description states the required
+/// The rules for a crash of the exporter or the importer, one for each combination of their phases.
+/// Each [Row] is one rule that the models should exercise. A rule's description states the required
 /// outcome, but its predicate checks only that the crash occurs. `tern killpoints` checks the
 /// outcome.
 final class OutcomeRows {

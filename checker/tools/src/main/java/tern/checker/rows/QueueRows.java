@@ -14,8 +14,8 @@ import tern.kernel.exporting.Export.LoggingFinish;
 import tern.kernel.exporting.Export.Notifying;
 import tern.kernel.queue.ExportQueue;
 
-/// The protocol rules that the models should exercise ([Row]) for the export queue: when a queued
-/// export starts, waits or is dropped, and which events make a rank check the queue.
+/// The rules for the export queue: when a queued export starts, waits or is dropped, and which
+/// events make a rank check the queue. Each [Row] is one rule that the models should exercise.
 final class QueueRows {
   private QueueRows() {}
 

@@ -15,8 +15,9 @@ import tern.kernel.Message.MMDSCacheRejoinAck;
 import tern.kernel.Rank;
 import tern.kernel.cache.Authority;
 
-/// The protocol rules that the models should exercise ([Row]) for the `rejoin` stage of recovery.
-/// In that stage, recovering and surviving ranks agree on which rank holds which replicas.
+/// The rules for the `rejoin` stage of recovery. Each [Row] is one rule that the models should
+/// exercise. In that stage, recovering and surviving ranks agree on which rank holds which
+/// replicas.
 final class RejoinRows {
   private RejoinRows() {}
 

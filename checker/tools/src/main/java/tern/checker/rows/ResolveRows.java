@@ -20,8 +20,8 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.importing.Import;
 import tern.kernel.recovery.Recovery;
 
-/// The protocol rules that the models should exercise ([Row]) for handling a resolve message, in
-/// which another rank lists the subtrees that it owns.
+/// The rules for handling a resolve message, in which another rank lists the subtrees that it owns.
+/// Each [Row] is one rule that the models should exercise.
 final class ResolveRows {
   private ResolveRows() {}
 

@@ -15,8 +15,8 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
-/// The protocol rules that the models should exercise ([Row]) for sending resolve messages during a
-/// recovery: their timing, recipients and contents.
+/// The rules for sending resolve messages during a recovery: their timing, recipients and contents.
+/// Each [Row] is one rule that the models should exercise.
 final class ResolveSentRows {
   private ResolveSentRows() {}
 

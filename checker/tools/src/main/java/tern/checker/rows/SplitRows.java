@@ -11,8 +11,8 @@ import tern.kernel.Event.AtRank;
 import tern.kernel.Event.ReleaseLock;
 import tern.kernel.queue.ExportBase;
 
-/// The protocol rules that the models should exercise ([Row]) for splitting a large export: the
-/// choice of parts, the end of each part, and the export of the remaining subtree.
+/// The rules for splitting a large export: the choice of parts, the end of each part, and the
+/// export of the remaining subtree. Each [Row] is one rule that the models should exercise.
 final class SplitRows {
   private SplitRows() {}
 

@@ -20,8 +20,9 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.queue.Queued;
 
-/// The protocol rules that the models should exercise ([Row]) for starting an export: the reasons
-/// for refusing it, the conditions that it waits for, and the automatic export of empty subtrees.
+/// The rules for starting an export: the reasons for refusing it, the conditions that it waits for,
+/// and the automatic export of empty subtrees. Each [Row] is one rule that the models should
+/// exercise.
 final class StartRows {
   private StartRows() {}
 

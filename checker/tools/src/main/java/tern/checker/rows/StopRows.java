@@ -14,8 +14,8 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.cache.DirAuth;
 
-/// The protocol rules that the models should exercise ([Row]) for the periodic shutdown pass of a
-/// stopping rank.
+/// The rules for the periodic shutdown pass of a stopping rank. Each [Row] is one rule that the
+/// models should exercise.
 final class StopRows {
   private StopRows() {}
 
