@@ -22,9 +22,9 @@ final class CompanionModule {
   /// The maximum length of a quoted TLC error, which may contain whole values.
   private static final int LONGEST = 250;
 
-  /// The key under which an operator's value is cached: the operator's name, and all definitions
-  /// that the operator may use.
-  private record Question(Map<String, Definition> definitions, String operator) {}
+  /// The key under which an operator's value is cached: the names of the module and the operator,
+  /// and all definitions that the operator may use.
+  private record Question(String module, Map<String, Definition> definitions, String operator) {}
 
   /// Caches evaluated operators, because TLC takes a second to start and a command may read its
   /// model more than once.
@@ -72,7 +72,8 @@ final class CompanionModule {
   /// Evaluates an operator with TLC; throws a [UserError] if that fails.
   Value value(String operator) {
     return ANSWERS.computeIfAbsent(
-        new Question(modules().operators(), operator), _ -> evaluate(operator));
+        new Question(SpecModules.name(file), modules().operators(), operator),
+        _ -> evaluate(operator));
   }
 
   private Value evaluate(String operator) {

@@ -162,6 +162,8 @@ final class OwnModuleTest {
           State   | has the same name as a module of the spec or of TLC; choose another name
           """)
   void anUnusableModuleNameIsReportedWithItsLine(String name, String message) throws IOException {
+    // Caches the value of HomeTree, which the renamed module must not reuse.
+    assertEquals(0, tern("explore").status());
     Files.move(home.file("Home.tla"), home.file(name + ".tla"));
     Files.move(home.file("Home.cfg"), home.file(name + ".cfg"));
     var outcome = MainTest.tern("explore", home.file(name + ".cfg").toString());
