@@ -34,11 +34,14 @@ record ShownOutput(String text) {
     return Pattern.matches(pattern + "∎", masked(actual) + "∎");
   }
 
+  /// Replaces measurements by a mark, and orders a model's two rows in the table of `check`, which
+  /// prints each row as soon as its case ends.
   private static String masked(String output) {
     return output
         .lines()
         .map(line -> MEASUREMENT.matcher(line.stripTrailing()).replaceAll(" #") + "\n")
-        .collect(joining());
+        .collect(joining())
+        .replaceAll("(?m)^((\\S+) sound .*\n)(\\2 seed .*\n)", "$3$1");
   }
 
   /// Returns the text to show for `actual`: each run of shown lines is replaced by the most similar

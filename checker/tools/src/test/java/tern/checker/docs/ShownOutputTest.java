@@ -53,4 +53,11 @@ final class ShownOutputTest {
   void anUpdateLeavesMatchingOutputAlone() {
     assertEquals("1.5 s\n", new ShownOutput("1.5 s\n").updatedTo("2.5 s\n"));
   }
+
+  @Test
+  void theRowsOfAModelMatchInEitherOrder() {
+    var shown = new ShownOutput("cancel seed  2,032\ncancel sound  1,851\n");
+    assertTrue(shown.matches("cancel sound  1,851\ncancel seed  2,032\n"));
+    assertFalse(shown.matches("cancel sound  2,032\ncancel seed  1,851\n"));
+  }
 }
