@@ -75,6 +75,11 @@ public final class SpecService implements AutoCloseable {
     return heading.actions();
   }
 
+  /// Returns the constructs of the spec on which this TLC has known bugs.
+  public List<TlcWarning> warnings() {
+    return List.of();
+  }
+
   /// Returns all initial states.
   public List<Value> initialStates() {
     return new Answer<>(

@@ -5,6 +5,7 @@ import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.net.URLClassLoader;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,27 @@ public record TlcJar(Path path) {
       throw new UserError("cannot read " + path + ": " + TextFiles.reason(failure), failure);
     }
     return new TlcJar(path.toAbsolutePath());
+  }
+
+  /// Returns the version that this TLC reports, such as `2.18 of 20 March 2023` or
+  /// `2026.04.29.135030`, or `unknown`.
+  public String version() {
+    // A loader of its own keeps this jar's classes apart from those of the bundled TLC.
+    try (var loader =
+        new URLClassLoader(
+            new URL[] {path.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+      return String.valueOf(version(loader)).replaceFirst("^Version ", "");
+    } catch (IOException | ReflectiveOperationException | LinkageError _) {
+      return "unknown";
+    }
+  }
+
+  private static Object version(ClassLoader tlc) throws ReflectiveOperationException {
+    try {
+      return tlc.loadClass("tlc2.TLCGlobals$Version").getMethod("get").invoke(null);
+    } catch (ClassNotFoundException _) {
+      return tlc.loadClass("tlc2.TLCGlobals").getField("versionOfTLC").get(null);
+    }
   }
 
   static Path path(URL file) {
