@@ -76,7 +76,6 @@ public final class Check<S, E> {
   /// once for each distinct value or view.
   ///
   /// A question of kind `REACH` is violated if no state satisfies it, like a `sometimes` property.
-  /// The questions and the `always` and `sometimes` properties must together number at most 64.
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(

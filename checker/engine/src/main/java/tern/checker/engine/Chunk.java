@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -95,10 +96,10 @@ final class Chunk {
   /// Records the property results and the failure of one state. Call this after counting all of the
   /// state's steps.
   ///
-  /// @param answers the value of each [Question] in the state, as a bit set
+  /// @param falses the [Question]s that are false in the state
   /// @param failure the name of the state's fatal failure, or null
-  void endState(int number, long answers, @Nullable String failure) {
-    tally.add(answers, number);
+  void endState(int number, BitSet falses, @Nullable String failure) {
+    tally.add(falses, number);
     if (failure != null) {
       failures.putIfAbsent(failure, number);
     }

@@ -18,8 +18,7 @@ public final class Explorer {
   /// [StateGraph#complete] to find out whether the result is complete.
   ///
   /// @throws ExplorationException if the system or a question throws
-  /// @throws IllegalArgumentException if there are more than 64 questions, or more than 63 nodes
-  ///   and links in all
+  /// @throws IllegalArgumentException if there are more than 63 nodes and links in all
   public <S, N, M, E> StateGraph<S, E> explore(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,

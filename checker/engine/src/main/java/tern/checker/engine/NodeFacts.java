@@ -1,8 +1,10 @@
 package tern.checker.engine;
 
+import java.util.BitSet;
+
 /// The cached results of all predicates on one local state (value) of one node.
 ///
-/// @param truths a bit set of the per-node [Question]s that are true of the value
+/// @param falses the per-node [Question]s that are false of the value; never modified
 /// @param quiet the result of [NodeSystem#isQuiet]
 /// @param down the result of [NodeSystem#isDown]
 /// @param settled the result of [NodeSystem#isSettled]
@@ -11,4 +13,4 @@ package tern.checker.engine;
 ///   projection; see [ViewAnswers]
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record NodeFacts(
-    long truths, boolean quiet, boolean down, boolean settled, boolean heldUp, int[] views) {}
+    BitSet falses, boolean quiet, boolean down, boolean settled, boolean heldUp, int[] views) {}

@@ -1,16 +1,15 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import tern.checker.engine.Question.Kind;
 
-/// Evaluates properties ([Question]s) on states and steps. Each result is a bit set in which bit
-/// `i` is the value of question `i`. Results are cached for each node value, and for each
-/// combination of views (projections of node values). Thread-safe.
+/// Evaluates properties ([Question]s) on states and steps. Each method adds the indices of the
+/// questions that are false to a bit set, `falses`. Results are cached for each node value, and for
+/// each combination of views (projections of node values). Thread-safe.
 final class PropertyEvaluator<S, N> {
-  private static final int MAX_QUESTIONS = 64;
-
   private final List<Question<S, N>> questions;
   private final TransitionCache<S, N, ?, ?> cache;
   private final int nodes;
@@ -23,7 +22,7 @@ final class PropertyEvaluator<S, N> {
   private final List<Ints> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
-  private final Interner<Long> answers = new Interner<>();
+  private final Interner<BitSet> answers = new Interner<>();
   private final Ints answersOfNodes = new Ints();
 
   // The questions, grouped by their Question.Scope. Scopes that read projections of node values
@@ -31,24 +30,18 @@ final class PropertyEvaluator<S, N> {
   private final List<Asked> ofNodes = new ArrayList<>();
   private final List<Asked> whenQuiet = new ArrayList<>();
   private final List<Asked> ofSteps = new ArrayList<>();
-  private long ofEach;
-  private long ofSome;
-  private long atRest;
-  private long ofEachAtRest;
-  private long ofState;
-  private final long allAllowed;
+  private final BitSet ofSome = new BitSet();
+  private final BitSet atRest = new BitSet();
+  private final BitSet ofEachAtRest = new BitSet();
+  private final BitSet ofState = new BitSet();
 
   /// A reference to a [Question] that reads only a projection of each node's value.
   ///
-  /// @param bit a mask for the question's bit in the bit set of results
+  /// @param question the question's index
   /// @param views the index in `viewed` of the question's cached results
-  private record Asked(long bit, int views) {}
+  private record Asked(int question, int views) {}
 
   PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
-    if (questions.size() > MAX_QUESTIONS) {
-      throw new IllegalArgumentException(
-          "cannot check more than " + MAX_QUESTIONS + " properties in one run");
-    }
     this.questions = List.copyOf(questions);
     this.cache = cache;
     this.nodes = cache.nodeCount();
@@ -57,56 +50,48 @@ final class PropertyEvaluator<S, N> {
       stepViews.add(new Ints());
     }
     for (int place = 0; place < questions.size(); place++) {
-      sort(questions.get(place), 1L << place);
+      sort(questions.get(place), place);
     }
-    this.allAllowed = bits(ofSteps);
   }
 
-  private void sort(Question<S, N> question, long bit) {
+  private void sort(Question<S, N> question, int place) {
     switch (question.scope()) {
-      case Question.OfNode<S, N> _ -> {
-        ofEach |= question.kind() == Kind.REACH ? 0 : bit;
-        ofSome |= question.kind() == Kind.REACH ? bit : 0;
-      }
+      case Question.OfNode<S, N> _ -> ofSome.set(place, question.kind() == Kind.REACH);
       case Question.OfNodes<S, N>(var view) ->
-          ofNodes.add(asked(bit, new ViewAnswers<>(view, null)));
+          ofNodes.add(asked(place, new ViewAnswers<>(view, null)));
       case Question.WhenQuiet<S, N>(var view) ->
-          whenQuiet.add(asked(bit, new ViewAnswers<>(view, null)));
+          whenQuiet.add(asked(place, new ViewAnswers<>(view, null)));
       case Question.OfSteps<S, N>(var start, var allows) ->
-          ofSteps.add(asked(bit, new ViewAnswers<>(start, allows)));
-      case Question.AtRest<S, N> _ -> atRest |= bit;
-      case Question.OfNodeAtRest<S, N> _ -> ofEachAtRest |= bit;
-      case Question.OfState<S, N> _ -> ofState |= bit;
+          ofSteps.add(asked(place, new ViewAnswers<>(start, allows)));
+      case Question.AtRest<S, N> _ -> atRest.set(place);
+      case Question.OfNodeAtRest<S, N> _ -> ofEachAtRest.set(place);
+      case Question.OfState<S, N> _ -> ofState.set(place);
     }
   }
 
-  private Asked asked(long bit, ViewAnswers<N> views) {
+  private Asked asked(int place, ViewAnswers<N> views) {
     viewed.add(views);
-    return new Asked(bit, viewed.size() - 1);
+    return new Asked(place, viewed.size() - 1);
   }
 
-  /// Returns a bit set of all [Question]s of kind `STEP`. This is the result of checking a step
-  /// that violates none of them.
-  long allStepsAllowed() {
-    return allAllowed;
+  /// Returns the number of questions.
+  int size() {
+    return questions.size();
   }
 
-  /// Checks one step against the [Question]s of kind `STEP`, and returns a bit set of those that it
-  /// satisfies.
+  /// Checks one step against the [Question]s of kind `STEP`.
   ///
   /// @param cells the state vector before the step
   /// @param next the state vector after the step
-  long allowed(int[] cells, int[] next) {
+  void checkStep(int[] cells, int[] next, BitSet falses) {
     if (hasSameStepViews(cells, next)) {
-      return allAllowed;
+      return;
     }
-    long bits = 0;
     for (var asked : ofSteps) {
-      if (viewed.get(asked.views).allows(views(asked, cells), views(asked, next))) {
-        bits |= asked.bit;
+      if (!viewed.get(asked.views).allows(views(asked, cells), views(asked, next))) {
+        falses.set(asked.question);
       }
     }
-    return bits;
   }
 
   private boolean hasSameStepViews(int[] cells, int[] next) {
@@ -132,29 +117,35 @@ final class PropertyEvaluator<S, N> {
   }
 
   /// Checks an initial state against the [Question]s of kind `STEP`, each of which also has a
-  /// condition on initial states. Returns a bit set of the questions whose condition holds.
-  long allowedAtStart(int[] cells) {
-    return answers(ofSteps, cells);
+  /// condition on initial states.
+  void checkStart(int[] cells, BitSet falses) {
+    check(ofSteps, cells, falses);
   }
 
-  /// Returns a bit set of the [Question]s that are true in a state. Questions of kind `STEP` are
-  /// not evaluated.
+  /// Evaluates the [Question]s about a state. Questions of kind `STEP` are not evaluated.
   ///
   /// @param at the state
   /// @param owed whether a weakly fair move is enabled in the state
-  long evaluate(StateView<S> at, boolean owed) {
-    int[] cells = at.cells();
-    long bits = ofNodes(cells, at.together());
-    if (!whenQuiet.isEmpty() || ((atRest | ofEachAtRest) != 0 && !owed)) {
-      boolean quiet = isQuiet(at);
-      boolean goesOn = owed || at.failure() != null;
-      bits |= quiet ? answers(whenQuiet, cells) : bits(whenQuiet);
-      bits |= goesOn || quiet || isSettled(at) ? atRest : 0;
-      bits |= goesOn || !quiet ? ofEachAtRest : 0;
-    } else {
-      bits |= atRest | ofEachAtRest;
+  void checkState(StateView<S> at, boolean owed, BitSet falses) {
+    checkNodes(at, owed, falses);
+    if (!ofState.isEmpty()) {
+      checkWhole(at, falses);
     }
-    return ofState == 0 ? bits : bits | ofState(at.state());
+  }
+
+  private void checkNodes(StateView<S> at, boolean owed, BitSet falses) {
+    falses.or(ofNodes(at.cells(), at.together()));
+    boolean stops = !owed && at.failure() == null && !(atRest.isEmpty() && ofEachAtRest.isEmpty());
+    boolean quiet = (stops || !whenQuiet.isEmpty()) && isQuiet(at);
+    if (quiet) {
+      check(whenQuiet, at.cells(), falses);
+    }
+    if (stops && !quiet && !isSettled(at)) {
+      falses.or(atRest);
+    }
+    if (!stops || !quiet) {
+      falses.andNot(ofEachAtRest);
+    }
   }
 
   /// Whether the state is quiescent: no node has work in progress and no message is in flight.
@@ -187,21 +178,20 @@ final class PropertyEvaluator<S, N> {
     return settled && down;
   }
 
-  private long ofState(S state) {
-    long bits = 0;
-    for (int place = 0; place < questions.size(); place++) {
+  private void checkWhole(StateView<S> at, BitSet falses) {
+    var state = at.state();
+    for (int place = ofState.nextSetBit(0); place >= 0; place = ofState.nextSetBit(place + 1)) {
       if (questions.get(place).scope() instanceof Question.OfState<S, N>(var test)
-          && test.test(state)) {
-        bits |= 1L << place;
+          && !test.test(state)) {
+        falses.set(place);
       }
     }
-    return bits;
   }
 
-  /// Evaluates the questions that read only node values, and returns the results as a bit set.
+  /// Evaluates the questions that read only node values, and returns those that are false.
   ///
   /// @param together the cache key: an id for the combination of all node values in `cells`
-  private long ofNodes(int[] cells, int together) {
+  private BitSet ofNodes(int[] cells, int together) {
     int known = answersOfNodes.get(together);
     if (known == 0) {
       known = 1 + answers.number(firstOfNodes(cells));
@@ -210,33 +200,27 @@ final class PropertyEvaluator<S, N> {
     return answers.value(known - 1);
   }
 
-  private long firstOfNodes(int[] cells) {
-    long each = ofEach | ofEachAtRest;
-    long some = 0;
+  private BitSet firstOfNodes(int[] cells) {
+    var falses = new BitSet();
+    var ofNone = new BitSet();
+    ofNone.or(ofSome);
     for (int node = 0; node < nodes; node++) {
-      long truths = facts(node, cells[node]).truths();
-      each &= truths;
-      some |= truths;
+      var own = facts(node, cells[node]).falses();
+      falses.or(own);
+      ofNone.and(own);
     }
-    return each | (some & ofSome) | answers(ofNodes, cells);
+    falses.andNot(ofSome);
+    falses.or(ofNone);
+    check(ofNodes, cells, falses);
+    return falses;
   }
 
-  private long answers(List<Asked> list, int[] cells) {
-    long bits = 0;
+  private void check(List<Asked> list, int[] cells, BitSet falses) {
     for (var asked : list) {
-      if (viewed.get(asked.views).answer(views(asked, cells))) {
-        bits |= asked.bit;
+      if (!viewed.get(asked.views).answer(views(asked, cells))) {
+        falses.set(asked.question);
       }
     }
-    return bits;
-  }
-
-  private static long bits(List<Asked> list) {
-    long bits = 0;
-    for (var asked : list) {
-      bits |= asked.bit;
-    }
-    return bits;
   }
 
   private int[] views(Asked asked, int[] cells) {
@@ -254,19 +238,19 @@ final class PropertyEvaluator<S, N> {
 
   private NodeFacts firstFacts(int node, int number) {
     var value = cache.value(node, number);
-    long truths = 0;
+    var falses = new BitSet();
     for (int place = 0; place < questions.size(); place++) {
       boolean holds =
           switch (questions.get(place).scope()) {
             case Question.OfNode<S, N>(var test) -> test.test(value);
             case Question.OfNodeAtRest<S, N>(var test) -> test.test(value);
-            default -> false;
+            default -> true;
           };
-      truths |= holds ? 1L << place : 0;
+      falses.set(place, !holds);
     }
     int[] views = viewed.stream().mapToInt(each -> each.number(value)).toArray();
     return new NodeFacts(
-        truths,
+        answers.value(answers.number(falses)),
         cache.system.isQuiet(value),
         cache.system.isDown(value),
         cache.system.isSettled(value),
@@ -281,7 +265,7 @@ final class PropertyEvaluator<S, N> {
       bytes.add(column.bytes());
       column.forEach(each ->
           bytes.add(
-              Layout.object(Long.BYTES + Integer.BYTES + Layout.REFERENCE)
+              Layout.object(Integer.BYTES + 2 * Layout.REFERENCE)
                   + Layout.array(each.views().length, Integer.BYTES)));
     }
     stepViews.forEach(each -> bytes.add(each.bytes()));

@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public final class StateGraph<S, E> {
   private final List<? extends Question<S, ?>> questions;
   private final PairTable roots;
   private final Ints parents = new Ints();
-  private final Totals totals = new Totals();
+  private final Totals totals;
   private final SleepSets sleepSets = new SleepSets();
   private int size;
   private int resumed;
@@ -32,7 +33,7 @@ public final class StateGraph<S, E> {
   // Caches the last state evaluated by `isTrue`, because callers ask all questions about one state
   // in a row.
   private int answeredState = -1;
-  private long answers;
+  private BitSet falses = new BitSet();
 
   <N> StateGraph(
       TransitionCache<S, N, ?, E> cache,
@@ -43,6 +44,7 @@ public final class StateGraph<S, E> {
     this.worker = new Worker<>(cache, evaluator);
     this.questions = List.copyOf(questions);
     this.roots = cache.tree.root();
+    this.totals = new Totals(questions.size());
     for (int start = 0; start < cache.starts(); start++) {
       add(worker.initial(start), start);
     }
@@ -246,10 +248,10 @@ public final class StateGraph<S, E> {
   /// @param number the state's number
   public synchronized boolean isTrue(int question, int number) {
     if (number != answeredState) {
-      answers = worker.answers(root(number), number < starts());
+      falses = worker.falses(root(number), number < starts());
       answeredState = number;
     }
-    return (answers >>> question & 1) != 0;
+    return !falses.get(question);
   }
 
   /// Returns the verdict of each question, in the order of [#questions].

@@ -5,94 +5,97 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /// Counts states by their combination of question results, and records the first state that has
 /// each combination.
 final class Tally {
-  private long[] answers = new long[16];
-  private long[] counts = new long[16];
-  private int[] firsts = new int[16];
-  private int used;
-  private int latest;
+  /// The states that have one combination of results.
+  private static final class Group {
+    private final BitSet falses = new BitSet();
+    private long count;
+    private int first = Integer.MAX_VALUE;
+  }
 
-  /// Counts one state. `bits` has one bit for each [Question], which is set if the question is true
-  /// in the state.
-  void add(long bits, int state) {
-    add(bits, 1, state);
+  private final Map<BitSet, Group> groups = new LinkedHashMap<>();
+  private @Nullable Group latest;
+
+  /// Counts one state. `falses` has the indices of the [Question]s that are false in the state.
+  void add(BitSet falses, int state) {
+    add(falses, 1, state);
   }
 
   void addAll(Tally other) {
-    for (int i = 0; i < other.used; i++) {
-      add(other.answers[i], other.counts[i], other.firsts[i]);
-    }
+    other.groups.values().forEach(group -> add(group.falses, group.count, group.first));
   }
 
-  private void add(long bits, long count, int first) {
-    int at = latest < used && answers[latest] == bits ? latest : find(bits);
-    if (at == used) {
-      append(bits, first);
+  private void add(BitSet falses, long count, int first) {
+    var group = latest != null && latest.falses.equals(falses) ? latest : groups.get(falses);
+    if (group == null) {
+      group = new Group();
+      group.falses.or(falses);
+      groups.put(group.falses, group);
     }
-    counts[at] += count;
-    firsts[at] = Math.min(firsts[at], first);
-    latest = at;
+    group.count += count;
+    group.first = Math.min(group.first, first);
+    latest = group;
   }
 
-  private int find(long bits) {
-    int at = 0;
-    while (at < used && answers[at] != bits) {
-      at++;
-    }
-    return at;
-  }
-
-  private void append(long bits, int first) {
-    if (used == answers.length) {
-      answers = Arrays.copyOf(answers, 2 * used);
-      counts = Arrays.copyOf(counts, 2 * used);
-      firsts = Arrays.copyOf(firsts, 2 * used);
-    }
-    answers[used] = bits;
-    counts[used] = 0;
-    firsts[used] = first;
-    used++;
-  }
-
-  void write(DataOutputStream out) throws IOException {
-    out.writeInt(used);
-    for (int i = 0; i < used; i++) {
-      out.writeLong(answers[i]);
-      out.writeLong(counts[i]);
-      out.writeInt(firsts[i]);
+  /// Writes the counts to a checkpoint. A combination is saved as the questions that are true.
+  void write(DataOutputStream out, int questions) throws IOException {
+    out.writeInt(groups.size());
+    for (var group : groups.values()) {
+      var truths = group.falses.get(0, questions);
+      truths.flip(0, questions);
+      for (long word : Arrays.copyOf(truths.toLongArray(), words(questions))) {
+        out.writeLong(word);
+      }
+      out.writeLong(group.count);
+      out.writeInt(group.first);
     }
   }
 
   /// Replaces the counts with those read from a checkpoint.
-  void read(DataInputStream in) throws IOException {
-    used = 0;
+  void read(DataInputStream in, int questions) throws IOException {
+    groups.clear();
+    latest = null;
+    var truths = new long[words(questions)];
     for (int i = in.readInt(); i > 0; i--) {
-      add(in.readLong(), in.readLong(), in.readInt());
+      for (int word = 0; word < truths.length; word++) {
+        truths[word] = in.readLong();
+      }
+      var falses = BitSet.valueOf(truths);
+      falses.flip(0, questions);
+      add(falses, in.readLong(), in.readInt());
     }
+  }
+
+  private static int words(int questions) {
+    return Math.max(1, Math.ceilDiv(questions, Long.SIZE));
   }
 
   /// Returns a verdict for each property in `questions`, based on the states counted so far.
   List<Verdict> verdicts(List<? extends Question<?, ?>> questions) {
     var verdicts = new ArrayList<Verdict>();
     for (int place = 0; place < questions.size(); place++) {
-      verdicts.add(verdict(questions.get(place), 1L << place));
+      verdicts.add(verdict(questions.get(place), place));
     }
     return verdicts;
   }
 
-  private Verdict verdict(Question<?, ?> question, long bit) {
+  private Verdict verdict(Question<?, ?> question, int place) {
     boolean reach = question.kind() == Question.Kind.REACH;
     long states = 0;
     int witness = Integer.MAX_VALUE;
-    for (int i = 0; i < used; i++) {
-      boolean isTrue = (answers[i] & bit) != 0;
-      states += isTrue ? counts[i] : 0;
-      witness = isTrue == reach ? Math.min(witness, firsts[i]) : witness;
+    for (var group : groups.values()) {
+      boolean isTrue = !group.falses.get(place);
+      states += isTrue ? group.count : 0;
+      witness = isTrue == reach ? Math.min(witness, group.first) : witness;
     }
     boolean decided = witness < Integer.MAX_VALUE;
     return new Verdict(

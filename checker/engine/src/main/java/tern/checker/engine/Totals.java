@@ -19,6 +19,11 @@ final class Totals {
   int expanded;
   int levels;
   int levelEnd;
+  private final int questions;
+
+  Totals(int questions) {
+    this.questions = questions;
+  }
 
   /// Adds the transition counts, failures and property results of a chunk of expanded states to
   /// these totals.
@@ -40,7 +45,7 @@ final class Totals {
     try {
       var bytes = new ByteArrayOutputStream();
       var out = new DataOutputStream(bytes);
-      tally.write(out);
+      tally.write(out, questions);
       out.writeInt(failures.size());
       for (var failure : failures.entrySet()) {
         out.writeUTF(failure.getKey());
@@ -62,7 +67,7 @@ final class Totals {
 
   /// Replaces the counts with those read from a checkpoint.
   void read(DataInputStream in) throws IOException {
-    tally.read(in);
+    tally.read(in, questions);
     failures.clear();
     for (int i = in.readInt(); i > 0; i--) {
       failures.put(in.readUTF(), in.readInt());

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Walker<S, N, M, E> implements Subject {
   private final Shared<S, N, M, E> shared;
   private final List<Candidate> enabled = new ArrayList<>();
+  private final BitSet falses = new BitSet();
   private Saved at;
   private boolean owed;
   private @Nullable String failure;
@@ -175,26 +177,25 @@ public final class Walker<S, N, M, E> implements Subject {
   private void arrive(int @Nullable [] before, int[] cells) {
     list(cells);
     var evaluator = shared.tables.evaluator;
-    long holds =
-        evaluator.evaluate(new Position(cells), owed)
-            | (before == null ? evaluator.allowedAtStart(cells) : evaluator.allowed(before, cells));
-    at = new Saved(shared.tables.stamp, cells, names(holds));
+    falses.clear();
+    evaluator.checkState(new Position(cells), owed, falses);
+    if (before == null) {
+      evaluator.checkStart(cells, falses);
+    } else {
+      evaluator.checkStep(before, cells, falses);
+    }
+    at = new Saved(shared.tables.stamp, cells, names());
   }
 
-  private List<String> names(long holds) {
-    var questions = shared.questions;
-    if (failure == null && Long.bitCount(holds) == questions.size()) {
+  private List<String> names() {
+    if (failure == null && falses.isEmpty()) {
       return List.of();
     }
     var names = new ArrayList<String>();
     if (failure != null) {
       names.add(failure);
     }
-    for (int place = 0; place < questions.size(); place++) {
-      if ((holds >>> place & 1) == 0) {
-        names.add(questions.get(place).name());
-      }
-    }
+    falses.stream().forEach(place -> names.add(shared.questions.get(place).name()));
     return names;
   }
 

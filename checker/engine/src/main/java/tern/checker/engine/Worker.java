@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,9 @@ final class Worker<S, N, M, E> {
   private final RecentRoots recent = new RecentRoots();
   private final PairBatch batch = new PairBatch();
   private final StateBatch stateBatch;
-  private long allowed;
+
+  /// The questions that are false in the current state.
+  private final BitSet falses = new BitSet();
 
   /// A callback for the steps of a state.
   @FunctionalInterface
@@ -47,9 +50,9 @@ final class Worker<S, N, M, E> {
           stateBatch.read(number + 1, Math.min(StateBatch.MAX, chunk.count() - state));
         }
         expander.load(stateBatch, state % StateBatch.MAX, sleepSets.get(number));
-        long bits = answersAt(number < cache.starts(), add);
-        chunk.endState(number, bits, expander.failure());
-        chunk.found = untilTrue && (bits & 1) != 0 ? number : Chunk.NONE;
+        check(number < cache.starts(), add);
+        chunk.endState(number, falses, expander.failure());
+        chunk.found = untilTrue && !falses.get(0) ? number : Chunk.NONE;
       } catch (RuntimeException e) {
         throw new ExplorationException(number, e);
       }
@@ -59,26 +62,27 @@ final class Worker<S, N, M, E> {
     chunk.dropKnown(roots, batch);
   }
 
-  /// Returns the results of all questions in a state, as a bit set in question order.
-  long answers(long root, boolean initial) {
+  /// Returns the questions that are false in a state.
+  BitSet falses(long root, boolean initial) {
     expander.load(root);
-    return answersAt(initial, (_, _, next, _) -> judgeStep(next));
+    check(initial, (_, _, next, _) -> judgeStep(next));
+    return falses.get(0, evaluator.size());
   }
 
-  /// Evaluates all properties in the expander's current state, and returns the results as a bit
-  /// set. Each step from the state is passed to `visitor`, which must call [#judgeStep] so that the
+  /// Evaluates all properties in the expander's current state, and leaves the results in `falses`.
+  /// Each step from the state is passed to `visitor`, which must call [#judgeStep] so that the
   /// properties of steps are checked.
-  private long answersAt(boolean initial, Expander.Visitor visitor) {
-    allowed = evaluator.allStepsAllowed();
+  private void check(boolean initial, Expander.Visitor visitor) {
+    falses.clear();
     boolean owed = expander.forEachStep(visitor);
     if (initial) {
-      allowed &= evaluator.allowedAtStart(expander.cells());
+      evaluator.checkStart(expander.cells(), falses);
     }
-    return allowed | evaluator.evaluate(expander, owed);
+    evaluator.checkState(expander, owed, falses);
   }
 
   private void judgeStep(int[] next) {
-    allowed &= evaluator.allowed(expander.cells(), next);
+    evaluator.checkStep(expander.cells(), next, falses);
   }
 
   /// A visitor that checks each step against the properties and counts it. It also collects the
@@ -142,23 +146,25 @@ final class Worker<S, N, M, E> {
   /// @param question the property's index
   /// @param root the state in compressed form
   Optional<Step<S, E>> firstWrong(int question, long root) {
-    var wrong = new FirstWrong(1L << question);
+    var wrong = new FirstWrong(question);
+    falses.clear();
     expander.load(root);
     expander.forEachStep(wrong);
     return Optional.ofNullable(wrong.step);
   }
 
   private final class FirstWrong implements Expander.Visitor {
-    private final long bit;
+    private final int question;
     private @Nullable Step<S, E> step;
 
-    FirstWrong(long bit) {
-      this.bit = bit;
+    FirstWrong(int question) {
+      this.question = question;
     }
 
     @Override
     public void step(int event, boolean owed, int[] next, long changed) {
-      if (step == null && (evaluator.allowed(expander.cells(), next) & bit) == 0) {
+      judgeStep(next);
+      if (step == null && falses.get(question)) {
         step = new Step<>(cache.event(event), cache.state(next));
       }
     }
