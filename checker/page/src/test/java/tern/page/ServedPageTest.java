@@ -43,6 +43,7 @@ final class ServedPageTest {
           answer(server, "HEAD /", "Host: HERE")
               .contains("default-src 'none'; script-src 'self' 'sha256-"));
       assertEquals("200", status(server, "GET /main.js", "Host: HERE\r\nOrigin: http://HERE"));
+      assertEquals("200", status(server, "GET /", "Host: localhost:9000"));
       assertEquals("403", status(server, "GET /", "Host: example.org"));
       assertEquals("403", status(server, "GET /", "Host: HERE\r\nOrigin: http://example.org"));
       assertEquals("405", status(server, "POST /", "Host: HERE"));

@@ -27,6 +27,8 @@ import tern.tla.UserError;
 /// a request never reaches the file system.
 public final class PageServer implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
+  private static final Pattern LOOPBACK_HOST =
+      Pattern.compile("(?i)(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d{1,5})?");
   private static final String INDEX = "/index.html";
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
@@ -114,14 +116,17 @@ public final class PageServer implements AutoCloseable {
       var name = path.equals("/") ? INDEX : path;
       var file = files.get(name);
       if (!isSameOrigin(exchange.getRequestHeaders())) {
-        refuse(exchange, 403, "This server accepts requests only from its own page");
+        refuse(
+            exchange,
+            403,
+            "This server accepts requests only from its own page, at localhost or 127.0.0.1");
       } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
         refuse(exchange, 405, "This server accepts only GET and HEAD");
       } else if (live != null && name.equals("/live.json")) {
         send(exchange, 200, "application/json", live.get());
       } else if (file == null) {
-        refuse(exchange, 404, "File not found");
+        refuse(exchange, 404, "File not found: the page is at /");
       } else {
         send(
             exchange,
@@ -132,19 +137,18 @@ public final class PageServer implements AutoCloseable {
     }
   }
 
-  /// Whether the `Host` and `Origin` headers name this server. This rejects requests that another
-  /// website makes through the user's browser, including by DNS rebinding.
-  private boolean isSameOrigin(Headers request) {
-    int port = server.getAddress().getPort();
-    var suffix = port == 80 ? "" : ":" + port;
+  /// Whether the `Host` header names the loopback interface, and the `Origin` header, if any, names
+  /// the same site. This rejects requests that another website makes through the user's browser,
+  /// including by DNS rebinding. The port may be any, because it may be forwarded to this server's.
+  static boolean isSameOrigin(Headers request) {
     var host = String.valueOf(request.getFirst("Host"));
     var origin = request.getFirst("Origin");
-    return List.of(LOOPBACK + suffix, "localhost" + suffix).contains(host)
+    return LOOPBACK_HOST.matcher(host).matches()
         && (origin == null || origin.equals("http://" + host));
   }
 
   private void refuse(HttpExchange exchange, int status, String why) throws IOException {
-    send(exchange, status, "text/plain", why + ": open " + address() + "\n");
+    send(exchange, status, "text/plain", why + "\n");
   }
 
   private void send(HttpExchange exchange, int status, String type, String text)
