@@ -45,6 +45,8 @@ final class OwnModuleTest {
         Short == [Chain EXCEPT !.exports = {<<0, "/a">>}]
         Moved == [Topology(2, {"/", "/a", "/b"}, "/" :> 0, {}) EXCEPT !.parent["/b"] = "/a"]
         Away == [Chain EXCEPT !.owner["/"] = 1]
+        Slash == Topology(2, {"/", "/home/", "/home/ann/"}, "/" :> 0, {})
+        Orphan == Topology(2, {"/", "/home/ann"}, "/" :> 0, {})
         Wrong == 1 + "a"
         Number == 7
         ====
@@ -129,6 +131,8 @@ final class OwnModuleTest {
           Short   | :4: Shape.exports.{<<0, "/a">>}: not a tuple of 3 elements: <<0, "/a">>
           Moved   | :4: Shape.parent: the path of /b must begin with /a/, since it is in /a
           Away    | :4: Shape.owner: the owner of / must be rank 0
+          Slash   | :4: Slash: '/home/' is not a valid path: write it like /home/ann
+          Orphan  | :4: Orphan: /home/ann is in /home, which is not among the paths
           Wrong   | :4: Wrong: Attempted to apply the operator overridden by the Java method
           Number  | :4: Shape: not a string: 7
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import tern.checker.value.Fn;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
@@ -30,6 +31,11 @@ final class ShapeCodec {
 
   private static final Codec SETTINGS = KernelTypes.codecs().of(Settings.class);
 
+  /// Matches a part of a path that is empty, `.` or `..`.
+  private static final Pattern BAD_NAME = Pattern.compile("/\\.{0,2}(/|$)");
+
+  private static final Pattern OTHER_CHARACTER = Pattern.compile("[^%+,./:=@\\w~-]");
+
   private ShapeCodec() {}
 
   /// Decodes a topology, and checks that it is possible in Ceph.
@@ -37,11 +43,11 @@ final class ShapeCodec {
   /// @throws CodecException if the topology is invalid
   static Shape decode(Value value) {
     var shape = (Shape) requireNonNull(SHAPE.decode(complete(value)));
-    shape.parent().forEach(ShapeCodec::requireName);
+    shape.parent().forEach(ShapeCodec::requirePath);
     if (!shape.owner().get(Dir.ROOT).contains(Rank.ROOT)) {
       throw new CodecException("the owner of / must be rank 0").under("owner");
     }
-    shape.clients().keySet().forEach(client -> requireLetters(client.name()));
+    shape.clients().keySet().forEach(client -> requireCharacters(client.name()));
     return shape;
   }
 
@@ -61,22 +67,44 @@ final class ShapeCodec {
     return Value.function(all);
   }
 
-  /// Checks that a directory's path begins with its parent's path. The spec orders directories by
-  /// name, and needs each directory to precede its children.
-  private static void requireName(Dir dir, Dir parent) {
-    requireLetters(dir.path());
-    var begin = parent.equals(Dir.ROOT) || dir.equals(Dir.ROOT) ? "/" : parent.path() + "/";
-    if (!dir.path().startsWith(begin)) {
+  /// Checks that a directory's path is its parent's path followed by one name. The spec orders
+  /// directories by path, and needs each directory to precede its children. TLA+: `Topology`.
+  private static void requirePath(Dir dir, Dir parent) {
+    if (dir.equals(Dir.ROOT)) {
+      return;
+    }
+    var path = dir.path();
+    requireCharacters(path);
+    if (!path.startsWith("/") || BAD_NAME.matcher(path).find()) {
+      throw new CodecException(
+          "\"%s\" is not a valid path: write it like /home/ann, without //, . or .., and without / at its end"
+              .formatted(path));
+    }
+    var begin = parent.equals(Dir.ROOT) ? "/" : parent.path() + "/";
+    if (!path.startsWith(begin)) {
       throw new CodecException(
               "the path of %s must begin with %s, since it is in %s".formatted(dir, begin, parent))
           .under("parent");
     }
+    if (path.indexOf('/', begin.length()) >= 0) {
+      throw new CodecException(
+              "%s must be in %s, not in %s"
+                  .formatted(dir, path.substring(0, path.lastIndexOf('/')), parent))
+          .under("parent");
+    }
   }
 
-  private static void requireLetters(String name) {
-    if (!name.matches("[%+,./:=@\\w~-]+")) {
+  /// Checks that the spec can order a name. TLA+: `Characters`.
+  private static void requireCharacters(String name) {
+    var other = OTHER_CHARACTER.matcher(name);
+    if (name.isEmpty() || other.find()) {
       throw new CodecException(
-          "\"%s\" is not a valid name: use letters, digits and %%+,-.:=@_~".formatted(name));
+          "\"%s\" is not a valid name%s: use only A to Z, a to z, 0 to 9 and %%+,-.:=@_~"
+              .formatted(
+                  name,
+                  name.isEmpty()
+                      ? ""
+                      : ", because it contains U+%04X".formatted(name.codePointAt(other.start()))));
     }
   }
 
