@@ -2,18 +2,12 @@ package tern.checker.tlc;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Frames;
@@ -26,7 +20,7 @@ final class ChildProcess implements AutoCloseable {
   private final Process process;
   private final Path directory;
   private final Frames frames;
-  private final Deque<String> stderrTail = new ArrayDeque<>();
+  private final ErrorOutput errors = new ErrorOutput();
   private final Thread stderrReader;
   private boolean closed;
 
@@ -37,7 +31,7 @@ final class ChildProcess implements AutoCloseable {
         new Frames(
             new BufferedInputStream(process.getInputStream(), 1 << 16),
             new BufferedOutputStream(process.getOutputStream(), 1 << 16));
-    this.stderrReader = Thread.ofVirtual().unstarted(this::readStderr);
+    this.stderrReader = Thread.ofVirtual().unstarted(() -> errors.read(process.errorReader()));
   }
 
   /// Starts a child JVM, after writing the TLC configuration `config` to its working directory.
@@ -45,6 +39,8 @@ final class ChildProcess implements AutoCloseable {
     Path directory = Cleanup.temporaryDirectory();
     try {
       configure(directory, config);
+      // A current TLC contacts a server for usage statistics, unless its home directory opts out.
+      write(directory, ".tlaplus/esc.txt", "NO_STATISTICS\n");
       Process process =
           Cleanup.start(
               new ProcessBuilder(command(jar, directory, options)).directory(directory.toFile()));
@@ -66,8 +62,14 @@ final class ChildProcess implements AutoCloseable {
   }
 
   private static void configure(Path directory, String config) {
+    write(directory, TlcSpec.CONFIG_NAME + ".cfg", config);
+  }
+
+  private static void write(Path directory, String name, String text) {
     try {
-      Files.writeString(directory.resolve(TlcSpec.CONFIG_NAME + ".cfg"), config);
+      Path file = directory.resolve(name);
+      Files.createDirectories(file.getParent());
+      Files.writeString(file, text);
     } catch (IOException failure) {
       throw new UserError(
           "cannot write TLC's working files to %s: %s"
@@ -81,6 +83,7 @@ final class ChildProcess implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(options.arguments());
     command.add("-Djava.io.tmpdir=" + directory);
+    command.add("-Duser.home=" + directory);
     command.add("-cp");
     command.add(jar.path() + File.pathSeparator + ownClasses());
     command.add(ChildMain.class.getName());
@@ -95,8 +98,7 @@ final class ChildProcess implements AutoCloseable {
     return frames;
   }
 
-  /// Waits for the child to exit, and returns a fault with its exit status and the last lines of
-  /// its standard error.
+  /// Waits for the child to exit, and returns a fault that says why it did.
   Fault exitFault() {
     try {
       process.waitFor();
@@ -104,30 +106,7 @@ final class ChildProcess implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    String stderr;
-    synchronized (stderrTail) {
-      stderr = String.join("\n", stderrTail);
-    }
-    String message = "TLC exited with status " + process.exitValue();
-    return new Fault(
-        Fault.Kind.SYSTEM, stderr.isEmpty() ? message : message + ": " + stderr, List.of());
-  }
-
-  private void readStderr() {
-    try (BufferedReader reader =
-        new BufferedReader(
-            new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8))) {
-      for (@Nullable String line = reader.readLine(); line != null; line = reader.readLine()) {
-        synchronized (stderrTail) {
-          stderrTail.addLast(line);
-          if (stderrTail.size() > 20) {
-            stderrTail.removeFirst();
-          }
-        }
-      }
-    } catch (IOException _) {
-      // The child was killed; the lines read so far are enough.
-    }
+    return new Fault(Fault.Kind.SYSTEM, errors.explain(process.exitValue()), List.of());
   }
 
   @Override

@@ -11,6 +11,15 @@ public interface GraphListener {
   /// of the root module.
   List<String> predicates();
 
+  /// Whether a name in [#predicates] that is not a state predicate of the spec is reported as false
+  /// in every state. Otherwise such a name is an error.
+  default boolean skipsUndefined() {
+    return false;
+  }
+
+  /// Receives a summary of what the spec defines, before any state.
+  default void outline(SpecOutline outline) {}
+
   /// Receives all initial states, before any other state. Returns whether TLC should continue.
   boolean begin(List<Value> initial);
 

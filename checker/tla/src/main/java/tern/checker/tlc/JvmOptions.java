@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// @param shortRun whether the JVM ends before the optimising compiler pays off
 record JvmOptions(int threads, int megabytes, boolean shortRun) {
   /// The name of the system property that holds additional JVM options, separated by spaces.
-  private static final String MORE = "tern.tlc.options";
+  static final String MORE = "tern.tlc.options";
 
   /// Up to this total number of states, a JVM is faster without the optimising compiler.
   private static final long SHORT_RUN_STATES = 20_000;
@@ -49,8 +49,12 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
 
   List<String> arguments() {
     List<String> arguments = new ArrayList<>();
-    // The JVM's warnings would otherwise go to the standard output, which carries the results.
-    arguments.addAll(List.of("-Xlog:disable", "-Xlog:all=warning:stderr"));
+    // The JVM's warnings and errors would otherwise go to the standard output, which carries the
+    // results.
+    arguments.addAll(
+        List.of("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr"));
+    // TLC would report a full heap as an error of the spec, or hang.
+    arguments.add("-XX:+ExitOnOutOfMemoryError");
     // Collect garbage on one thread, since the other cores run other child JVMs.
     arguments.add("-XX:+UseSerialGC");
     arguments.add("-Xss16m");

@@ -49,8 +49,15 @@ public final class TlcRun implements AutoCloseable {
 
   /// Starts TLC with one worker, and streams the state graph to `graph`.
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph) {
+    return start(jar, spec, graph, false);
+  }
+
+  /// Starts TLC with one worker, and streams the state graph to `graph`.
+  ///
+  /// @param deadlocks whether a state without successors is an error
+  public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph, boolean deadlocks) {
     ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(1, 0, false));
-    return start(child, ChildProcess::close, spec, TlcOptions.workers(1), _ -> {}, graph);
+    return start(child, ChildProcess::close, spec, new TlcOptions(1, deadlocks, 0), _ -> {}, graph);
   }
 
   /// Starts TLC in a child JVM whose working directory already holds the spec's configuration. When
@@ -127,6 +134,7 @@ public final class TlcRun implements AutoCloseable {
     if (graph != null) {
       job.writeCount(graph.predicates().size());
       graph.predicates().forEach(job::writeString);
+      job.writeByte(graph.skipsUndefined() ? 1 : 0);
     }
     return job;
   }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.value.Int;
@@ -120,6 +123,24 @@ final class GraphListenerTest {
           service.expand(recorder.states()).stream().map(GraphListenerTest::counted).toList(),
           recorder.expansions.stream().map(at -> counted(at.successors())).toList());
     }
+  }
+
+  @Test
+  void aModelValueInAStateIsNamed(@TempDir Path directory) throws IOException {
+    TlcSpec spec =
+        Specs.own(
+            directory, "CONSTANT None\nSpec == x = None /\\ [][x' = x]_x", "CONSTANT None = None");
+    var failed = assertInstanceOf(Verdict.Failed.class, run(spec, all()).verdict());
+    assertTrue(failed.fault().message().contains("the model value None"), failed::toString);
+  }
+
+  @Test
+  void aPredicateIsWhatTheConfigurationSubstitutesForIt(@TempDir Path directory)
+      throws IOException {
+    String definitions = "Low == x < 1\nHigh == x > 1\nSpec == x = 0 /\\ [][x' = x]_x";
+    Recorder recorder = all("Low");
+    TlcResult _ = run(Specs.own(directory, definitions, "CONSTANT Low <- High"), recorder);
+    assertEquals(List.of(false), recorder.expansions.getFirst().truths());
   }
 
   private static Object counted(List<TraceStep> steps) {

@@ -1,7 +1,9 @@
 package tern.checker.tlc;
 
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The specs that the tests run.
@@ -32,6 +34,18 @@ final class Specs {
 
   static TlcSpec spec(String module, String constants, String lines) {
     return new TlcSpec(resource(module + ".tla"), constants + lines + "\n");
+  }
+
+  /// Writes the module `Own`, with the variable `x` and these definitions, to `directory`. Returns
+  /// it with a configuration that names `Spec`, and to which `lines` is appended.
+  static TlcSpec own(Path directory, String definitions, String lines) throws IOException {
+    String text =
+        "---- MODULE Own ----\nEXTENDS Integers, Sequences, TLC\nVARIABLE x\n"
+            + definitions
+            + "\n====\n";
+    return new TlcSpec(
+        Files.writeString(directory.resolve("Own.tla"), text),
+        "SPECIFICATION Spec\n" + lines + "\n");
   }
 
   private static Path resource(String name) {

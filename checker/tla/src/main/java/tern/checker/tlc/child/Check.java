@@ -51,6 +51,7 @@ final class Check {
   void run() throws IOException {
     TLCGlobals.mainChecker = null;
     Messages.listen();
+    Console.forget();
     TLC tlc = new TLC();
     if (!tlc.handleParameters(arguments())) {
       throw new FaultException(
@@ -63,9 +64,19 @@ final class Check {
     if (writer != null) {
       writer.install(tlc);
     }
-    Thread progress = Thread.ofPlatform().daemon().start(this::sendProgress);
+    // A failure to report progress does not affect the result.
+    Thread progress =
+        Thread.ofPlatform()
+            .daemon()
+            .uncaughtExceptionHandler((_, _) -> {})
+            .start(this::sendProgress);
     int code = tlc.process();
     end(progress);
+    if (code == EC.NO_ERROR && Messages.queued() > 0) {
+      // TLC reports success after TLCSet("exit", TRUE), and after some errors in a liveness
+      // property.
+      throw failure("TLC stopped before it had explored every state");
+    }
     if (writer != null) {
       writer.finish(code == EC.NO_ERROR);
     }
@@ -74,6 +85,11 @@ final class Check {
 
   private String[] arguments() {
     List<String> deadlock = deadlocks ? List.of() : List.of("-deadlock");
+    // Versions that have this class write a counterexample as a spec, unless told not to.
+    List<String> noTraceSpec =
+        TLC.class.getResource("TraceExplorationSpec.class") == null
+            ? List.of()
+            : List.of("-noGenerateSpecTE");
     List<String> arguments =
         List.of(
             "-config",
@@ -88,7 +104,7 @@ final class Check {
             "0",
             "-metadir",
             new File("meta" + NUMBER.incrementAndGet()).getAbsolutePath());
-    return Stream.of(arguments, deadlock, List.of(head.module()))
+    return Stream.of(arguments, deadlock, noTraceSpec, List.of(head.module()))
         .flatMap(List::stream)
         .toArray(String[]::new);
   }
@@ -146,16 +162,19 @@ final class Check {
     frames.send(out);
   }
 
+  /// Returns an exception with this summary, followed by the last error that TLC has printed.
+  private static FaultException failure(String summary) {
+    String message = summary + Console.error().map(error -> ": " + error).orElse("");
+    return new FaultException(new Fault(Fault.Kind.SYSTEM, message, List.of()));
+  }
+
   /// Returns an exception that explains why TLC did not start the check. Loads the spec again to
   /// reproduce the error.
   private FaultException unreadable() {
+    FaultException reported = failure("TLC read the spec but did not start to check it");
     try {
-      int actions = LoadedSpec.read(head, workers).actions().size();
-      return new FaultException(
-          new Fault(
-              Fault.Kind.SYSTEM,
-              "TLC read the spec (" + actions + " actions) but did not start to check it",
-              List.of()));
+      LoadedSpec _ = LoadedSpec.read(head, workers);
+      return reported;
     } catch (FaultException failure) {
       return failure;
     }

@@ -5,10 +5,7 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,11 +29,20 @@ public final class ChildMain {
     Frames frames =
         new Frames(
             new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
-    // Discard what TLC prints: standard output is reserved for frames.
-    System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+    // Standard output is reserved for frames.
+    System.setOut(new Console());
     System.setIn(InputStream.nullInputStream());
     // A signal to the process group also ends this JVM, so clean up in that case too.
     Runtime.getRuntime().addShutdownHook(new Thread(ChildMain::deleteDirectory, "delete"));
+    // TLC exits by itself after some errors.
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> Console.error().ifPresent(System.err::println), "report"));
+    // The parent would wait for ever for the results of a thread that has died.
+    Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
+      System.err.println(failure);
+      exit(1);
+    });
     Inbox inbox = new Inbox(frames);
     while (true) {
       work(frames, inbox);
@@ -44,9 +50,9 @@ public final class ChildMain {
   }
 
   /// Deletes the working directory and halts this JVM, without waiting for TLC's threads.
-  static void exit() {
+  static void exit(int status) {
     deleteDirectory();
-    Runtime.getRuntime().halt(0);
+    Runtime.getRuntime().halt(status);
   }
 
   /// Deletes this JVM's working directory, since the parent may already have exited.
@@ -85,7 +91,6 @@ public final class ChildMain {
           "Tern cannot run with this version of TLC, which lacks " + failure.getMessage();
       fail(frames, new Fault(Fault.Kind.SYSTEM, message, List.of()));
     } catch (RuntimeException | Error failure) {
-      failure.printStackTrace();
       fail(frames, new Fault(Fault.Kind.SYSTEM, Faults.message(failure), List.of()));
     }
   }
@@ -94,7 +99,8 @@ public final class ChildMain {
     int workers = job.readCount();
     boolean deadlocks = job.readByte() != 0;
     boolean wantsGraph = job.readByte() != 0;
-    GraphWriter writer = wantsGraph ? new GraphWriter(frames, readStrings(job)) : null;
+    GraphWriter writer =
+        wantsGraph ? new GraphWriter(frames, readStrings(job), job.readByte() != 0) : null;
     return new Check(frames, head, workers, deadlocks, writer);
   }
 

@@ -34,6 +34,9 @@ final class Faults {
 
   /// Returns the fault for an exception that was thrown while evaluating a spec.
   static Fault evaluating(Throwable failure, List<Spot> spots) {
+    if (failure instanceof FaultException known) {
+      return known.fault();
+    }
     String message = message(failure);
     Kind kind =
         switch (failure) {
@@ -72,9 +75,13 @@ final class Faults {
   static List<Spot> spots(String text) {
     return Arrays.stream(Location.getParsedLocations(text))
         .filter(location -> location.beginLine() > 0)
-        .map(at -> new Spot(at.source(), at.beginLine(), at.beginColumn()))
+        .map(Faults::spot)
         .distinct()
         .toList();
+  }
+
+  static Spot spot(Location at) {
+    return new Spot(at.source(), at.beginLine(), at.beginColumn());
   }
 
   private static int code(Throwable failure) {

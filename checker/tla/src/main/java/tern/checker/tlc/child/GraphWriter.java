@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Frames;
 import tern.checker.tlc.wire.Reply;
 import tern.checker.value.ByteWriter;
@@ -33,6 +34,7 @@ final class GraphWriter implements InvocationHandler {
 
   private final Frames frames;
   private final List<String> names;
+  private final boolean skipsUndefined;
   private final TlcEncoder encoder = new TlcEncoder();
   private final List<TLCState> initial = new ArrayList<>();
   private final Queue<TLCState> waiting = new ArrayDeque<>();
@@ -42,13 +44,18 @@ final class GraphWriter implements InvocationHandler {
   private int complete;
   private boolean failed;
 
+  /// The error that interrupted this writer in the middle of a frame; null if there was none.
+  private @Nullable Fault broken;
+
   /// The data that is available only once TLC has read the spec: the spec itself, the numbering of
   /// its actions, and the evaluator of the requested predicates.
   private record SpecInfo(LoadedSpec spec, ActionNumbers numbers, Truths truths) {
-    static SpecInfo of(ITool tool, List<String> predicates) {
+    static SpecInfo of(ITool tool, List<String> predicates, boolean skipsUndefined) {
       LoadedSpec spec = new LoadedSpec(tool);
       return new SpecInfo(
-          spec, ActionNumbers.of(tool, spec.actions()), Truths.of(spec, tool, predicates));
+          spec,
+          ActionNumbers.of(tool, spec.actions()),
+          Truths.of(spec, tool, predicates, skipsUndefined));
     }
   }
 
@@ -56,9 +63,11 @@ final class GraphWriter implements InvocationHandler {
   ///
   /// @param predicates the names of the state predicates to evaluate, each an operator of the root
   ///   module
-  GraphWriter(Frames frames, List<String> predicates) {
+  /// @param skipsUndefined whether a name that is no such operator is false instead of an error
+  GraphWriter(Frames frames, List<String> predicates, boolean skipsUndefined) {
     this.frames = frames;
     this.names = predicates;
+    this.skipsUndefined = skipsUndefined;
   }
 
   /// Installs this object as TLC's state writer.
@@ -81,7 +90,14 @@ final class GraphWriter implements InvocationHandler {
       return method.invoke(this, arguments);
     }
     if (method.getName().equals("writeState") && arguments != null && !failed) {
-      write(arguments);
+      try {
+        write(arguments);
+      } catch (RuntimeException | Error failure) {
+        // The exception stops TLC, which keeps only its text.
+        broken = Faults.evaluating(failure, List.of());
+        failed = true;
+        throw failure;
+      }
     }
     return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
   }
@@ -119,7 +135,7 @@ final class GraphWriter implements InvocationHandler {
   private SpecInfo specInfo() {
     SpecInfo known = specInfo;
     if (known == null) {
-      known = SpecInfo.of(TLCGlobals.mainChecker.tool, names);
+      known = SpecInfo.of(TLCGlobals.mainChecker.tool, names, skipsUndefined);
       specInfo = known;
       begin(known.spec());
     }
@@ -130,6 +146,7 @@ final class GraphWriter implements InvocationHandler {
     ByteWriter head = new ByteWriter();
     head.writeByte(Reply.BEGINNING);
     spec.writeHead(head);
+    spec.writeOutline(head);
     encoder.begin(head);
     head.writeCount(initial.size());
     initial.forEach(state -> spec.write(state, encoder));
@@ -193,8 +210,12 @@ final class GraphWriter implements InvocationHandler {
   ///
   /// @param all whether TLC has expanded every state. If it has not, the last state is dropped,
   ///   because its list of steps may be incomplete
+  /// @throws FaultException if this writer has failed to encode the graph
   void finish(boolean all) {
-    if (initial.isEmpty()) {
+    if (broken != null) {
+      throw new FaultException(broken);
+    }
+    if (initial.isEmpty() && !all) {
       return;
     }
     specInfo();

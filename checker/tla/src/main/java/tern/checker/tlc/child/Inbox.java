@@ -34,6 +34,6 @@ final class Inbox {
     } catch (IOException _) {
       // The parent exited in the middle of a frame.
     }
-    ChildMain.exit();
+    ChildMain.exit(0);
   }
 }

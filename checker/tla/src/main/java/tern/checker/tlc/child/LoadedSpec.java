@@ -9,6 +9,7 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.SpecHead;
 import tern.checker.value.ByteWriter;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
@@ -76,6 +77,16 @@ final class LoadedSpec {
     return names.contains(name);
   }
 
+  /// Whether the root module has a parameterless operator of this name that has a value in a single
+  /// state.
+  boolean hasStateFunction(String name) {
+    OpDefNode operator =
+        processor(tool).getRootModule().getOpDef(UniqueString.uniqueStringOf(name));
+    return operator != null
+        && operator.getArity() == 0
+        && operator.getLevel() <= LevelConstants.VariableLevel;
+  }
+
   /// Returns the parameterless operator of the root module with this name.
   OpDefNode operator(String name) {
     OpDefNode operator =
@@ -129,6 +140,19 @@ final class LoadedSpec {
     TlcEncoder encoder = new TlcEncoder();
     encoder.begin(out);
     actions.forEach(action -> action.write(out, encoder));
+  }
+
+  /// Writes the operators of the root module, and whether the specification has fairness.
+  void writeOutline(ByteWriter out) {
+    OpDefNode[] operators = processor(tool).getRootModule().getOpDefs();
+    out.writeCount(operators.length);
+    for (OpDefNode operator : operators) {
+      out.writeString(operator.getName().toString());
+      out.writeCount(operator.getArity());
+      out.writeCount(operator.getLevel());
+      Faults.spot(operator.getLocation()).write(out);
+    }
+    out.writeByte(tool.getTemporals().length > 0 ? 1 : 0);
   }
 
   /// Returns the names of the variables that have no value in `state`, sorted.

@@ -76,6 +76,11 @@ final class Messages {
     return number(EC.TLC_STATS, 0);
   }
 
+  /// Returns the number of states that TLC has found but not explored.
+  static long queued() {
+    return number(EC.TLC_STATS, 2);
+  }
+
   static long initial() {
     return number(has(EC.TLC_INIT_GENERATED1) ? EC.TLC_INIT_GENERATED1 : EC.TLC_INIT_GENERATED2, 0);
   }

@@ -11,11 +11,6 @@ import tlc2.value.IValue;
 /// @param parameters the values of the parameters, in declaration order
 record NamedAction(String name, List<IValue> parameters, Action action) {
 
-  /// Whether both actions have the same name and parameters.
-  boolean isSameAs(NamedAction other) {
-    return name.equals(other.name) && parameters.equals(other.parameters);
-  }
-
   void write(ByteWriter out, TlcEncoder encoder) {
     out.writeString(name);
     out.writeCount(parameters.size());

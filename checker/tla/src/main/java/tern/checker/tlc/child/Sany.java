@@ -118,13 +118,8 @@ final class Sany {
   /// errors, into one fault.
   private Fault semanticFault(String module) {
     List<String> messages = new ArrayList<>();
-    for (Errors errors :
-        List.of(
-            spec.getInitErrors(),
-            spec.getParseErrors(),
-            spec.getGlobalContextErrors(),
-            spec.getSemanticErrors())) {
-      Stream.of(errors.getAborts(), errors.getErrors()).flatMap(Stream::of).forEach(messages::add);
+    for (Errors errors : List.of(spec.getParseErrors(), spec.getSemanticErrors())) {
+      Stream.of(aborts(errors), errors.getErrors()).flatMap(Stream::of).forEach(messages::add);
     }
     if (messages.isEmpty()) {
       return new Fault(Kind.PARSE, "cannot find the module " + module, List.of());
@@ -134,6 +129,15 @@ final class Sany {
     lines.add(first.message());
     messages.stream().skip(1).map(message -> fault(message).toString()).forEach(lines::add);
     return new Fault(Kind.PARSE, String.join("\n", lines), first.spots());
+  }
+
+  /// Returns the errors at which SANY gave up. Newer versions list them with the other errors.
+  private static String[] aborts(Errors errors) {
+    try {
+      return errors.getAborts();
+    } catch (NoSuchMethodError _) {
+      return new String[0];
+    }
   }
 
   /// Converts an error message of SANY to a fault. In such a message, the source position comes

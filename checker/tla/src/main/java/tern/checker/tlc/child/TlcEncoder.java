@@ -96,7 +96,7 @@ final class TlcEncoder {
       case IntervalValue interval -> writeInterval(interval);
       case ModelValue model ->
           throw new IllegalArgumentException(
-              "a state contains the model value "
+              "a state or an action's parameter contains the model value "
                   + model.val
                   + ", which Tern does not support: use a string instead");
       case Value composite -> writeComposite(composite);

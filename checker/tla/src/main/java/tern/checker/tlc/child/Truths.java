@@ -7,6 +7,7 @@ import java.util.Set;
 import tern.checker.value.ByteWriter;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
+import tlc2.value.impl.BoolValue;
 
 /// Evaluates the state predicates that the parent JVM requested, in each state that TLC expands. A
 /// predicate that TLC already checks as an invariant is taken to be true, since TLC would otherwise
@@ -24,10 +25,19 @@ final class Truths {
     this.checked = checked;
   }
 
-  static Truths of(LoadedSpec spec, ITool tool, List<String> names) {
+  /// Looks up the predicates with these names.
+  ///
+  /// @param skipsUndefined whether a name that is no state predicate of the spec is false instead
+  ///   of an error
+  static Truths of(LoadedSpec spec, ITool tool, List<String> names, boolean skipsUndefined) {
     return new Truths(
         tool,
-        names.stream().map(name -> Predicate.named(spec, name)).toList(),
+        names.stream()
+            .map(name ->
+                skipsUndefined && !spec.hasStateFunction(name)
+                    ? new Predicate(name, BoolValue.ValFalse)
+                    : Predicate.named(spec, name))
+            .toList(),
         new HashSet<>(Arrays.asList(tool.getInvNames())));
   }
 

@@ -32,6 +32,16 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
 
   /// A position in a module.
   public record Spot(String module, int line, int column) {
+    public void write(ByteWriter out) {
+      out.writeString(module);
+      out.writeCount(line);
+      out.writeCount(column);
+    }
+
+    public static Spot read(ByteReader in) {
+      return new Spot(in.readString(), in.readCount(), in.readCount());
+    }
+
     @Override
     public String toString() {
       return module + ".tla:" + line + ":" + column;
@@ -46,11 +56,7 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
     out.writeString(kind.name());
     out.writeString(message);
     out.writeCount(spots.size());
-    for (Spot spot : spots) {
-      out.writeString(spot.module());
-      out.writeCount(spot.line());
-      out.writeCount(spot.column());
-    }
+    spots.forEach(spot -> spot.write(out));
   }
 
   public static Fault read(ByteReader in) {
@@ -59,7 +65,7 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
     int count = in.readCount();
     List<Spot> spots = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      spots.add(new Spot(in.readString(), in.readCount(), in.readCount()));
+      spots.add(Spot.read(in));
     }
     return new Fault(kind, message, spots);
   }

@@ -22,7 +22,7 @@ public final class Reply {
   public static final int ERROR = 6;
 
   /// The first frame of a state graph. Contains the spec's variables and actions, as in [#READY],
-  /// and then the initial states.
+  /// then its operators, whether it has fairness, and the initial states.
   public static final int BEGINNING = 7;
 
   /// A part of the state graph: several states with their outgoing steps. Each entry holds the

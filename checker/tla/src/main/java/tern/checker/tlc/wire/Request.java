@@ -4,7 +4,7 @@ package tern.checker.tlc.wire;
 public final class Request {
   /// Starts a model check. Contains a [SpecHead], the number of workers, whether to check for
   /// deadlocks, and whether to send the state graph. If the graph is wanted, the names of the
-  /// predicates to evaluate in each state follow.
+  /// predicates to evaluate in each state follow, and whether to skip those that are undefined.
   public static final int CHECK = 1;
 
   /// Starts a service that answers requests. Contains a [SpecHead] and the number of threads.
