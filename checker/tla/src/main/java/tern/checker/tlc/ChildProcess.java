@@ -17,6 +17,7 @@ import tern.tla.UserError;
 /// A child JVM that runs TLC, with its temporary working directory. The child is killed and the
 /// directory deleted on [#close], or when this JVM exits.
 final class ChildProcess implements AutoCloseable {
+  private final TlcJar jar;
   private final Process process;
   private final Path directory;
   private final Frames frames;
@@ -24,7 +25,8 @@ final class ChildProcess implements AutoCloseable {
   private final Thread stderrReader;
   private boolean closed;
 
-  private ChildProcess(Process process, Path directory) {
+  private ChildProcess(TlcJar jar, Process process, Path directory) {
+    this.jar = jar;
     this.process = process;
     this.directory = directory;
     this.frames =
@@ -44,7 +46,7 @@ final class ChildProcess implements AutoCloseable {
       Process process =
           Cleanup.start(
               new ProcessBuilder(command(jar, directory, options)).directory(directory.toFile()));
-      ChildProcess child = new ChildProcess(process, directory);
+      ChildProcess child = new ChildProcess(jar, process, directory);
       child.stderrReader.start();
       return child;
     } catch (IOException failure) {
@@ -65,7 +67,8 @@ final class ChildProcess implements AutoCloseable {
     write(directory, TlcSpec.CONFIG_NAME + ".cfg", config);
   }
 
-  private static void write(Path directory, String name, String text) {
+  /// Writes one of TLC's working files.
+  static void write(Path directory, String name, String text) {
     try {
       Path file = directory.resolve(name);
       Files.createDirectories(file.getParent());
@@ -92,6 +95,10 @@ final class ChildProcess implements AutoCloseable {
 
   private static Path ownClasses() {
     return TlcJar.path(ChildMain.class.getProtectionDomain().getCodeSource().getLocation());
+  }
+
+  TlcJar jar() {
+    return jar;
   }
 
   Frames frames() {

@@ -8,6 +8,7 @@ import java.util.Queue;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Reply;
 import tern.checker.tlc.wire.Request;
+import tern.checker.tlc.wire.Suspect;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Value;
@@ -27,8 +28,11 @@ public final class SpecService implements AutoCloseable {
   private final Connection connection;
   private final int threads;
   private final SpecHeading heading;
+  private final List<Suspect> suspects;
 
-  private SpecService(ChildProcess child, int threads, SpecHeading heading) {
+  private SpecService(
+      ChildProcess child, int threads, SpecHeading heading, List<Suspect> suspects) {
+    this.suspects = suspects;
     this.child = child;
     this.threads = threads;
     this.heading = heading;
@@ -54,7 +58,7 @@ public final class SpecService implements AutoCloseable {
       if (reply.readByte() != Reply.READY) {
         throw new TlcException(Fault.read(reply), null);
       }
-      return new SpecService(child, threads, SpecHeading.read(reply));
+      return new SpecService(child, threads, SpecHeading.read(reply), Suspect.read(reply));
     } catch (IOException _) {
       Fault fault = child.exitFault();
       child.close();
@@ -77,7 +81,7 @@ public final class SpecService implements AutoCloseable {
 
   /// Returns the constructs of the spec on which this TLC has known bugs.
   public List<TlcWarning> warnings() {
-    return List.of();
+    return BugProbes.warnings(child.jar(), suspects);
   }
 
   /// Returns all initial states.

@@ -10,6 +10,7 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Outcome;
 import tern.checker.tlc.wire.Reply;
 import tern.checker.tlc.wire.Request;
+import tern.checker.tlc.wire.Suspect;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.ValueDecoder;
@@ -22,6 +23,7 @@ public final class TlcRun implements AutoCloseable {
   private final @Nullable GraphListener graph;
   private final CompletableFuture<TlcResult> result = new CompletableFuture<>();
   private volatile boolean cancelled;
+  private volatile List<Suspect> suspects = List.of();
   private boolean released;
   private Progress last = new Progress(0, 0, 0, 0, 0);
 
@@ -87,7 +89,20 @@ public final class TlcRun implements AutoCloseable {
 
   /// Waits for the run to end and returns its result.
   public TlcResult await() {
-    return result.join();
+    TlcResult it = result.join();
+    return new TlcResult(
+        it.verdict(),
+        it.distinct(),
+        it.generated(),
+        it.initial(),
+        it.depth(),
+        it.seconds(),
+        BugProbes.warnings(child.jar(), suspects));
+  }
+
+  /// Waits for the run to end and returns its verdict, without probing TLC for known bugs.
+  Verdict awaitVerdict() {
+    return result.join().verdict();
   }
 
   /// Stops TLC. The verdict is [Verdict.Cancelled] unless the run already has one.
@@ -156,6 +171,8 @@ public final class TlcRun implements AutoCloseable {
         if (kind == Reply.PROGRESS) {
           last = readProgress(next);
           listener.accept(last);
+        } else if (kind == Reply.SUSPECTS) {
+          suspects = Suspect.read(next);
         } else if (reader != null && !reader.read(kind, next)) {
           return partialResult(new Verdict.Cancelled());
         }

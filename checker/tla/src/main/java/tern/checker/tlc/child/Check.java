@@ -151,6 +151,9 @@ final class Check {
     if (tool == null) {
       throw unreadable();
     }
+    if (writer == null || !writer.hasBegun()) {
+      frames.send(Suspects.frame(tool, head, List.of()));
+    }
     ByteWriter out = new ByteWriter();
     out.writeByte(Reply.RESULT);
     out.writeCount(Messages.distinct());

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Frames;
 import tern.checker.tlc.wire.Reply;
+import tern.checker.tlc.wire.SpecHead;
 import tern.checker.value.ByteWriter;
 import tlc2.TLC;
 import tlc2.TLCGlobals;
@@ -33,6 +34,7 @@ final class GraphWriter implements InvocationHandler {
   private static final int FRAME_SIZE = 1 << 16;
 
   private final Frames frames;
+  private final SpecHead specHead;
   private final List<String> names;
   private final boolean skipsUndefined;
   private final TlcEncoder encoder = new TlcEncoder();
@@ -64,8 +66,9 @@ final class GraphWriter implements InvocationHandler {
   /// @param predicates the names of the state predicates to evaluate, each an operator of the root
   ///   module
   /// @param skipsUndefined whether a name that is no such operator is false instead of an error
-  GraphWriter(Frames frames, List<String> predicates, boolean skipsUndefined) {
+  GraphWriter(Frames frames, SpecHead head, List<String> predicates, boolean skipsUndefined) {
     this.frames = frames;
+    this.specHead = head;
     this.names = predicates;
     this.skipsUndefined = skipsUndefined;
   }
@@ -142,7 +145,13 @@ final class GraphWriter implements InvocationHandler {
     return known;
   }
 
+  /// Whether the spec's suspects and initial states have been sent.
+  boolean hasBegun() {
+    return specInfo != null;
+  }
+
   private void begin(LoadedSpec spec) {
+    send(Suspects.frame(spec.tool(), specHead, names));
     ByteWriter head = new ByteWriter();
     head.writeByte(Reply.BEGINNING);
     spec.writeHead(head);

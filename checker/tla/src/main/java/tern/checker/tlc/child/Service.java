@@ -8,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import tern.checker.tlc.wire.Frames;
 import tern.checker.tlc.wire.Reply;
 import tern.checker.tlc.wire.SpecHead;
+import tern.checker.tlc.wire.Suspect;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
@@ -16,6 +17,7 @@ import tern.checker.value.ByteWriter;
 final class Service {
   private final Frames frames;
   private final Inbox inbox;
+  private final SpecHead head;
   private final LoadedSpec spec;
   private final int threads;
   private final BlockingQueue<ByteReader> requests = new LinkedBlockingQueue<>();
@@ -23,6 +25,7 @@ final class Service {
   Service(Frames frames, Inbox inbox, SpecHead head, ByteReader job) {
     this.frames = frames;
     this.inbox = inbox;
+    this.head = head;
     this.threads = job.readCount();
     this.spec = LoadedSpec.read(head, threads);
   }
@@ -31,6 +34,7 @@ final class Service {
     ByteWriter ready = new ByteWriter();
     ready.writeByte(Reply.READY);
     spec.writeHead(ready);
+    Suspect.write(Suspects.of(spec.tool(), head, List.of()), ready);
     frames.send(ready);
     for (int i = 0; i < threads; i++) {
       new EvaluationThread(i, this::serve).start();

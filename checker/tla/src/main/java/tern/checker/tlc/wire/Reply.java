@@ -2,7 +2,8 @@ package tern.checker.tlc.wire;
 
 /// The kinds of frame that the child JVM sends. The kind is the frame's first byte.
 public final class Reply {
-  /// The spec was loaded. Contains its variables, and its actions with their parameters.
+  /// The spec was loaded. Contains its variables, its actions with their parameters, and its
+  /// [Suspect]s.
   public static final int READY = 1;
 
   /// The job failed. Contains a [Fault].
@@ -33,6 +34,9 @@ public final class Reply {
   /// A report that one of the predicates that the parent requested cannot be evaluated. Contains
   /// the state in which it failed, and the [Fault].
   public static final int UNEVALUATED = 9;
+
+  /// The [Suspect]s of the spec. A check sends this frame before [#BEGINNING] or [#RESULT].
+  public static final int SUSPECTS = 10;
 
   private Reply() {}
 }

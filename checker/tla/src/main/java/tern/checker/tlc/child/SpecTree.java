@@ -1,0 +1,144 @@
+package tern.checker.tlc.child;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.ITool;
+import tlc2.util.Context;
+import tlc2.value.impl.OpValue;
+
+/// The expressions that some definitions of a spec use, directly or through other definitions.
+final class SpecTree {
+  private final ITool tool;
+  private final Set<SemanticNode> nodes;
+  private final List<OpApplNode> calls = new ArrayList<>();
+  private final Map<Integer, List<OpApplNode>> byOpcode = new HashMap<>();
+
+  /// The expressions that are passed for each parameter, or substituted for each declaration.
+  private final IdentityHashMap<SymbolNode, List<SemanticNode>> passed = new IdentityHashMap<>();
+
+  SpecTree(ITool tool, Collection<? extends SemanticNode> roots) {
+    this.tool = tool;
+    this.nodes = below(roots);
+    for (SemanticNode node : nodes) {
+      if (node instanceof OpApplNode call) {
+        note(call);
+      } else if (node instanceof SubstInNode instance) {
+        for (Subst subst : instance.getSubsts()) {
+          pass(subst.getOp(), subst.getExpr());
+        }
+      }
+    }
+  }
+
+  private void note(OpApplNode call) {
+    calls.add(call);
+    byOpcode.computeIfAbsent(opcode(call), _ -> new ArrayList<>()).add(call);
+    var arguments = call.getArgs();
+    if (call.getOperator() instanceof OpDefNode operator && operator.getBody() != null) {
+      for (int i = 0; i < arguments.length; i++) {
+        pass(operator.getParams()[i], arguments[i]);
+      }
+    }
+  }
+
+  private void pass(SymbolNode name, SemanticNode value) {
+    passed.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
+  }
+
+  /// Returns the code of a built-in operator, or 0 for any other.
+  static int opcode(OpApplNode call) {
+    return BuiltInOPs.getOpCode(call.getOperator().getName());
+  }
+
+  Stream<SemanticNode> nodes() {
+    return nodes.stream();
+  }
+
+  List<OpApplNode> calls() {
+    return calls;
+  }
+
+  /// Returns the applications of these built-in operators.
+  Stream<OpApplNode> calls(int... opcodes) {
+    return IntStream.of(opcodes)
+        .boxed()
+        .flatMap(it -> byOpcode.getOrDefault(it, List.of()).stream());
+  }
+
+  /// Returns every expression that may be evaluated as part of one of `roots`.
+  Set<SemanticNode> below(Collection<? extends SemanticNode> roots) {
+    return closure(roots, this::parts);
+  }
+
+  private List<SemanticNode> parts(SemanticNode node) {
+    if (node instanceof LetInNode let) {
+      return List.of(let.getBody());
+    }
+    List<SemanticNode> parts = new ArrayList<>();
+    if (node instanceof OpArgNode argument) {
+      parts.addAll(meanings(argument.getOp()));
+    } else if (node instanceof OpApplNode call) {
+      parts.addAll(meanings(call.getOperator()));
+    }
+    SemanticNode[] children = node.getChildren();
+    if (children != null) {
+      Collections.addAll(parts, children);
+      parts.removeIf(Objects::isNull);
+    }
+    return parts;
+  }
+
+  /// Returns the expressions that a name stands for; none if TLC implements it in Java.
+  List<SemanticNode> meanings(SymbolNode name) {
+    if (name instanceof OpDefNode operator) {
+      return operator.getBody() == null || isNative(operator)
+          ? List.of()
+          : List.of(operator.getBody());
+    }
+    return passed.getOrDefault(name, List.of());
+  }
+
+  boolean isNative(SymbolNode name) {
+    return lookup(name) instanceof OpValue;
+  }
+
+  /// Returns TLC's value for a name if it has one, or else the name's definition.
+  Object lookup(SymbolNode name) {
+    return tool.lookup(name, Context.Empty, false);
+  }
+
+  /// Returns `roots` and every node that repeated applications of `next` reach.
+  static Set<SemanticNode> closure(
+      Collection<? extends SemanticNode> roots, Function<SemanticNode, List<SemanticNode>> next) {
+    Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Deque<SemanticNode> open = new ArrayDeque<>(roots);
+    while (!open.isEmpty()) {
+      SemanticNode node = open.pop();
+      if (seen.add(node)) {
+        open.addAll(next.apply(node));
+      }
+    }
+    return seen;
+  }
+}
