@@ -120,7 +120,7 @@ final class CaseJob {
   }
 
   /// Runs TLC, and passes the result to `cache` if the graphs of spec and kernel are equal and
-  /// every property holds.
+  /// every property holds. A result with a warning is not cached, so the warning is always shown.
   private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
     var compared = compare(graph);
     var outcome = compared.outcome();
@@ -128,7 +128,8 @@ final class CaseJob {
     if (outcome instanceof Outcome.Equal(var certificate)
         && compared.tlc().verdict() instanceof Verdict.Holds
         && named.complete()
-        && named.violations().isEmpty()) {
+        && named.violations().isEmpty()
+        && spec.warnings().isEmpty()) {
       cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
     }
     return SpecResults.of(compared.tlc(), outcome, named);

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
+import tern.checker.tlc.TlcWarning;
 import tern.tla.Progress;
 
 /// Checks several `Case`s in parallel. Each processor core runs one case at a time.
@@ -33,7 +34,7 @@ public final class Checker {
   /// The results of a finished case.
   ///
   /// @param number the index of the case, from 0
-  private record Done(int number, CaseJob.Found found) {}
+  private record Done(int number, CaseJob.Found found, List<TlcWarning> warnings) {}
 
   /// Checks all cases and returns their reports in the same order.
   ///
@@ -49,10 +50,12 @@ public final class Checker {
             cores, Thread.ofPlatform().daemon().name("check-", 1).factory());
     try (var pool = SpecJob.pool(tlc, cases, cores)) {
       var jobs = submit(cases, pool, workers, progressLine);
+      // The cache is keyed by the jar, so this is also the version of a cached result.
+      var version = tlc.version();
       while (reports.size() < cases.size()) {
         var done = Jobs.await(jobs);
         var work = cases.get(done.number());
-        var report = ManifestCheck.check(work, done.found());
+        var report = ManifestCheck.check(work, done.found(), version, done.warnings());
         progressLine.finish(work, work.cost());
         progress.clear();
         first.accept(report);
@@ -84,7 +87,7 @@ public final class Checker {
               left,
               () -> {
                 var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
-                return new Done(number, job.run(use, inputs));
+                return new Done(number, job.run(use, inputs), spec.warnings());
               }));
     }
     return jobs;

@@ -12,6 +12,7 @@ import tern.checker.model.Manifest.Expected;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
+import tern.checker.tlc.TlcWarning;
 
 /// Builds the [Report] of a case: combines the results of the spec and the kernel, and compares
 /// them with the expected results in `manifest.json`.
@@ -33,11 +34,12 @@ final class ManifestCheck {
     this.violations = new ArrayList<>(kernel.violations());
   }
 
-  static Report check(Case work, CaseJob.Found found) {
-    return new ManifestCheck(work, found).report();
+  static Report check(
+      Case work, CaseJob.Found found, String tlcVersion, List<TlcWarning> warnings) {
+    return new ManifestCheck(work, found).report(tlcVersion, warnings);
   }
 
-  private Report report() {
+  private Report report(String tlcVersion, List<TlcWarning> warnings) {
     boolean finished = (tlc == null || addTlc(tlc)) && named.complete();
     violations.addAll(named.violations());
     @Nullable Mismatch mismatch = null;
@@ -80,7 +82,11 @@ final class ManifestCheck {
         differences,
         (tlc == null ? 0 : tlc.seconds()) + kernel.counts().seconds(),
         mismatch,
-        verdict(finished));
+        verdict(finished),
+        tlc != null || named.properties().stream().anyMatch(PropertyReport::decided)
+            ? tlcVersion
+            : null,
+        warnings);
   }
 
   private static Counts counts(TlcResult tlc, long repeated) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.Mismatch;
 import tern.checker.model.Manifest;
+import tern.checker.tlc.TlcWarning;
 
 /// The result of checking one case.
 ///
@@ -22,6 +23,8 @@ import tern.checker.model.Manifest;
 /// @param seconds the time taken by TLC and the kernel together
 /// @param mismatch the first difference between spec and kernel; null if they are equal or were not
 ///   compared
+/// @param tlcVersion the version of the TLC that produced the results; null if TLC was not used
+/// @param tlcWarnings the constructs of the spec on which that TLC has known bugs
 public record Report(
     Case work,
     @Nullable Counts spec,
@@ -35,12 +38,15 @@ public record Report(
     List<String> differences,
     double seconds,
     @Nullable Mismatch mismatch,
-    Verdict verdict) {
+    Verdict verdict,
+    @Nullable String tlcVersion,
+    List<TlcWarning> tlcWarnings) {
   public Report {
     actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
     properties = List.copyOf(properties);
     violations = List.copyOf(violations);
     differences = List.copyOf(differences);
+    tlcWarnings = List.copyOf(tlcWarnings);
   }
 
   /// Whether the comparison with the spec was skipped on request, so that only the kernel was

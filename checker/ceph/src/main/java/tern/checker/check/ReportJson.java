@@ -29,6 +29,11 @@ public final class ReportJson {
     json.set("violations", violations(report.violations(), report::repair));
     json.put("verdict", report.verdict().toString());
     json.put("cached", report.cached());
+    if (report.tlcVersion() != null) {
+      json.put("tlcVersion", report.tlcVersion());
+      var warnings = json.putArray("tlcWarnings");
+      report.tlcWarnings().forEach(warning -> warnings.add(warning.toString()));
+    }
     return json.toString();
   }
 

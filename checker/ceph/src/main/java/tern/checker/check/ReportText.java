@@ -29,6 +29,7 @@ public final class ReportText {
     text.violations();
     text.undecided();
     text.differences();
+    text.warnings();
     text.summary();
     return text.lines.stream().map(Plain::of).toList();
   }
@@ -116,6 +117,11 @@ public final class ReportText {
     }
   }
 
+  private void warnings() {
+    var warnings = reports.stream().flatMap(report -> report.tlcWarnings().stream());
+    section("Warnings", warnings.distinct().map(warning -> "  " + warning).toList());
+  }
+
   private void section(String title, List<String> content) {
     if (!content.isEmpty()) {
       lines.add("");
@@ -134,6 +140,10 @@ public final class ReportText {
             .collect(Collectors.joining(", "));
     section("", List.of(verdicts));
     goals();
+    reports.stream()
+        .flatMap(report -> Stream.ofNullable(report.tlcVersion()))
+        .findFirst()
+        .ifPresent(version -> lines.add("Checked with TLC " + version));
     withoutTlc();
   }
 

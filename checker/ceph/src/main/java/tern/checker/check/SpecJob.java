@@ -2,7 +2,9 @@ package tern.checker.check;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import tern.checker.model.Manifest;
 import tern.checker.model.RootModule;
 import tern.checker.model.SpecProperties.Named;
@@ -12,6 +14,7 @@ import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
+import tern.checker.tlc.TlcWarning;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
@@ -29,13 +32,21 @@ final class SpecJob {
   private final Deadline deadline;
   private final RootModule root;
   private final Config config;
+  private final Set<TlcWarning> warnings;
 
-  private SpecJob(Case work, TlcPool tlc, Deadline deadline, RootModule root, Config config) {
+  private SpecJob(
+      Case work,
+      TlcPool tlc,
+      Deadline deadline,
+      RootModule root,
+      Config config,
+      Set<TlcWarning> warnings) {
     this.work = work;
     this.tlc = tlc;
     this.deadline = deadline;
     this.root = root;
     this.config = config;
+    this.warnings = warnings;
   }
 
   /// Creates the pool of TLC processes that will check `cases`.
@@ -50,12 +61,13 @@ final class SpecJob {
   /// Creates a job that checks the properties that are expected to hold.
   static SpecJob checking(Case work, TlcPool tlc, Deadline deadline) {
     var root = RootModule.of(work.spec(), work.properties().module(), work.config().definitions());
-    return new SpecJob(work, tlc, deadline, root, checked(work));
+    return new SpecJob(work, tlc, deadline, root, checked(work), new LinkedHashSet<>());
   }
 
   /// Returns a copy of this job that checks no properties.
   SpecJob withoutProperties() {
-    return new SpecJob(work, tlc, deadline, root, work.config().checking(List.of(), List.of()));
+    return new SpecJob(
+        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), warnings);
   }
 
   /// Returns the inputs of the TLC runs that this case needs, assuming that no property is
@@ -86,11 +98,17 @@ final class SpecJob {
     return await(tlc.startSized(root.with(config.text()), states, graph));
   }
 
+  /// Returns the warnings of all runs so far, of this job and its copies.
+  List<TlcWarning> warnings() {
+    return List.copyOf(warnings);
+  }
+
   private TlcResult await(TlcRun started) {
     try (var run = started) {
       var watch = deadline.watch(run::cancel);
       var result = run.await();
       watch.interrupt();
+      warnings.addAll(result.warnings());
       return result;
     }
   }

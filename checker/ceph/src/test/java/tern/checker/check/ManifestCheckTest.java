@@ -74,7 +74,7 @@ class ManifestCheckTest {
 
   private static Report check(Case work, @Nullable TlcResult tlc, Kernel kernel) {
     var spec = SpecResults.of(tlc, kernel.outcome(), TlcOnlyResults.NONE);
-    return ManifestCheck.check(work, new CaseJob.Found(spec, kernel.findings()));
+    return ManifestCheck.check(work, new CaseJob.Found(spec, kernel.findings()), "2.18", List.of());
   }
 
   private static Kernel kernel(List<Violation> violations, Outcome outcome) {

@@ -14,6 +14,7 @@ import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Expected;
 import tern.checker.model.SpecProperties;
 import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TlcWarning;
 import tern.checker.value.Value;
 import tern.tla.config.Config;
 import tern.words.codec.SmallModel;
@@ -75,7 +76,9 @@ class ReportTest {
         List.of(),
         3.5,
         null,
-        Verdict.AS_EXPECTED);
+        Verdict.AS_EXPECTED,
+        null,
+        List.of());
   }
 
   static Report differing() {
@@ -100,7 +103,9 @@ class ReportTest {
         List.of(difference),
         4,
         new Mismatch.Truth(List.of(EXPORT), Value.tuple(), "AuditInv", true, false),
-        Verdict.DIFFERENT);
+        Verdict.DIFFERENT,
+        "2.18",
+        List.of(new TlcWarning("Own", 9, "EXCEPT", 1145)));
   }
 
   /// Returns the report of a case that ran out of time.
@@ -122,7 +127,9 @@ class ReportTest {
         List.of(),
         1.5,
         null,
-        Verdict.UNFINISHED);
+        Verdict.UNFINISHED,
+        null,
+        List.of());
   }
 
   private static List<String> text(List<Report> reports) {
@@ -175,7 +182,9 @@ class ReportTest {
         List.of(),
         0.75,
         null,
-        Verdict.AS_EXPECTED);
+        Verdict.AS_EXPECTED,
+        null,
+        List.of());
   }
 
   @Test
@@ -221,8 +230,12 @@ class ReportTest {
 
         Not compared with the manifest: unlisted models, or changed bounds or repairs.
 
+        Warnings
+          Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc
+
         1 as expected (1 known violation), 1 different
         1 of 1 goal reached
+        Checked with TLC 2.18
         """,
         String.join("\n", text(List.of(violating(), differing()))) + "\n");
   }

@@ -58,6 +58,7 @@ final class CheckCacheTest {
     assertEquals(fresh.deepCopy().put("cached", true), json(check(0, "--json")));
     var table = check(0);
     assertSays("properties hold (cached)\n", table);
+    assertSays("Checked with TLC 2.18 of 20 March 2023\n", table);
     assertSays("1 of 1 used TLC's cached result; --fresh runs TLC again\n", table);
     assertEquals(fresh, json(check(0, "--json", "--fresh")));
 
@@ -73,6 +74,18 @@ final class CheckCacheTest {
         "IdleInv == \\A r \\in Ranks : mds[r].exports = Empty\nReachExportLocking ==");
     home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT IdleInv");
     assertSays("tiny seed: IdleInv, in 1 step", check(1));
+    assertFalse(Files.exists(home.file("cache")));
+  }
+
+  @Test
+  void aResultWithAWarningIsNotCached() {
+    home.replace(
+        "spec/Reachability.tla",
+        "ReachExportLocking ==",
+        "OddInv == Tail([[i \\in 1..2 |-> budget.exports] EXCEPT ![2] = -1])[1] >= 0\nReachExportLocking ==");
+    home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT OddInv");
+    var warning = json(check(0, "--json")).at("/tlcWarnings/0").stringValue();
+    assertTrue(warning.matches("Reachability.tla:\\d+: .*issue 1145.*"), warning);
     assertFalse(Files.exists(home.file("cache")));
   }
 

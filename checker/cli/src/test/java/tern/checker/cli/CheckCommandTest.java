@@ -69,11 +69,15 @@ class CheckCommandTest {
             "properties",
             "violations",
             "verdict",
-            "cached"),
+            "cached",
+            "tlcVersion",
+            "tlcWarnings"),
         List.copyOf(report.propertyNames()));
     assertEquals(report.at("/spec/distinct"), report.at("/kernel/distinct"));
     assertEquals("holds", report.at("/verdict").stringValue());
     assertTrue(report.at("/equal").booleanValue());
+    assertEquals("2.18 of 20 March 2023", report.at("/tlcVersion").stringValue());
+    assertEquals("[]", report.at("/tlcWarnings").toString());
 
     int depth = report.at("/kernel/depth").intValue();
     expect(report, depth);
