@@ -1,23 +1,26 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
-import tern.checker.engine.liveness.Demands;
 import tern.checker.engine.liveness.Lasso;
-import tern.checker.engine.liveness.Liveness;
-import tern.checker.engine.liveness.Task;
 import tern.harness.Property.Kind;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
@@ -42,7 +45,13 @@ public final class Check<S, E> {
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
     StateGraph<S, E> explore(Limits limits) {
       int threads = Runtime.getRuntime().availableProcessors();
-      return new Explorer(threads).explore(system, questions, limits, ExploreProgress.NONE);
+      return new Explorer(threads)
+          .catching()
+          .explore(Guard.of(system), questions, limits, ExploreProgress.NONE);
+    }
+
+    Explored<S, N, M, E> withoutQuestions() {
+      return new Explored<>(system, List.of());
     }
 
     String text(Path<S, E> path, List<Step<S, E>> cycle, int repeated, Paper paper) {
@@ -60,8 +69,8 @@ public final class Check<S, E> {
   /// Creates a check of a [StateMachine] or a [NodeSystem]. It covers the properties that the
   /// protocol declares through [Promises], followed by `properties`.
   ///
-  /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
-  ///   shows that it is not pure or compares its values by identity
+  /// @throws InvalidProtocolException if two properties have one name, or if a short trial run
+  ///   shows that the protocol breaks the rules of [NodeSystem]
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
@@ -82,6 +91,9 @@ public final class Check<S, E> {
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
     Purity.require(protocol);
     var all = all(protocol, List.of(properties));
+    Guard.requireDistinct(
+        Stream.concat(all.stream().map(Property::name), questions.stream().map(Question::name))
+            .toList());
     var ofStates =
         all.stream().filter(it -> it.kind() != Kind.EVENTUALLY).map(Check::<S, N>question);
     return new Check<>(
@@ -96,11 +108,23 @@ public final class Check<S, E> {
 
   @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
   static <S> List<Property<S>> all(NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
-    var all = new ArrayList<Property<S>>();
-    if (protocol instanceof Promises<?> promises) {
-      all.addAll(((Promises<S>) promises).properties());
+    var declared =
+        protocol instanceof Promises<?> promises
+            ? ((Promises<S>) promises).properties()
+            : List.<Property<S>>of();
+    if (declared == null || declared.stream().anyMatch(Objects::isNull)) {
+      throw new InvalidProtocolException(
+          Guard.name(protocol) + " returns null from properties()", "");
     }
-    all.addAll(others);
+    return all(declared, others);
+  }
+
+  /// Joins two lists of properties, and requires that their names differ. A property that is in
+  /// both lists counts once.
+  static <S> List<Property<S>> all(List<Property<S>> first, List<Property<S>> more) {
+    var all =
+        Stream.concat(first.stream(), more.stream().filter(it -> !first.contains(it))).toList();
+    Guard.requireDistinct(all.stream().map(Property::name).toList());
     return all;
   }
 
@@ -116,14 +140,36 @@ public final class Check<S, E> {
     return this;
   }
 
-  /// Explores the protocol and returns the violations. If a limit is reached after a violation was
-  /// found, the result's graph is incomplete, and `sometimes` and `eventually` properties are not
-  /// checked.
+  /// Explores the protocol and returns the violations. An exception or error from a step or a
+  /// property is a violation too. If a limit is reached after a violation was found, the result's
+  /// graph is incomplete, and the result lists the properties that are
+  /// [undecided][Result#undecided].
   ///
   /// @throws UnboundedException if a limit is reached before any violation is found
-  /// @throws tern.checker.engine.ExplorationException if the protocol's own code throws
+  /// @throws InvalidProtocolException if the protocol breaks the rules of [NodeSystem], or a
+  ///   property changes a state
+  /// @throws tern.checker.engine.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
-    return evaluate(protocol.explore(limits));
+    return requireEnded(evaluate(protocol.explore(limits)));
+  }
+
+  /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
+  /// finding a violation.
+  ///
+  /// Internal: this method may change with any release.
+  public Result<S, E> requireEnded(Result<S, E> result) {
+    if (!result.graph().complete() && result.violations().isEmpty()) {
+      throw new UnboundedException(result.graph().expanded(), limits);
+    }
+    return result;
+  }
+
+  /// Returns a check of only the `eventually` properties.
+  ///
+  /// Internal: this method may change with any release.
+  public Check<S, E> onlyLiveness() {
+    var wanted = properties.stream().filter(it -> it.kind() == Kind.EVENTUALLY).toList();
+    return new Check<>(protocol.withoutQuestions(), wanted);
   }
 
   /// Builds the result from a graph that the caller has already explored. The graph's list of
@@ -131,27 +177,80 @@ public final class Check<S, E> {
   ///
   /// Internal: this method may change with any release.
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
+    var eventually = new Eventually<>(protocol.system(), properties, graph);
+    var caught = Stream.concat(graph.caught().stream(), eventually.caught().stream()).toList();
     var violations = new ArrayList<Violation<S, E>>();
     graph.failures().forEach((name, state) -> violations.add(failure(graph, name, state)));
+    caught.forEach(it -> violations.add(exception(graph, it, violations)));
+    var verdicts = new Verdicts(graph, caught, violations);
     int question = 0;
-    var eventually = graph.complete() ? eventually(graph) : Optional.<Liveness<S, E>>empty();
     for (var property : properties) {
       if (property.kind() == Kind.EVENTUALLY) {
-        eventually
-            .flatMap(liveness -> lasso(liveness, property.name()))
-            .ifPresent(lasso -> violations.add(violation(property.name(), lasso)));
+        var name = property.name();
+        verdicts.add(name, eventually.lasso(name).map(lasso -> violation(name, lasso)));
       } else {
-        violation(graph, question++).ifPresent(violations::add);
+        verdicts.add(question++);
       }
     }
     int checked = properties.size() + graph.questions().size() - question;
     while (question < graph.questions().size()) {
-      violation(graph, question++).ifPresent(violations::add);
+      verdicts.add(question++);
     }
-    if (!graph.complete() && violations.isEmpty()) {
-      throw new UnboundedException(graph.expanded(), limits);
+    return new Result<>(graph, checked, violations, verdicts.undecided, eventually.fairness());
+  }
+
+  /// Sorts properties into those that are violated, those that hold, and those that are undecided.
+  private final class Verdicts {
+    private final StateGraph<S, E> graph;
+    private final Set<String> threw;
+    private final List<Violation<S, E>> violations;
+    private final List<String> undecided = new ArrayList<>();
+
+    Verdicts(StateGraph<S, E> graph, List<Caught> caught, List<Violation<S, E>> violations) {
+      this.graph = graph;
+      this.threw = caught.stream().map(it -> it.thrown().property()).collect(toSet());
+      this.violations = violations;
     }
-    return new Result<>(graph, checked, violations);
+
+    /// Whether the property was evaluated in every reachable state. A step that throws leaves its
+    /// successors unknown.
+    private boolean isExhaustive(String property) {
+      return graph.complete() && !threw.contains("") && !threw.contains(property);
+    }
+
+    void add(String property, Optional<Violation<S, E>> violation) {
+      violation.ifPresent(violations::add);
+      if (violation.isEmpty() && !isExhaustive(property)) {
+        undecided.add(property);
+      }
+    }
+
+    /// Adds the verdict of the graph's question with the given index.
+    void add(int question) {
+      var verdict = graph.verdicts().get(question);
+      var name = verdict.name();
+      if (verdict.kind() != Question.Kind.REACH) {
+        add(name, graph.witness(question).map(path -> violation(name, path)));
+      } else if (!verdict.holds()) {
+        add(name, isExhaustive(name) ? Optional.of(unreached(graph, name)) : Optional.empty());
+      }
+    }
+  }
+
+  /// Returns the violation for an exception. Its name includes the place in the code only if one of
+  /// the `earlier` violations has the plain name, as in [Fuzz].
+  private Violation<S, E> exception(
+      StateGraph<S, E> graph, Caught caught, List<Violation<S, E>> earlier) {
+    var thrown = caught.thrown();
+    var path = graph.path(caught.state());
+    var what =
+        "✗ %s throws after %s: %s"
+            .formatted(
+                thrown.property().isEmpty() ? "the protocol" : thrown.property(),
+                steps(path.length()),
+                thrown.description());
+    boolean taken = earlier.stream().anyMatch(it -> it.property().equals(thrown.name()));
+    return violation(taken ? thrown.key() : thrown.name(), what, path, List.of(), NONE_REPEATED);
   }
 
   private Violation<S, E> failure(StateGraph<S, E> graph, String name, int state) {
@@ -160,26 +259,16 @@ public final class Check<S, E> {
 
   private static final int NONE_REPEATED = -1;
 
-  /// Returns the violation of one property, if there is one. `question` is the property's index
-  /// among the graph's questions. A `sometimes` property that no state satisfies counts as violated
-  /// only if the graph is complete.
-  private Optional<Violation<S, E>> violation(StateGraph<S, E> graph, int question) {
-    var verdict = graph.verdicts().get(question);
-    var name = verdict.name();
-    if (verdict.kind() != Question.Kind.REACH) {
-      return graph
-          .witness(question)
-          .map(path -> {
-            var what = "✗ %s does not hold after %s".formatted(name, steps(path.length()));
-            return violation(name, what, path, List.of(), NONE_REPEATED);
-          });
-    }
-    if (verdict.holds() || !graph.complete()) {
-      return Optional.empty();
-    }
-    var what = "✗ %s is not reachable: %,d states, complete".formatted(name, graph.size());
+  private Violation<S, E> violation(String name, Path<S, E> path) {
+    var what = "✗ %s does not hold after %s".formatted(name, steps(path.length()));
+    return violation(name, what, path, List.of(), NONE_REPEATED);
+  }
+
+  private Violation<S, E> unreached(StateGraph<S, E> graph, String name) {
+    var what =
+        Plain.of("✗ %s is not reachable: %,d states, complete".formatted(name, graph.size()));
     var nowhere = new Path<S, E>(graph.state(StateGraph.INITIAL), List.of());
-    return Optional.of(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
+    return new Violation<>(name, what, nowhere, List.of(), what + "\n");
   }
 
   private Violation<S, E> violation(String name, Lasso<S, E> lasso) {
@@ -193,40 +282,11 @@ public final class Check<S, E> {
 
   private Violation<S, E> violation(
       String name, String what, Path<S, E> path, List<Step<S, E>> cycle, int repeated) {
-    var text = protocol.text(path, cycle, repeated, paper) + what + "\n";
-    return new Violation<>(name, what, path, cycle, text);
+    var text = protocol.text(path, cycle, repeated, paper) + Plain.of(what) + "\n";
+    return new Violation<>(name, Plain.of(what), path, cycle, text);
   }
 
   static String steps(int count) {
     return "%,d step%s".formatted(count, count == 1 ? "" : "s");
-  }
-
-  private Optional<Liveness<S, E>> eventually(StateGraph<S, E> graph) {
-    var wanted = properties.stream().filter(it -> it.kind() == Kind.EVENTUALLY).toList();
-    if (wanted.isEmpty()) {
-      return Optional.empty();
-    }
-    var demands =
-        new Demands<S, E>(
-            wanted.stream().map(Property::name).toList(),
-            state ->
-                wanted.stream()
-                    .filter(property -> !property.test().test(state))
-                    .map(property -> new Task(property.name(), property.name()))
-                    .toList(),
-            this::source);
-    return Liveness.check(graph, demands, _ -> true);
-  }
-
-  /// Returns the weak fairness condition that an event belongs to. Each action has its own.
-  private @Nullable Object source(E event) {
-    return protocol.system().action(event);
-  }
-
-  private static <S, E> Optional<Lasso<S, E>> lasso(Liveness<S, E> liveness, String property) {
-    return liveness.ends().stream()
-        .filter(ends -> ends.property().equals(property))
-        .flatMap(ends -> ends.lasso().stream())
-        .findFirst();
   }
 }

@@ -1,12 +1,19 @@
 package tern.harness;
 
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /// A named property of a protocol, for [Check] and [Fuzz].
 ///
-/// @param name the name in reports; if the TLA+ spec has the same property, use its name
+/// @param name the name in reports, which no other property may have; if the TLA+ spec has the same
+///   property, use its name
 /// @param test a pure predicate on the global state
 public record Property<S>(String name, Kind kind, Predicate<S> test) {
+  public Property {
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(kind, "kind");
+    Objects.requireNonNull(test, "test");
+  }
 
   /// The kind of a property, which determines when its test must be true.
   public enum Kind {

@@ -1,6 +1,10 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.List;
+import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 
@@ -13,11 +17,9 @@ final class Purity {
   private Purity() {}
 
   static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol) {
-    require(protocol, "different initial states", protocol.starts(), protocol.starts());
-    if (protocol.starts().isEmpty()) {
-      throw new IllegalArgumentException(name(protocol) + " has no initial state");
-    }
-    Walk.all(protocol).forEach(walk -> require(protocol, walk));
+    var guarded = Guard.of(protocol);
+    require(protocol, "different initial states", guarded.starts(), guarded.starts());
+    Walk.all(guarded).forEach(walk -> require(protocol, walk));
   }
 
   private static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol, Walk<S, N, M, E> walk) {
@@ -34,26 +36,22 @@ final class Purity {
     }
   }
 
-  /// Returns the steps that are enabled in the walk's current state, or an empty list if the
-  /// protocol's code throws. The exception can be ignored here, because the full search meets it
-  /// again and reports it with a trace.
+  /// Returns the steps that are enabled in the walk's current state. An exception from the protocol
+  /// can be ignored here, because the full search meets it again and reports it with a trace.
   private static <S, E> List<Step<S, E>> steps(Walk<S, ?, ?, E> walk) {
     try {
-      return walk.steps();
-    } catch (RuntimeException _) {
-      return List.of();
+      return walk.possibleSteps();
+    } catch (InvalidProtocolException e) {
+      throw e.after(walk.happenings().stream().map(Happening::event).collect(joining(", ")));
     }
   }
 
   private static void require(NodeSystem<?, ?, ?, ?> protocol, String what, Object a, Object b) {
     if (!a.equals(b) || a.hashCode() != b.hashCode()) {
-      throw new IllegalArgumentException(
+      throw new InvalidProtocolException(
           "%s returns %s on each call: use records or enums for states, messages and events, and keep its methods pure"
-              .formatted(name(protocol), what));
+              .formatted(Guard.name(protocol), what),
+          "");
     }
-  }
-
-  private static String name(NodeSystem<?, ?, ?, ?> protocol) {
-    return protocol.getClass().getSimpleName();
   }
 }

@@ -10,17 +10,32 @@ import tern.checker.engine.StateGraph;
 /// @param graph the reachable states and steps; incomplete if a limit was reached after a violation
 ///   was found
 /// @param properties the number of properties checked
-/// @param violations the fatal failures, then the violated properties in their order
+/// @param violations the fatal failures, the exceptions, then the violated properties in their
+///   order
+/// @param undecided the names of the properties that are neither violated nor known to hold,
+///   because a limit was reached, or a step or the property itself threw
+/// @param fairness the assumption under which the `eventually` properties were checked; empty if
+///   none was checked
 public record Result<S, E>(
-    StateGraph<S, E> graph, int properties, List<Violation<S, E>> violations) {
+    StateGraph<S, E> graph,
+    int properties,
+    List<Violation<S, E>> violations,
+    List<String> undecided,
+    String fairness) {
+
+  /// Creates a result in which every property is decided, and none is about liveness.
+  public Result(StateGraph<S, E> graph, int properties, List<Violation<S, E>> violations) {
+    this(graph, properties, violations, List.of(), "");
+  }
 
   public Result {
+    undecided = List.copyOf(undecided);
     violations = List.copyOf(violations);
   }
 
-  /// Whether every property holds and no node has failed.
+  /// Whether the search is complete, every property holds and no node has failed.
   public boolean holds() {
-    return violations.isEmpty();
+    return violations.isEmpty() && graph.complete();
   }
 
   /// Returns this result if every property holds. Intended for tests.
@@ -28,15 +43,19 @@ public record Result<S, E>(
   /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {
     if (!holds() || properties == 0) {
-      throw new AssertionError("\n" + this);
+      var error = new AssertionError("\n" + this);
+      graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
+      throw error;
     }
     return this;
   }
 
-  /// Returns a diagram of each violation, followed by a summary line with the size of the graph.
+  /// Returns a diagram of each violation, followed by the fairness assumption, if any, and a
+  /// summary line with the size of the graph.
   @Override
   public String toString() {
     return violations.stream().map(it -> it + "\n").collect(joining())
+        + (fairness.isEmpty() ? "" : "Liveness assumes " + fairness + ".\n")
         + "%,d states, %,d steps, depth %d%s: %s"
             .formatted(
                 graph.size(),
@@ -48,7 +67,8 @@ public record Result<S, E>(
 
   private String verdict() {
     if (!holds()) {
-      return violations.size() + " violated";
+      return (violations.isEmpty() ? "no violation so far" : violations.size() + " violated")
+          + (undecided.isEmpty() ? "" : "; not decided: " + Plain.of(String.join(", ", undecided)));
     }
     return switch (properties) {
       case 0 -> "no property was checked: implement Promises, or pass properties to Check.of";

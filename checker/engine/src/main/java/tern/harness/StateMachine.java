@@ -1,6 +1,9 @@
 package tern.harness;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
@@ -11,7 +14,8 @@ import tern.checker.engine.Step;
 /// [NodeSystem].
 ///
 /// Both methods must be pure and thread-safe. States and events must be immutable values, such as
-/// records, enums, strings and unmodifiable collections of them.
+/// records, enums, strings and unmodifiable collections of them. A search or walk throws an
+/// [InvalidProtocolException] if one of them is changed in place.
 ///
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters
@@ -22,7 +26,7 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
 
   /// Returns all initial states. Override this if there are several; [#initial] must be the first.
   default List<S> initialStates() {
-    return List.of(initial());
+    return List.of(present(initial(), "initial()"));
   }
 
   /// Returns all steps that are enabled in a state, always in the same order.
@@ -42,7 +46,9 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
 
   @Override
   default List<List<S>> starts() {
-    return initialStates().stream().map(List::of).toList();
+    return present(initialStates(), "initialStates()").stream()
+        .map(state -> List.of(present(state, "initialStates()")))
+        .toList();
   }
 
   @Override
@@ -57,7 +63,8 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
 
   @Override
   default List<Move<S, Void, E>> moves(int node, S state) {
-    return steps(state).stream()
+    return present(steps(state), "steps()").stream()
+        .map(step -> present(step, "steps()"))
         .map(step -> Move.<S, Void, E>owed(step.event(), step.next(), List.of()))
         .toList();
   }
@@ -70,5 +77,12 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
   @Override
   default S state(List<S> nodes, List<List<Void>> links, List<Integer> purse) {
     return nodes.getFirst();
+  }
+
+  private <T> T present(@Nullable T result, String method) {
+    if (result == null) {
+      throw new InvalidProtocolException(Guard.name(this) + " returns null from " + method, "");
+    }
+    return result;
   }
 }

@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Trusted;
 
 /// Wraps a protocol in a faulty network that loses, duplicates or reorders messages, or resets
 /// connections. The protocol needs no change and keeps its state type and properties, so the
@@ -22,7 +24,8 @@ import tern.checker.engine.NodeSystem;
 ///
 /// Each channel has at most one delayed or duplicated message at a time.
 public final class Unreliable<S, N, M, E>
-    implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>, Promises<S> {
+    implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>, Promises<S>, Trusted {
+  private final NodeSystem<S, N, M, E> unguarded;
   private final NodeSystem<S, N, M, E> protocol;
   private final List<Link> links;
   private final List<Fault> faults;
@@ -81,8 +84,9 @@ public final class Unreliable<S, N, M, E>
 
   private Unreliable(
       NodeSystem<S, N, M, E> protocol, int times, List<Fault> faults, Predicate<Link> affected) {
-    this.protocol = protocol;
-    this.links = List.copyOf(protocol.links());
+    this.unguarded = protocol;
+    this.protocol = Guard.of(protocol);
+    this.links = List.copyOf(this.protocol.links());
     this.times = times;
     this.faults = faults;
     this.affected = affected;
@@ -107,12 +111,17 @@ public final class Unreliable<S, N, M, E>
 
   /// Returns a copy that injects faults only on the channels that satisfy `channels`.
   public Unreliable<S, N, M, E> on(Predicate<Link> channels) {
-    return new Unreliable<>(protocol, times, faults, affected.and(channels));
+    return new Unreliable<>(unguarded, times, faults, affected.and(channels));
   }
 
   @Override
   public List<Property<S>> properties() {
-    return Check.all(protocol, List.of());
+    return Check.all(unguarded, List.of());
+  }
+
+  @Override
+  public boolean runsUserCode() {
+    return Guard.runsUserCode(protocol);
   }
 
   @Override

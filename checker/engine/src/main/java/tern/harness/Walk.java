@@ -3,12 +3,15 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.checker.engine.Thrown;
 
 /// Executes a protocol step by step from an initial state. Unlike a state graph, it records for
 /// each step the node that took it and the messages that it received and sent, so it can draw a
@@ -33,20 +36,21 @@ public final class Walk<S, N, M, E> {
 
   /// Creates a walk in the initial state, or in the first one if there are several.
   public Walk(NodeSystem<S, N, M, E> system) {
-    this(system, system.starts().getFirst());
+    this(system, Guard.of(system).starts().getFirst());
   }
 
   private Walk(NodeSystem<S, N, M, E> system, List<N> nodes) {
-    this.system = system;
+    this.system = Guard.of(system);
     this.nodes = List.copyOf(nodes);
-    this.links = system.links().stream().map(_ -> List.<Sent<M>>of()).toList();
-    this.budget = List.copyOf(system.purse());
+    this.links = this.system.links().stream().map(_ -> List.<Sent<M>>of()).toList();
+    this.budget = List.copyOf(this.system.purse());
     this.initial = state();
   }
 
   /// Returns a new walk for each distinct initial state.
   public static <S, N, M, E> List<Walk<S, N, M, E>> all(NodeSystem<S, N, M, E> system) {
-    return system.starts().stream().distinct().map(nodes -> new Walk<>(system, nodes)).toList();
+    var guarded = Guard.of(system);
+    return guarded.starts().stream().distinct().map(nodes -> new Walk<>(guarded, nodes)).toList();
   }
 
   /// Returns a walk that has taken all steps of `path` from the path's initial state.
@@ -88,26 +92,52 @@ public final class Walk<S, N, M, E> {
 
   /// Returns the steps that are enabled in the current state.
   public List<Step<S, E>> steps() {
+    return steps(false);
+  }
+
+  /// Returns the enabled steps, without those for which the protocol throws. These are the steps
+  /// that [Check] follows.
+  public List<Step<S, E>> possibleSteps() {
+    return steps(true);
+  }
+
+  private List<Step<S, E>> steps(boolean lenient) {
     var steps = new ArrayList<Step<S, E>>();
-    for (var option : options()) {
+    for (var option : options(lenient)) {
       var before = new Object[] {nodes, links, budget};
-      take(option);
-      steps.add(new Step<>(option.move().event(), state()));
-      restore(before);
+      try {
+        if (!results(lenient, () -> List.of(take(option))).isEmpty()) {
+          steps.add(new Step<>(option.move().event(), state()));
+        }
+      } finally {
+        restore(before);
+      }
     }
     return steps;
+  }
+
+  /// Returns the results of a call of the protocol, or none if it throws and `lenient` is set.
+  private static <T> List<T> results(boolean lenient, Supplier<List<T>> call) {
+    try {
+      return call.get();
+    } catch (Throwable e) {
+      if (lenient && Thrown.isViolation(e)) {
+        return List.of();
+      }
+      throw e;
+    }
   }
 
   /// Takes one of the steps that [#steps] returns.
   ///
   /// @throws IllegalStateException if the step is not enabled
   public void take(Step<S, E> step) {
-    for (var option : options()) {
+    for (var option : options(true)) {
       if (option.move().event().equals(step.event())) {
         var before = new Object[] {nodes, links, budget};
-        var happening = take(option);
-        if (state().equals(step.next())) {
-          happenings.add(happening);
+        var taken = results(true, () -> List.of(take(option)));
+        if (!taken.isEmpty() && state().equals(step.next())) {
+          happenings.addAll(taken);
           return;
         }
         restore(before);
@@ -129,10 +159,11 @@ public final class Walk<S, N, M, E> {
     budget = (List<Integer>) before[2];
   }
 
-  private List<Option<N, M, E>> options() {
+  private List<Option<N, M, E>> options(boolean lenient) {
     var options = new ArrayList<Option<N, M, E>>();
     for (int node = 0; node < nodes.size(); node++) {
-      for (var move : system.moves(node, nodes.get(node))) {
+      int mover = node;
+      for (var move : results(lenient, () -> system.moves(mover, nodes.get(mover)))) {
         options.add(new Option<>(node, -1, 0, move));
       }
     }
@@ -143,12 +174,16 @@ public final class Walk<S, N, M, E> {
           system.links().get(link).skips() ? inFlight.size() : Math.min(1, inFlight.size());
       for (int place = 1; place <= places; place++) {
         var message = inFlight.get(place - 1).message();
-        for (var move : system.receive(link, nodes.get(node), message, place)) {
+        for (var move : receipts(lenient, link, nodes.get(node), message, place)) {
           options.add(new Option<>(node, link, place, move));
         }
       }
     }
     return options.stream().filter(option -> canBePaid(option.move())).toList();
+  }
+
+  private List<Move<N, M, E>> receipts(boolean lenient, int link, N value, M message, int place) {
+    return results(lenient, () -> system.receive(link, value, message, place));
   }
 
   private boolean canBePaid(Move<N, M, E> move) {

@@ -159,6 +159,7 @@ class CheckTest {
              • 2 → 0
         ✗ Three does not hold: in a loop of 3 steps it stays false forever
 
+        Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
         3 states, 3 steps, depth 3: 1 violated\
         """,
         text(clock, eventually("Three", n -> n == 3)));
@@ -170,6 +171,7 @@ class CheckTest {
              ∞ no fair step is enabled, so the trace can end here.
         ✗ Two does not hold: at the end it stays false forever
 
+        Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
         3 states, 2 steps, depth 2: 1 violated\
         """,
         text(fork, eventually("Two", n -> n == 2)));
@@ -203,6 +205,31 @@ class CheckTest {
   }
 
   @Test
+  void anIncompleteSearchNamesThePropertiesThatItLeavesUndecided() {
+    var check =
+        Check.of(
+            new Steps<>(0, n -> List.of(n + 1)),
+            always("Small", n -> n < 2),
+            always("Finite", n -> n < 999),
+            sometimes("Five", n -> n == 5),
+            sometimes("Large", n -> n == 999),
+            eventually("Zero", n -> n == 0));
+    var result = check.within(new Limits(100, Duration.ofSeconds(9))).run();
+    assertEquals(List.of("Finite", "Large", "Zero"), result.undecided());
+    assertEquals("", result.fairness());
+  }
+
+  @Test
+  void aLivenessPropertyThatHoldsNamesItsFairness() {
+    assertEquals(
+        """
+        Liveness assumes weak fairness of each action as a whole, and none for moves that are not owed.
+        3 states, 2 steps, depth 3: the property holds\
+        """,
+        Check.of(new Lamp(), eventually("Lit", nodes -> nodes.get(1))).run().toString());
+  }
+
+  @Test
   void aCheckWithoutPropertiesDoesNotPass() {
     var result = Check.of(new Steps<>(0, _ -> List.of(1))).run();
     assertTrue(result.holds());
@@ -217,8 +244,8 @@ class CheckTest {
     var fresh = new Steps<Object>("begin", _ -> List.of(new Object()));
     var error = assertThrows(IllegalArgumentException.class, () -> Check.of(fresh));
     assertEquals(
-        "Steps returns different steps from the initial state on each call: use records or enums"
-            + " for states, messages and events, and keep its methods pure",
+        "Steps returns a state, message or event that is compared by identity, in the initial state;"
+            + " use records and lists, not arrays or classes without equals and hashCode",
         error.getMessage());
   }
 

@@ -13,6 +13,7 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Trusted;
 import tern.kernel.Event;
 import tern.kernel.Input;
 import tern.kernel.Kernel;
@@ -43,7 +44,7 @@ import tern.kernel.session.Client;
 /// each rank to every other rank, from the monitor to each rank, and in both directions between
 /// each rank and each client. The model's bounds are the budget for optional moves.
 /// [ClusterQuestions] supplies the properties to check.
-public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, Event> {
+public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, Event>, Trusted {
   private final Model model;
   private final List<Rank> ranks;
   private final List<Link> links = new ArrayList<>();

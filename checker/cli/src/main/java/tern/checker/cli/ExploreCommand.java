@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
 import tern.checker.check.Units;
 import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
@@ -129,10 +130,10 @@ final class ExploreCommand extends BindingCommand {
     try (var progress = new Progress()) {
       var line = new ExploreLine(progress, binding.name(), expected);
       var checkpoints = checkpointOptions.<N, M, E>checkpoints(progress, err());
+      var explorer = new Explorer(threads).catching();
       return checkpoints == null
-          ? new Explorer(threads).explore(system, binding.questions(), effectiveLimits, line)
-          : new Explorer(threads)
-              .explore(system, binding.questions(), effectiveLimits, line, checkpoints);
+          ? explorer.explore(Guard.of(system), binding.questions(), effectiveLimits, line)
+          : explorer.explore(system, binding.questions(), effectiveLimits, line, checkpoints);
     } catch (OutOfMemoryError e) {
       throw new UserError(
           "out of memory. " + continuationHint(binding, Stop.MEMORY, effectiveLimits), e);

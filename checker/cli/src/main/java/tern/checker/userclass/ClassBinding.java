@@ -31,7 +31,6 @@ import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
-import tern.harness.Result;
 import tern.harness.Walk;
 import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
@@ -158,8 +157,7 @@ public record ClassBinding(
   /// Returns the verdicts on the class's properties, including liveness if the graph is complete.
   @Override
   public CommandResult evaluate(StateGraph<Object, Object> graph, Limits limits, double seconds) {
-    return new ClassResult(this, properties(), Check.of(system).within(limits).evaluate(graph))
-        .forCommand();
+    return new ClassResult(this, properties(), Check.of(system).within(limits), graph).forCommand();
   }
 
   @Override
@@ -169,14 +167,8 @@ public record ClassBinding(
       throw new UserError(
           name + " has no liveness property: add an eventually(...) to properties()");
     }
-    var graph = Search.all(name, system, questions(), limits);
-    var violations =
-        Check.of(system).evaluate(graph).violations().stream()
-            .filter(
-                violation -> wanted.stream().anyMatch(it -> it.name().equals(violation.property())))
-            .toList();
-    return new ClassResult(this, wanted, new Result<>(graph, wanted.size(), violations))
-        .forCommand();
+    var graph = Search.requireComplete(name, Search.explore(name, system, List.of(), limits));
+    return new ClassResult(this, wanted, Check.of(system).onlyLiveness(), graph).forCommand();
   }
 
   @Override

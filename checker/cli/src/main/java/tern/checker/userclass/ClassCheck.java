@@ -13,6 +13,7 @@ import tern.checker.check.PropertyCase;
 import tern.checker.check.PropertyCase.Outcome;
 import tern.checker.check.Verdict;
 import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
 import tern.checker.tlc.TlcJar;
 import tern.harness.OneLine;
 import tern.harness.Paper;
@@ -43,14 +44,18 @@ public final class ClassCheck {
     this.binding = binding;
     this.explored = binding.evaluate(graph, limits, 0);
     this.compared =
-        tlc != null && hasSpec && graph.complete()
+        tlc != null && hasSpec && graph.complete() && graph.caught().isEmpty()
             ? binding.conform(tlc, deadline.left(), module)
             : null;
     this.skipped =
         tlc == null
             ? "--kernel-only was given"
-            : hasSpec ? "the exploration reached a limit" : SpecFile.missing(binding);
+            : hasSpec ? obstacle(graph) : SpecFile.missing(binding);
     this.seconds = (System.nanoTime() - begin) / 1e9;
+  }
+
+  private static String obstacle(StateGraph<?, ?> graph) {
+    return graph.complete() ? "the class throws an exception" : "the exploration reached a limit";
   }
 
   /// Returns the combined result of checking the class's properties and of comparing the class with
@@ -88,10 +93,11 @@ public final class ClassCheck {
 
   private ObjectNode json() {
     var json = explored.json().get();
+    var unviolated = json.get("complete").asBoolean() ? Verdict.HOLDS : Verdict.UNFINISHED;
     var verdict =
         differs()
             ? Verdict.DIFFERENT
-            : explored.holds().getAsBoolean() ? Verdict.HOLDS : Verdict.VIOLATED;
+            : json.get("violations").isEmpty() ? unviolated : Verdict.VIOLATED;
     json.put("verdict", verdict.toString());
     return compared == null
         ? json.putNull("equal").put("notCompared", skipped)
@@ -103,11 +109,12 @@ public final class ClassCheck {
   /// failure, adds another test case.
   public String junitXml() {
     var json = explored.json().get();
-    var unviolated = json.get("complete").asBoolean() ? Outcome.PASSED : Outcome.SKIPPED;
     var cases = new LinkedHashMap<String, PropertyCase>();
-    binding
-        .properties()
-        .forEach(it -> cases.put(it.name(), new PropertyCase(it.name(), unviolated, "")));
+    for (var property : json.get("properties")) {
+      var name = property.get("name").asString();
+      var outcome = property.get("decided").asBoolean() ? Outcome.PASSED : Outcome.SKIPPED;
+      cases.put(name, new PropertyCase(name, outcome, ""));
+    }
     for (var violation : json.get("violations")) {
       var name = violation.get("property").asString();
       cases.put(name, new PropertyCase(name, Outcome.FAILURE, violation.get("what").asString()));

@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.TraceView;
 import tern.checker.engine.Path;
+import tern.checker.engine.StateGraph;
+import tern.harness.Check;
 import tern.harness.Paper;
+import tern.harness.Plain;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Result;
@@ -15,9 +18,30 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The verdicts on the given properties of a user's class, as text and JSON.
 record ClassResult(
-    ClassBinding binding, List<Property<Object>> properties, Result<Object, Object> result) {
+    ClassBinding binding,
+    List<Property<Object>> properties,
+    Check<Object, Object> check,
+    Result<Object, Object> result) {
+  ClassResult(
+      ClassBinding binding,
+      List<Property<Object>> properties,
+      Check<Object, Object> check,
+      StateGraph<Object, Object> graph) {
+    this(binding, properties, check, check.evaluate(graph));
+  }
+
   CommandResult forCommand() {
-    return new CommandResult(result::holds, this::text, this::json, this::counterexample, "");
+    return new CommandResult(
+        () -> check.requireEnded(result).holds(), this::text, this::json, this::counterexample, "");
+  }
+
+  /// Returns the names of the class's properties that the command has left out.
+  private List<String> unchecked() {
+    var checked = properties.stream().map(Property::name).toList();
+    return binding.properties().stream()
+        .map(Property::name)
+        .filter(it -> !checked.contains(it))
+        .toList();
   }
 
   private String text(Paper paper) {
@@ -31,7 +55,11 @@ record ClassResult(
                     it.cycle(),
                     is(it, Kind.SOMETIMES) ? it.text() : view(it).diagram(paper)))
             .toList();
-    return new Result<>(result.graph(), result.properties(), violations) + "\n";
+    var shown =
+        new Result<>(
+            result.graph(), result.properties(), violations, result.undecided(), result.fairness());
+    var others = Plain.of(String.join(", ", unchecked()));
+    return shown + (others.isEmpty() ? "" : "; not checked: " + others) + "\n";
   }
 
   /// Returns the trace of the first violation. A reachability property that fails has no trace, and
@@ -60,7 +88,15 @@ record ClassResult(
     var verdicts = json.putArray("properties");
     for (var it : properties) {
       var verdict = verdicts.addObject().put("name", it.name()).put("kind", it.kind().toString());
-      verdict.put("holds", !violated.contains(it.name()));
+      boolean decided = !result.undecided().contains(it.name());
+      verdict.put("holds", decided && !violated.contains(it.name())).put("decided", decided);
+    }
+    json.put("livenessChecked", !result.fairness().isEmpty());
+    if (!result.fairness().isEmpty()) {
+      json.put("fairness", result.fairness());
+    }
+    if (!unchecked().isEmpty()) {
+      unchecked().forEach(json.putArray("notChecked")::add);
     }
     var violations = json.putArray("violations");
     for (var it : result.violations()) {

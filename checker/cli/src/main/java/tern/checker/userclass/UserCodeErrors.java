@@ -6,6 +6,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
+import tern.checker.engine.InvalidProtocolException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;
 
@@ -25,10 +26,13 @@ public final class UserCodeErrors {
       return command.getAsInt();
     } catch (UserError e) {
       throw e;
-    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+    } catch (RuntimeException | Error e) {
       var name = loaded.get();
-      if (name.isEmpty()) {
+      if (name.isEmpty() || e instanceof OutOfMemoryError) {
         throw e;
+      }
+      if (e instanceof InvalidProtocolException) {
+        throw new UserError(name + ": " + e.getMessage(), e);
       }
       if (e instanceof ExplorationException
           || e instanceof LinkageError
@@ -44,9 +48,13 @@ public final class UserCodeErrors {
   }
 
   static UserError toUserError(String name, Throwable failure) {
-    boolean wrapped =
-        failure instanceof ExplorationException || failure instanceof ExceptionInInitializerError;
-    var cause = wrapped && failure.getCause() != null ? failure.getCause() : failure;
+    var cause = failure;
+    while ((cause instanceof ExplorationException
+            || cause.getCause() instanceof ExceptionInInitializerError
+            || cause instanceof ExceptionInInitializerError)
+        && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
     var message = location(name, cause).orElse(name) + ": " + describe(cause);
     return new UserError(message + path(failure), failure);
   }

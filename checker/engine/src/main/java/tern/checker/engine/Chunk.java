@@ -2,9 +2,12 @@ package tern.checker.engine;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.StateGraph.Caught;
 
 /// A range of consecutive states that one worker expands, with the results: successors, step
 /// counts, property values and failures.
@@ -16,6 +19,7 @@ final class Chunk {
   final int from;
   final Tally tally = new Tally();
   final SortedMap<String, Integer> failures = new TreeMap<>();
+  final Map<String, Caught> caught = new LinkedHashMap<>();
   private long[] unknown = new long[0];
   private long[] asleep = new long[0];
   private final int[] ends;
@@ -104,6 +108,11 @@ final class Chunk {
       failures.putIfAbsent(failure, number);
     }
     ends[states++] = followed;
+  }
+
+  /// Records an exception, unless an earlier state of this chunk has the same violation.
+  void add(Caught exception) {
+    caught.putIfAbsent(exception.thrown().key(), exception);
   }
 
   /// Returns the index at which a state's successors begin in this chunk's list of new successors.

@@ -61,6 +61,17 @@ public final class Cursor<S, E> {
     return expander.failure();
   }
 
+  /// Whether the protocol has thrown in the current state, so that some of its steps are unknown.
+  ///
+  /// Internal: this method may change with any release.
+  public boolean lacksSteps() {
+    if (!cache.isCatching()) {
+      return false;
+    }
+    expander.forEachStep((_, _, _, _) -> {});
+    return !expander.thrown().isEmpty();
+  }
+
   /// Returns the current state.
   public S state() {
     return expander.state();

@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,6 +28,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final SleepTracker sleep;
   private long asleep;
   private @Nullable String failure;
+  private final List<Thrown> thrown = new ArrayList<>();
   private long affordable;
 
   /// The node that takes the current step, and the message that it receives, if any. The next three
@@ -139,6 +141,24 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return failure;
   }
 
+  /// Returns the exceptions that have been recorded in the current state. Valid after
+  /// [#forEachStep].
+  List<Thrown> thrown() {
+    return thrown;
+  }
+
+  @Override
+  public boolean recover(String property, Throwable e) {
+    return cache.catches(e) && thrown.add(Thrown.of(property, e));
+  }
+
+  private PackedMoves noting(PackedMoves moves) {
+    if (moves.thrown() != null) {
+      thrown.add(moves.thrown());
+    }
+    return moves;
+  }
+
   /// Returns the sleep set (the steps to skip; see [SleepSets]) for the state that the current step
   /// leads to.
   long asleepNext() {
@@ -148,6 +168,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   /// Calls `visitor` with every step from the current state. Returns whether any is weakly fair.
   boolean forEachStep(Visitor visitor) {
     failure = null;
+    thrown.clear();
     for (int node = 0; node < nodes; node++) {
       own[node] = cache.moves(node, cells[node]);
       failure = failure == null ? own[node].failure() : failure;
@@ -159,7 +180,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     sleep.begin(asleep);
     boolean owed = false;
     for (int node = 0; node < nodes; node++) {
-      owed |= takeOwn(node, own[node].owed(), true, visitor);
+      owed |= takeOwn(node, noting(own[node]).owed(), true, visitor);
       for (int link : into[node]) {
         owed |= receive(link, visitor);
       }
@@ -186,7 +207,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     for (int i = 0; i < inbox.offers().length; i++) {
       trigger.offer = inbox.offers()[i];
       rest = inbox.rests()[i];
-      var receipts = threadCache.receive(link, trigger.value, trigger.offer);
+      var receipts = noting(threadCache.receive(link, trigger.value, trigger.offer));
       owed |= takeAll(receipts.owed(), true, visitor);
       takeAll(receipts.others(), false, visitor);
     }
@@ -233,10 +254,18 @@ final class Expander<S, N, M, E> implements StateView<S> {
       changed |= tree.above(trigger.place());
     }
     int end = PackedMoves.end(packed, offset);
-    for (int effect = PackedMoves.effects(offset); effect < end; effect += 2) {
-      int place = packed[effect];
-      next[place] = threadCache.after(place, next[place], packed[effect + 1]);
-      changed |= tree.above(place);
+    try {
+      for (int effect = PackedMoves.effects(offset); effect < end; effect += 2) {
+        int place = packed[effect];
+        next[place] = threadCache.after(place, next[place], packed[effect + 1]);
+        changed |= tree.above(place);
+      }
+    } catch (Throwable e) { // from NodeSystem.told
+      if (!recover("", e)) {
+        throw e;
+      }
+      System.arraycopy(cells, 0, next, 0, next.length);
+      return;
     }
     visitor.step(packed[offset + PackedMoves.EVENT], owed, next, changed);
     System.arraycopy(cells, 0, next, 0, next.length);

@@ -70,7 +70,7 @@ final class Exploration<S, N, M, E> {
     }
     join(workers);
     if (thrown instanceof ExplorationException e) {
-      throw e.at(graph.path(e.state()).toString());
+      throw e.after(graph.eventsTo(e.state()));
     }
     if (thrown instanceof Error error) {
       throw error;
@@ -78,6 +78,7 @@ final class Exploration<S, N, M, E> {
     if (thrown != null) {
       throw new IllegalStateException(thrown);
     }
+    cache.requireUnchanged();
   }
 
   private void join(List<Thread> workers) {

@@ -2,14 +2,14 @@ package tern.checker.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/// Thrown when the protocol's or a property's own code throws during an exploration. This indicates
-/// a bug in that code, not a violation. The message lists the steps that lead to the state.
+/// Thrown when the protocol's or a property's own code throws during an exploration. The message
+/// lists the steps that lead to the state.
 public final class ExplorationException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final int state;
 
-  ExplorationException(int state, RuntimeException cause) {
+  ExplorationException(int state, Throwable cause) {
     this(state, "the protocol threw " + cause, cause);
   }
 
@@ -22,7 +22,12 @@ public final class ExplorationException extends RuntimeException {
     return state;
   }
 
-  ExplorationException at(String path) {
+  /// Returns the exception to throw, given the events that lead to the state.
+  RuntimeException after(String steps) {
+    if (getCause() instanceof InvalidProtocolException invalid) {
+      return invalid.after(steps);
+    }
+    var path = steps.isEmpty() ? "no step" : steps;
     return new ExplorationException(state, getMessage() + ", after " + path, getCause());
   }
 }

@@ -1,16 +1,31 @@
 package tern.checker.engine;
 
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Explores the reachable states of a [NodeSystem] breadth first. It stores every state exactly,
 /// and its result does not depend on the number of threads.
 public final class Explorer {
   private final int threads;
+  private final boolean catching;
 
   /// Creates an explorer that uses `threads` worker threads, which must be at least 1.
   public Explorer(int threads) {
+    this(threads, false);
+  }
+
+  private Explorer(int threads, boolean catching) {
     this.threads = threads;
+    this.catching = catching;
+  }
+
+  /// Returns an explorer that records the exceptions of a user's steps and properties in
+  /// [StateGraph#caught], and goes on. A call that throws contributes no steps to the graph.
+  ///
+  /// Internal: this method may change with any release.
+  public Explorer catching() {
+    return new Explorer(threads, true);
   }
 
   /// Explores the states of `system` until all have been visited or a limit is reached. Evaluates
@@ -18,6 +33,8 @@ public final class Explorer {
   /// [StateGraph#complete] to find out whether the result is complete.
   ///
   /// @throws ExplorationException if the system or a question throws
+  /// @throws InvalidProtocolException if the system breaks the rules of [NodeSystem], or two
+  ///   questions have one name
   /// @throws IllegalArgumentException if there are more than 63 nodes and links in all
   public <S, N, M, E> StateGraph<S, E> explore(
       NodeSystem<S, N, M, E> system,
@@ -47,6 +64,24 @@ public final class Explorer {
     return explore(system, List.of(goal), limits, progress, true, null);
   }
 
+  /// Returns a function that continues one exploration up to the limits that it is given, and
+  /// returns the same graph each time.
+  ///
+  /// Internal: this method may change with any release.
+  public <S, N, M, E> Function<Limits, StateGraph<S, E>> inStages(
+      NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
+    var cache = new TransitionCache<>(Guard.of(system), catching);
+    cache.tree.requireSmall();
+    var evaluator = new PropertyEvaluator<>(questions, cache);
+    var graph = new StateGraph<>(cache, evaluator, questions);
+    return limits -> {
+      graph.stop(null);
+      new Exploration<>(cache, evaluator, graph, limits, ExploreProgress.NONE, threads, false, null)
+          .run();
+      return graph;
+    };
+  }
+
   private <S, N, M, E> StateGraph<S, E> explore(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
@@ -54,7 +89,7 @@ public final class Explorer {
       ExploreProgress progress,
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
-    var cache = new TransitionCache<>(system);
+    var cache = new TransitionCache<>(system, catching && checkpoints == null);
     cache.tree.requireSmall();
     var evaluator = new PropertyEvaluator<>(questions, cache);
     var graph = new StateGraph<>(cache, evaluator, questions);

@@ -7,7 +7,9 @@ import java.util.Optional;
 /// draw on a shared budget. All channels are empty initially.
 ///
 /// Every method must be pure, and may be called by several threads concurrently. Node values,
-/// messages, notes and events must be immutable and implement `equals` and `hashCode` by value.
+/// messages, notes and events must be immutable and implement `equals` and `hashCode` by value. A
+/// search or walk throws an [InvalidProtocolException] if one of them is changed in place, or if a
+/// move refers to a budget, channel or node that does not exist.
 ///
 /// @param <S> the global state, on which properties are evaluated
 /// @param <N> the value (local state) of a node
@@ -47,8 +49,8 @@ public interface NodeSystem<S, N, M, E> {
   /// from an [Effect.Tell] in another node's move. A system that uses that effect must override
   /// this method.
   default N told(int node, N value, Object note) {
-    throw new IllegalStateException(
-        "a move has an Effect.Tell, but the system does not override told(): " + note);
+    throw new InvalidProtocolException(
+        "a move has an Effect.Tell with the note " + note, "override told() to apply it");
   }
 
   /// Returns the name of the node's fatal failure, if any. A failure halts the whole system: the

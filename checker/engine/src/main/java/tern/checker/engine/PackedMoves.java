@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 ///   and the id of a message or notification.
 ///
 /// @param failure the name of the node's fatal failure, or null
+/// @param thrown what the protocol threw instead of returning its moves, or null
 /// @param owed the weakly fair moves
 /// @param others the optional moves
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-record PackedMoves(@Nullable String failure, int[] owed, int[] others) {
+record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed, int[] others) {
   static final int COST = 0;
   static final int EVENT = 1;
   static final int NEXT = 2;

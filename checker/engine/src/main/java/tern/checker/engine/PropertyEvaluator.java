@@ -42,6 +42,7 @@ final class PropertyEvaluator<S, N> {
   private record Asked(int question, int views) {}
 
   PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
+    Guard.requireDistinct(questions.stream().map(Question::name).toList());
     this.questions = List.copyOf(questions);
     this.cache = cache;
     this.nodes = cache.nodeCount();
@@ -127,7 +128,14 @@ final class PropertyEvaluator<S, N> {
   /// @param at the state
   /// @param owed whether a weakly fair move is enabled in the state
   void checkState(StateView<S> at, boolean owed, BitSet falses) {
-    checkNodes(at, owed, falses);
+    try {
+      checkNodes(at, owed, falses);
+    } catch (Throwable e) {
+      if (!at.recover("", e)) {
+        throw e;
+      }
+      falses.andNot(ofEachAtRest);
+    }
     if (!ofState.isEmpty()) {
       checkWhole(at, falses);
     }
@@ -180,10 +188,17 @@ final class PropertyEvaluator<S, N> {
 
   private void checkWhole(StateView<S> at, BitSet falses) {
     var state = at.state();
+    long fingerprint = cache.runsUserCode ? Fingerprint.of(state) : Fingerprint.CONSTANT;
     for (int place = ofState.nextSetBit(0); place >= 0; place = ofState.nextSetBit(place + 1)) {
-      if (questions.get(place).scope() instanceof Question.OfState<S, N>(var test)
-          && !test.test(state)) {
-        falses.set(place);
+      var question = questions.get(place);
+      var test = ((Question.OfState<S, N>) question.scope()).test();
+      try {
+        falses.set(place, !Guard.test(question.name(), test, state, fingerprint));
+      } catch (Throwable e) {
+        if (!at.recover(question.name(), e)) {
+          throw e;
+        }
+        falses.set(place, question.kind() == Kind.REACH); // the state is no witness
       }
     }
   }

@@ -3,7 +3,9 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,6 +28,7 @@ public final class StateGraph<S, E> {
   private final Ints parents = new Ints();
   private final Totals totals;
   private final SleepSets sleepSets = new SleepSets();
+  private final Map<String, Caught> caught = new LinkedHashMap<>();
   private int size;
   private int resumed;
   private @Nullable Stop stop;
@@ -82,14 +85,15 @@ public final class StateGraph<S, E> {
     return number;
   }
 
-  /// Records the limit that stopped the exploration.
-  void stop(Stop why) {
+  /// Records the limit that stopped the exploration, or null if it goes on.
+  void stop(@Nullable Stop why) {
     stop = why;
   }
 
   /// Adds a chunk's step counts, property results and failures to the totals.
   void addCounts(Chunk chunk) {
     totals.add(chunk);
+    chunk.caught.forEach(caught::putIfAbsent);
   }
 
   SleepSets sleepSets() {
@@ -224,6 +228,16 @@ public final class StateGraph<S, E> {
     return new Path<>(state(at), steps);
   }
 
+  /// Returns the events of [#path], separated by commas. It builds no state, so it works even if a
+  /// state is the cause of an exception.
+  synchronized String eventsTo(int number) {
+    var events = new ArrayList<String>();
+    for (int at = number; at >= starts(); at = parents.get(at)) {
+      events.add(String.valueOf(worker.eventBetween(root(parents.get(at)), root(at))));
+    }
+    return String.join(", ", events.reversed());
+  }
+
   /// Returns a new cursor, with which one thread can read states without locking this graph.
   public Cursor<S, E> cursor() {
     return new Cursor<>(cache, evaluator);
@@ -286,6 +300,19 @@ public final class StateGraph<S, E> {
   /// state that has it.
   public SortedMap<String, Integer> failures() {
     return Collections.unmodifiableSortedMap(totals.failures);
+  }
+
+  /// An exception with the number of the first state in which it was thrown.
+  ///
+  /// Internal: this record may change with any release.
+  public record Caught(Thrown thrown, int state) {}
+
+  /// Returns the exceptions that an [Explorer#catching] explorer has recorded, nearest to the
+  /// initial state first.
+  ///
+  /// Internal: this method may change with any release.
+  public List<Caught> caught() {
+    return List.copyOf(caught.values());
   }
 
   /// A callback for the steps of a state. It receives each event and the number of the successor.

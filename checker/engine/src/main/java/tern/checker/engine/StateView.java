@@ -17,4 +17,12 @@ interface StateView<S> {
   @Nullable String failure();
 
   S state();
+
+  /// Records an exception as a violation in this state. Returns false if the caller must rethrow it
+  /// instead.
+  ///
+  /// @param property the name of the property that threw, or an empty string
+  default boolean recover(String property, Throwable e) {
+    return false;
+  }
 }

@@ -1,4 +1,8 @@
 package tern.checker.engine;
 
 /// A step of a trace: an event and the state after it.
-public record Step<S, E>(E event, S next) {}
+public record Step<S, E>(E event, S next) {
+  public Step {
+    Creations.report(event, next);
+  }
+}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,18 @@ final class TransitionCache<S, N, M, E> {
   private static final int NO_MESSAGE = -1;
 
   final NodeSystem<S, N, M, E> system;
+
+  /// Whether the system is a user's, whose values must be watched for changes in place.
+  final boolean runsUserCode;
+
+  private final boolean catching;
   private final List<List<N>> starts;
   private final int nodeCount;
   private final List<Link> links;
   private final List<Interner<N>> values = new ArrayList<>();
-  private final Interner<M> messages = new Interner<>();
-  private final Interner<Object> notes = new Interner<>();
-  private final Interner<E> events = new Interner<>();
+  private final Interner<M> messages;
+  private final Interner<Object> notes;
+  private final Interner<E> events;
   private final LinkContents contents = new LinkContents();
   private final BudgetTable budgets = new BudgetTable();
   private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
@@ -48,18 +54,49 @@ final class TransitionCache<S, N, M, E> {
   }
 
   TransitionCache(NodeSystem<S, N, M, E> system) {
-    this.system = system;
+    this(system, false);
+  }
+
+  /// Creates an empty cache. If `catching` is set, a call of a user's protocol that throws yields
+  /// no moves, and the exception becomes a violation.
+  TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching) {
+    this.system = Guard.withForeignSends(protocol);
+    this.runsUserCode = Guard.runsUserCode(system);
+    this.catching = catching && runsUserCode;
+    this.messages = interner("a message");
+    this.notes = interner("a note");
+    this.events = interner("an event");
     this.starts = system.starts().stream().distinct().toList();
     this.nodeCount = starts.getFirst().size();
     this.links = List.copyOf(system.links());
     for (int node = 0; node < nodeCount; node++) {
-      values.add(new Interner<>());
+      values.add(interner("a state"));
       moves.add(new PagedArray<>());
       told.add(new Table<>());
     }
     links.forEach(_ -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
     tree = new VectorTree(nodeCount, nodeCount + links.size() + 1);
+  }
+
+  private <T> Interner<T> interner(String what) {
+    return new Interner<>(runsUserCode ? what : null);
+  }
+
+  /// Throws an [InvalidProtocolException] if a value has changed since it was first seen.
+  void requireUnchanged() {
+    values.forEach(Interner::requireUnchanged);
+    List.of(messages, notes, events).forEach(Interner::requireUnchanged);
+  }
+
+  /// Whether an exception is to be recorded as a violation, rather than end the search.
+  boolean catches(Throwable e) {
+    return catching && Thrown.isViolation(e);
+  }
+
+  /// Whether exceptions are recorded as violations at all.
+  boolean isCatching() {
+    return catching;
   }
 
   int nodeCount() {
@@ -165,7 +202,7 @@ final class TransitionCache<S, N, M, E> {
   private PackedMoves firstMoves(int node, int number) {
     var value = value(node, number);
     var failure = system.failure(value).orElse(null);
-    return packAll(node, Trigger.NO_LINK, failure, system.moves(node, value));
+    return packAll(node, Trigger.NO_LINK, failure, () -> system.moves(node, value));
   }
 
   /// Returns the transitions that a channel's receiver can take when it receives a given message.
@@ -192,14 +229,22 @@ final class TransitionCache<S, N, M, E> {
     long taken = contents.offer(offer);
     var message = messages.value(PairTable.first(taken));
     int place = PairTable.second(taken);
-    var moves = system.receive(link, value(node, number), message, place);
-    return packAll(node, link, null, moves);
+    return packAll(
+        node, link, null, () -> system.receive(link, value(node, number), message, place));
   }
 
   private PackedMoves packAll(
-      int node, int link, @Nullable String failure, List<Move<N, M, E>> moves) {
-    return new PackedMoves(
-        failure, packAll(node, link, moves, true), packAll(node, link, moves, false));
+      int node, int link, @Nullable String failure, Supplier<List<Move<N, M, E>>> call) {
+    try {
+      var moves = call.get();
+      return new PackedMoves(
+          failure, null, packAll(node, link, moves, true), packAll(node, link, moves, false));
+    } catch (Throwable e) {
+      if (!catches(e)) {
+        throw e;
+      }
+      return new PackedMoves(failure, Thrown.of("", e), new int[0], new int[0]);
+    }
   }
 
   private int[] packAll(int node, int link, List<Move<N, M, E>> moves, boolean owed) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.StateGraph.Caught;
 
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the
 /// properties (`Question`s) on them. Not thread-safe.
@@ -52,9 +53,17 @@ final class Worker<S, N, M, E> {
         expander.load(stateBatch, state % StateBatch.MAX, sleepSets.get(number));
         check(number < cache.starts(), add);
         chunk.endState(number, falses, expander.failure());
+        for (int i = 0; i < expander.thrown().size(); i++) {
+          chunk.add(new Caught(expander.thrown().get(i), number));
+        }
         chunk.found = untilTrue && !falses.get(0) ? number : Chunk.NONE;
       } catch (RuntimeException e) {
         throw new ExplorationException(number, e);
+      } catch (Error e) {
+        if (cache.runsUserCode && Thrown.isViolation(e)) {
+          throw new ExplorationException(number, e);
+        }
+        throw e;
       }
     }
     successors.lookUp();
@@ -82,7 +91,13 @@ final class Worker<S, N, M, E> {
   }
 
   private void judgeStep(int[] next) {
-    evaluator.checkStep(expander.cells(), next, falses);
+    try {
+      evaluator.checkStep(expander.cells(), next, falses);
+    } catch (Throwable e) {
+      if (!expander.recover("", e)) {
+        throw e;
+      }
+    }
   }
 
   /// A visitor that checks each step against the properties and counts it. It also collects the

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -24,7 +25,8 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
       String name, NodeSystem<S, N, ?, E> system, Predicate<S> goal, Limits limits) {
     try (var progress = new Progress()) {
       var question = Question.<S, N>ofState("goal", Question.Kind.REACH, goal);
-      var graph = explorer().search(system, question, limits, progressLine(name, progress));
+      var graph =
+          explorer().search(Guard.of(system), question, limits, progressLine(name, progress));
       var path = graph.witness(0);
       if (path.isEmpty() && !graph.complete()) {
         throw new UserError(
@@ -35,18 +37,31 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
     }
   }
 
-  /// Explores states until a limit is reached.
+  /// Explores states until a limit is reached. What a user's code throws is recorded in the graph.
   public static <S, N, E> StateGraph<S, E> explore(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
+    return explore(explorer().catching(), name, system, questions, limits);
+  }
+
+  private static <S, N, E> StateGraph<S, E> explore(
+      Explorer explorer,
+      String name,
+      NodeSystem<S, N, ?, E> system,
+      List<Question<S, N>> questions,
+      Limits limits) {
     try (var progress = new Progress()) {
-      return explorer().explore(system, questions, limits, progressLine(name, progress));
+      return explorer.explore(Guard.of(system), questions, limits, progressLine(name, progress));
     }
   }
 
-  /// Explores every state; throws a [UserError] if a limit is reached first.
+  /// Explores every state; throws if a limit is reached first, or if the protocol throws.
   public static <S, N, E> StateGraph<S, E> all(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    var graph = explore(name, system, questions, limits);
+    return requireComplete(name, explore(explorer(), name, system, questions, limits));
+  }
+
+  /// Returns `graph`, or throws a [UserError] if a limit has cut it short.
+  public static <S, E> StateGraph<S, E> requireComplete(String name, StateGraph<S, E> graph) {
     if (!graph.complete()) {
       throw new UserError(
           "%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time"

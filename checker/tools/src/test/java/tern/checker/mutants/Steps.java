@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Trusted;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.explore.Member;
 import tern.kernel.Event;
@@ -78,7 +79,7 @@ final class Steps {
     return (NodeSystem<Cluster, Member, Input, Event>)
         Proxy.newProxyInstance(
             NodeSystem.class.getClassLoader(),
-            new Class<?>[] {NodeSystem.class},
+            new Class<?>[] {NodeSystem.class, Trusted.class},
             (_, method, arguments) -> {
               var call = new Call(method, arguments == null ? List.of() : List.of(arguments));
               return STEPPING.contains(method.getName()) ? step.apply(call) : invoke(call);

@@ -41,7 +41,8 @@ final class LassoFinder<S, E> {
     this.graph = graph;
     this.cursor = cursor;
     this.sources = sources;
-    this.tasks = tasks;
+    // A behaviour cannot be called fair if it stays in a state whose steps are not all known.
+    this.tasks = state -> cursor.lacksSteps() ? List.of() : tasks.apply(state);
   }
 
   /// Records that a behaviour may stop in `state`, so that the tasks in progress there never end.

@@ -1,0 +1,311 @@
+package tern.checker.engine;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
+/// the fuzzer and walks all call a protocol through this class, which throws an
+/// [InvalidProtocolException] for a mistake that could otherwise give a false pass.
+///
+/// Internal: this class may change with any release.
+public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Trusted {
+  private final NodeSystem<S, N, M, E> system;
+  private final String name;
+  private final int nodes;
+  private final List<Link> links;
+  private final List<Integer> purse;
+
+  private final boolean foreignSends;
+
+  private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends) {
+    this.foreignSends = foreignSends;
+    this.system = system;
+    this.name = name(system);
+    this.nodes = starts().getFirst().size();
+    this.links = List.copyOf(complete(system.links(), "links()"));
+    this.purse = List.copyOf(complete(system.purse(), "purse()"));
+    for (var link : links) {
+      requireIndex("has a link from node", link.from(), nodes, "nodes()");
+      requireIndex("has a link to node", link.to(), nodes, "nodes()");
+    }
+    if (purse.stream().anyMatch(budget -> budget < 0)) {
+      throw mistake("has a negative budget in its purse " + purse, "use 0 to disable a move");
+    }
+  }
+
+  /// Returns `system` with a guard around it, unless it is [Trusted].
+  public static <S, N, M, E> NodeSystem<S, N, M, E> of(NodeSystem<S, N, M, E> system) {
+    return system instanceof Trusted ? system : new Guard<>(system, false);
+  }
+
+  /// Like [#of], but lets a node send on any link, as a direct user of the [Explorer] may.
+  static <S, N, M, E> NodeSystem<S, N, M, E> withForeignSends(NodeSystem<S, N, M, E> system) {
+    return system instanceof Trusted ? system : new Guard<>(system, true);
+  }
+
+  /// Whether `system` is a user's protocol, or wraps one.
+  public static boolean runsUserCode(NodeSystem<?, ?, ?, ?> system) {
+    return !(system instanceof Trusted trusted) || trusted.runsUserCode();
+  }
+
+  @Override
+  public boolean runsUserCode() {
+    return true;
+  }
+
+  /// Returns a protocol's name in messages.
+  public static String name(NodeSystem<?, ?, ?, ?> system) {
+    var name = system.getClass().getSimpleName();
+    return name.isEmpty() ? "the protocol" : name;
+  }
+
+  /// Throws if two properties have one name, as the result of one could then hide the other's.
+  public static void requireDistinct(List<String> names) {
+    var seen = new HashSet<String>();
+    for (var name : names) {
+      if (!seen.add(name)) {
+        throw new InvalidProtocolException("two properties are named " + name, "rename one");
+      }
+    }
+  }
+
+  /// Evaluates a property in a state, and throws if that changes the state.
+  public static <S> boolean test(String property, Predicate<S> test, S state) {
+    return test(property, test, state, Fingerprint.of(state));
+  }
+
+  static <S> boolean test(String property, Predicate<S> test, S state, long fingerprint) {
+    try {
+      return test.test(state);
+    } finally {
+      requireUnchanged(property, state, fingerprint);
+    }
+  }
+
+  private static void requireUnchanged(String property, Object state, long fingerprint) {
+    if (Fingerprint.differs(fingerprint, state)) {
+      throw Fingerprint.changed("the property " + property + " changes the state that it tests");
+    }
+  }
+
+  @Override
+  public List<N> nodes() {
+    return starts().getFirst();
+  }
+
+  @Override
+  public List<List<N>> starts() {
+    var starts = complete(system.starts(), "starts()");
+    if (starts.isEmpty()) {
+      throw mistake("has no initial state", "");
+    }
+    for (var start : starts) {
+      if (complete(start, "nodes() or starts()").isEmpty()) {
+        throw mistake("has no nodes", "return the initial value of each node from nodes()");
+      }
+      if (start.size() != starts.getFirst().size()) {
+        throw mistake("has initial states with different numbers of nodes", "");
+      }
+    }
+    return starts;
+  }
+
+  @Override
+  public List<Link> links() {
+    return links;
+  }
+
+  @Override
+  public List<Integer> purse() {
+    return purse;
+  }
+
+  @Override
+  public List<Move<N, M, E>> moves(int node, N value) {
+    var moves = watched("moves()", () -> system.moves(node, value), value, null);
+    moves.forEach(move -> check(node, move, _ -> false));
+    return moves;
+  }
+
+  @Override
+  public List<Move<N, M, E>> receive(int link, N value, M message, int place) {
+    var moves =
+        watched("receive()", () -> system.receive(link, value, message, place), value, message);
+    Predicate<Effect<M>> putsBack =
+        effect ->
+            effect instanceof Effect.Send<M>(int on, M sent) && on == link && message.equals(sent);
+    moves.forEach(move -> check(links.get(link).to(), move, putsBack));
+    return moves;
+  }
+
+  private List<Move<N, M, E>> watched(
+      String method, Supplier<List<Move<N, M, E>>> call, N value, @Nullable M message) {
+    var watch = new StepWatch(name);
+    var moves = complete(watch.run(call, value, message), method);
+    if (watch.sawIdentity()) {
+      requireEqual(moves, new StepWatch(name).run(call, value, message));
+    }
+    return moves;
+  }
+
+  /// Compares the results of two calls with the same arguments. An object that is compared by
+  /// identity does no harm if every call returns the same one.
+  private void requireEqual(Object first, Object second) {
+    if (!first.equals(second) || first.hashCode() != second.hashCode()) {
+      throw mistake(
+          "returns a state, message or event that is compared by identity",
+          "use records and lists, not arrays or classes without equals and hashCode");
+    }
+  }
+
+  /// Tests a move of `node`.
+  ///
+  /// @param putsBack whether an effect returns the received message to its link, which is allowed
+  private void check(int node, Move<N, M, E> move, Predicate<Effect<M>> putsBack) {
+    if (move.event() == null) {
+      throw mistake("has a step whose event is null", "");
+    }
+    if (move.next() == null) {
+      throw mistake(move, "has null as its next state", "");
+    }
+    if (move.cost() != Move.FREE && !isIndex(move.cost(), purse.size())) {
+      throw mistake(
+          move,
+          "costs budget " + move.cost() + outside(purse.size(), "purse()"),
+          "a move that uses no budget costs Move.FREE");
+    }
+    for (var effect : move.effects()) {
+      switch (effect) {
+        case Effect.Send<M>(int link, M message) -> {
+          check(move, "sends on link", link, links.size(), "links()");
+          if (links.get(link).from() != node && !foreignSends && !putsBack.test(effect)) {
+            throw mistake(
+                move,
+                "of node %d sends on link %d, which begins at node %d"
+                    .formatted(node, link, links.get(link).from()),
+                "send on a link that begins at the node");
+          }
+          if (message == null) {
+            throw mistake(move, "sends null", "");
+          }
+        }
+        case Effect.Empty<M>(int link) ->
+            check(move, "empties link", link, links.size(), "links()");
+        case Effect.Tell<M>(int other, Object note) -> {
+          check(move, "tells node", other, nodes, "nodes()");
+          if (note == null) {
+            throw mistake(move, "tells null", "");
+          }
+        }
+      }
+    }
+  }
+
+  private void check(Move<N, M, E> move, String what, int index, int size, String list) {
+    if (!isIndex(index, size)) {
+      throw mistake(move, what + " " + index + outside(size, list), "");
+    }
+  }
+
+  private void requireIndex(String what, int index, int size, String list) {
+    if (!isIndex(index, size)) {
+      throw mistake(what + " " + index + outside(size, list), "");
+    }
+  }
+
+  private static boolean isIndex(int index, int size) {
+    return index >= 0 && index < size;
+  }
+
+  private static String outside(int size, String list) {
+    return size == 0
+        ? ", but " + list + " is empty"
+        : ", but the indices of %s are 0 to %d".formatted(list, size - 1);
+  }
+
+  @Override
+  public N told(int node, N value, Object note) {
+    Supplier<N> call =
+        () -> new StepWatch(name).run(() -> system.told(node, value, note), value, note);
+    var next = present(call.get(), "told()");
+    if (Fingerprint.hasIdentity(Fingerprint.of(next))) {
+      requireEqual(next, call.get());
+    }
+    return next;
+  }
+
+  @Override
+  public Optional<String> failure(N value) {
+    return present(system.failure(value), "failure()");
+  }
+
+  @Override
+  public boolean isQuiet(N value) {
+    return system.isQuiet(value);
+  }
+
+  @Override
+  public boolean ignores(int link, N value) {
+    return system.ignores(link, value);
+  }
+
+  @Override
+  public boolean isDown(N value) {
+    return system.isDown(value);
+  }
+
+  @Override
+  public boolean isSettled(N value) {
+    return system.isSettled(value);
+  }
+
+  @Override
+  public boolean isHeldUp(N value) {
+    return system.isHeldUp(value);
+  }
+
+  @Override
+  public String name(int node) {
+    return present(system.name(node), "name()");
+  }
+
+  @Override
+  public String action(E event) {
+    return present(system.action(event), "action()");
+  }
+
+  @Override
+  public S state(List<N> nodes, List<List<M>> links, List<Integer> purse) {
+    return present(system.state(nodes, links, purse), "state()");
+  }
+
+  private <T> T present(@Nullable T result, String method) {
+    if (result == null) {
+      throw mistake("returns null from " + method, "");
+    }
+    return result;
+  }
+
+  private <T> List<T> complete(@Nullable List<T> result, String method) {
+    var list = present(result, method);
+    for (var element : list) {
+      if (element == null) {
+        throw mistake("returns a list that contains null from " + method, "");
+      }
+    }
+    return list;
+  }
+
+  private InvalidProtocolException mistake(Move<N, M, E> move, String what, String remedy) {
+    return new InvalidProtocolException(
+        "in %s, the step %s %s".formatted(name, move.event(), what), remedy);
+  }
+
+  private InvalidProtocolException mistake(String what, String remedy) {
+    return new InvalidProtocolException(name + " " + what, remedy);
+  }
+}

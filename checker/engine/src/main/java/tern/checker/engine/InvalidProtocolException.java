@@ -1,0 +1,28 @@
+package tern.checker.engine;
+
+/// Thrown when a protocol or a property breaks a rule on which every result depends: for example,
+/// it changes a state in place, or sends on a link of another node. Unlike an exception from the
+/// protocol's own code, this is never reported as a violation.
+public final class InvalidProtocolException extends IllegalArgumentException {
+  private static final long serialVersionUID = 1;
+
+  private final String mistake;
+  private final String remedy;
+
+  /// Creates an exception whose message names a mistake, and then its remedy.
+  public InvalidProtocolException(String mistake, String remedy) {
+    super(remedy.isEmpty() ? mistake : mistake + "; " + remedy);
+    this.mistake = mistake;
+    this.remedy = remedy;
+  }
+
+  /// Returns a copy whose message says in which state the mistake was made.
+  ///
+  /// @param steps the events that lead to the state, separated by commas; empty for none
+  public InvalidProtocolException after(String steps) {
+    var place = steps.isEmpty() ? ", in the initial state" : ", after " + steps;
+    var located = new InvalidProtocolException(mistake + place, remedy);
+    located.setStackTrace(getStackTrace());
+    return located;
+  }
+}

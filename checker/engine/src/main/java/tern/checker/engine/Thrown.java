@@ -1,0 +1,57 @@
+package tern.checker.engine;
+
+/// An exception or error that a user's step or property has thrown, and that counts as a violation.
+///
+/// Internal: this record may change with any release.
+///
+/// @param property the name of the property that threw; empty if it was the protocol, or a question
+///   about nodes or steps
+/// @param origin the place in the user's code; see [Origin#of]
+public record Thrown(String property, Throwable exception, String origin) {
+
+  /// Describes an exception. A class whose initialiser has failed gives the same violation on each
+  /// use, although the JVM throws another error after the first.
+  public static Thrown of(String property, Throwable e) {
+    var first =
+        e instanceof NoClassDefFoundError && e.getCause() instanceof ExceptionInInitializerError it
+            ? it
+            : e;
+    return new Thrown(property, first, Origin.of(first));
+  }
+
+  /// Whether an exception from a user's code is a violation. It is not if the protocol is invalid,
+  /// if a class cannot be loaded, or if the JVM has run out of memory.
+  public static boolean isViolation(Throwable e) {
+    return switch (e) {
+      case InvalidProtocolException _ -> false;
+      case StackOverflowError _, ExceptionInInitializerError _ -> true;
+      case LinkageError _ -> e.getCause() instanceof ExceptionInInitializerError;
+      default -> !(e instanceof VirtualMachineError);
+    };
+  }
+
+  /// Returns the violation's name, such as `throws AssertionError`.
+  public String name() {
+    return (property.isEmpty() ? "" : property + " ") + Subject.thrown(exception);
+  }
+
+  /// Returns the exception's class, message and place, such as `AssertionError: lost, at A.java:7`.
+  public String description() {
+    var shown =
+        exception instanceof ExceptionInInitializerError && exception.getCause() != null
+            ? exception.getCause()
+            : exception;
+    return shown.getClass().getSimpleName()
+        + (shown.getMessage() == null ? "" : ": " + shown.getMessage())
+        + Origin.frames(shown).stream()
+            .filter(frame -> frame.getLineNumber() > 0)
+            .reduce((_, caller) -> caller)
+            .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
+            .orElse("");
+  }
+
+  /// Returns a text that two exceptions share if they are the same violation.
+  public String key() {
+    return name() + origin;
+  }
+}

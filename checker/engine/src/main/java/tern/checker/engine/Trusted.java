@@ -1,0 +1,12 @@
+package tern.checker.engine;
+
+/// A [NodeSystem] of Tern's own, which needs no [Guard] around it.
+///
+/// Internal: this interface may change with any release.
+public interface Trusted {
+  /// Whether the system passes on the values of a user's protocol, which may be modifiable, and its
+  /// exceptions.
+  default boolean runsUserCode() {
+    return false;
+  }
+}

@@ -1,0 +1,186 @@
+package tern.checker.engine;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The structure of a class that occurs in a user's states, messages or events: which parts its
+/// instances have, and whether they can be modified.
+final class ValueType {
+  private static final ClassValue<ValueType> TYPES =
+      new ClassValue<>() {
+        @Override
+        protected ValueType computeValue(Class<?> type) {
+          return new ValueType(type);
+        }
+      };
+
+  /// The way in which the parts of an instance are read.
+  enum Kind {
+    /// A record, or one of vavr's tuples and options: fields that never change.
+    RECORD,
+    /// A collection of the JDK or of vavr.
+    ELEMENTS,
+    MAP,
+    OPTIONAL,
+    ARRAY,
+    /// Any other class whose fields can be read.
+    OBJECT,
+    /// A class whose fields cannot be read, such as `BitSet` or `StringBuilder`.
+    OPAQUE
+  }
+
+  private final Kind kind;
+  private final boolean byIdentity;
+  private final boolean unmodifiable;
+  private final List<Field> fields;
+
+  /// The fields whose declared type allows a modifiable value.
+  private final List<Field> open;
+
+  private ValueType(Class<?> type) {
+    var name = type.getName();
+    this.kind = kind(type);
+    this.byIdentity = inherits(type, "equals", Object.class) || inherits(type, "hashCode");
+    this.unmodifiable =
+        kind == Kind.RECORD
+            || kind == Kind.OPTIONAL
+            || name.startsWith("java.util.ImmutableCollections$")
+            || name.startsWith("io.vavr.collection.");
+    this.fields = kind == Kind.RECORD || kind == Kind.OBJECT ? content(type) : List.of();
+    this.open = fields.stream().filter(it -> !isAtomic(it.getType())).toList();
+  }
+
+  static ValueType of(Object value) {
+    return TYPES.get(value.getClass());
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  /// Whether the class inherits `equals` or `hashCode` from `Object`.
+  boolean byIdentity() {
+    return byIdentity;
+  }
+
+  List<Field> fields() {
+    return fields;
+  }
+
+  /// Whether `value` is of one of the commonest types that have no parts.
+  static boolean isAtom(Object value) {
+    return value instanceof Integer
+        || value instanceof String
+        || value instanceof Enum
+        || value instanceof Boolean
+        || value instanceof Long
+        || value instanceof Character;
+  }
+
+  private static boolean isAtomic(Class<?> type) {
+    return type.isPrimitive() || type.isEnum() || type == String.class || type == Integer.class;
+  }
+
+  /// Whether `value` is known to have no modifiable part.
+  static boolean isConstant(@Nullable Object value) {
+    if (value == null || isAtom(value)) {
+      return true;
+    }
+    var type = of(value);
+    return type.unmodifiable
+        && switch (type.kind) {
+          case ELEMENTS -> areConstant((Iterable<?>) value);
+          case MAP -> areConstant((Map<?, ?>) value);
+          case OPTIONAL -> isConstant(((Optional<?>) value).orElse(null));
+          default -> type.hasConstantFields(value);
+        };
+  }
+
+  private boolean hasConstantFields(Object value) {
+    for (var field : open) {
+      if (!isConstant(read(field, value))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean areConstant(Iterable<?> elements) {
+    for (var element : elements) {
+      if (!isConstant(element)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean areConstant(Map<?, ?> map) {
+    for (var entry : map.entrySet()) {
+      if (!isConstant(entry.getKey()) || !isConstant(entry.getValue())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  static @Nullable Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(field + " cannot be read", e);
+    }
+  }
+
+  private static Kind kind(Class<?> type) {
+    var name = type.getName();
+    if (type.isArray()) {
+      return Kind.ARRAY;
+    }
+    if (Map.class.isAssignableFrom(type)) {
+      return Kind.MAP;
+    }
+    if (Collection.class.isAssignableFrom(type)
+        || (name.startsWith("io.vavr.collection.") && Iterable.class.isAssignableFrom(type))) {
+      return Kind.ELEMENTS;
+    }
+    if (!type.getModule().isOpen(type.getPackageName(), ValueType.class.getModule())) {
+      return type == Optional.class ? Kind.OPTIONAL : Kind.OPAQUE;
+    }
+    return type.isRecord() || name.matches("io\\.vavr\\.(Tuple|control\\.).*")
+        ? Kind.RECORD
+        : Kind.OBJECT;
+  }
+
+  /// Returns the fields that hold an instance's content. In a class with its own `equals`, a field
+  /// that is neither final nor a container may be a cache, so it is left to `hashCode`.
+  private List<Field> content(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .flatMap(it -> Stream.of(it.getDeclaredFields()))
+        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+        .filter(
+            it -> byIdentity || Modifier.isFinal(it.getModifiers()) || isContainer(it.getType()))
+        .filter(it -> !it.isSynthetic() && it.trySetAccessible())
+        .toList();
+  }
+
+  private static boolean isContainer(Class<?> type) {
+    return type.isArray()
+        || Collection.class.isAssignableFrom(type)
+        || Map.class.isAssignableFrom(type);
+  }
+
+  private static boolean inherits(Class<?> type, String method, Class<?>... parameters) {
+    try {
+      return type.getMethod(method, parameters).getDeclaringClass() == Object.class;
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
