@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the counter service in real processes, with the commands that the manual shows.
@@ -55,13 +56,34 @@ class CounterServerTest {
     }
   }
 
-  @Test
-  void aCounterResumesFromTheJournalsOfAReleasedVersion(@TempDir Path home) throws IOException {
+  /// Copies the journals of a released version. Their address files name processes that are gone.
+  private static void copyReleased(Path home) throws IOException {
     try (var files = Files.list(Path.of("../cli/src/test/resources/released/cd61b71b/counter"))) {
-      for (var file : files.toList()) {
+      for (var file : files.filter(it -> !it.toString().endsWith(".address")).toList()) {
         Files.copy(file, home.resolve(file.getFileName()));
       }
     }
+  }
+
+  @Test
+  @Timeout(120)
+  void aRankOfAReleasedClusterStopsIfItHasLostItsFiles(@TempDir Path home) throws IOException {
+    copyReleased(home);
+    Files.delete(home.resolve("r0.journal"));
+    Files.delete(home.resolve("r0.journal.lock"));
+    try {
+      start(home, "monitor");
+      var line = say(home, "rank", "0");
+      assertTrue(line.matches("r0 has lost its journal.*"), line);
+      assertEquals(2, started.getLast().onExit().join().exitValue());
+    } finally {
+      started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+  }
+
+  @Test
+  void aCounterResumesFromTheJournalsOfAReleasedVersion(@TempDir Path home) throws IOException {
+    copyReleased(home);
     try {
       start(home, "monitor");
       start(home, "rank", "0");

@@ -21,6 +21,7 @@ import tern.kernel.session.Client;
 /// @param change the latest change to the tree. No rank can be more than one change behind, because
 ///   all ranks vote on each change.
 /// @param proposal a proposed change to the tree; the ranks vote on it until the next bulletin
+/// @param journals for each rank, the lineage that its current incarnation last reported
 public record Bulletin(
     int number,
     Option<Event> cause,
@@ -29,7 +30,31 @@ public record Bulletin(
     TreeSet<Client> gone,
     int treeVersion,
     Option<TreeChange> change,
-    Option<TreeChange> proposal) {
+    Option<TreeChange> proposal,
+    TreeMap<Rank, Lineage> journals) {
+  /// Creates a bulletin that says nothing about the ranks' journals.
+  public Bulletin(
+      int number,
+      Option<Event> cause,
+      MdsMap map,
+      TreeMap<Rank, Integer> lives,
+      TreeSet<Client> gone,
+      int treeVersion,
+      Option<TreeChange> change,
+      Option<TreeChange> proposal) {
+    this(number, cause, map, lives, gone, treeVersion, change, proposal, TreeMap.empty());
+  }
+
+  /// Returns a copy with different lineages.
+  public Bulletin withJournals(TreeMap<Rank, Lineage> other) {
+    return new Bulletin(number, cause, map, lives, gone, treeVersion, change, proposal, other);
+  }
+
+  /// Returns what is wrong with a journal of rank `r`, if it is not the one that the monitor knows.
+  Option<String> objection(Rank r, Lineage journal) {
+    return journals.get(r).flatMap(known -> journal.objection(known, lives.get(r).get()));
+  }
+
   /// Returns the placeholder bulletin, with number 0, that is used until the monitor publishes its
   /// first update.
   static Bulletin none(MdsMap first) {

@@ -1,13 +1,11 @@
 package tern.runtime;
 
-import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import io.vavr.control.Option;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
-import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.Rules;
@@ -16,20 +14,16 @@ import tern.kernel.journal.Entry;
 import tern.kernel.journal.Segments;
 import tern.runtime.JournalRecord.Checkpoint;
 import tern.runtime.JournalRecord.Logged;
-import tern.runtime.wire.Bytes;
 
 /// A node's bookkeeping for its journal. It tracks the records that are not durable yet, applies
 /// them to the storage once they are, and decides when to write a checkpoint.
 final class JournalQueue {
   /// A checkpoint is due when the journal has grown by this many bytes, or by four times the last
-  /// checkpoint's size if that is more.
+  /// checkpoint's size if that is more. Recovery reads the whole journal into memory, so the growth
+  /// is also limited to the storage's capacity.
   private static final long GROWTH = 1 << 20;
 
-  /// The estimated number of bytes that each journal record, and each directory within a record,
-  /// occupies in addition to the application's data.
-  private static final int OVERHEAD = 64;
-
-  private record Pending(JournalRecord record, Runnable then) {}
+  private record Pending(JournalRecord record, long growth, Runnable then) {}
 
   private final NodeState shared;
   private final Queue<Pending> pending = new ArrayDeque<>();
@@ -46,6 +40,13 @@ final class JournalQueue {
     if (!(records.head() instanceof Checkpoint start) || !start.rank().equals(rank)) {
       throw new StopException("the journal does not begin with a checkpoint of " + Names.of(rank));
     }
+    long identity = storage.identity();
+    if (start.lineage().storage() != 0 && start.lineage().storage() != identity) {
+      throw new StopException(
+          Names.of(rank)
+              + " has lost the store that it wrote its data back to, or has another cluster's;"
+              + " restore the right store");
+    }
     var rules = TreeChanges.rules(first, start.parent());
     var m = Mds.recovered(rules, rank, start.incarnation(), start.entries());
     var shared =
@@ -56,6 +57,7 @@ final class JournalQueue {
                 .withExportQueue(m.exportQueue().withMaxSize(start.maxSize())),
             storage);
     shared.life = start.life() + 1;
+    shared.lineage = start.lineage().opened(shared.life, identity).grown(records.size() - 1);
     shared.treeVersion = start.treeVersion();
     start.contents().forEach(storage::unpack);
     for (var record : records.tail()) {
@@ -77,21 +79,19 @@ final class JournalQueue {
   }
 
   void submit(JournalRecord record, Runnable then) {
-    pending.add(new Pending(record, then));
+    pending.add(new Pending(record, shared.space.submitted(record), then));
     if (isWritten(record)) {
       shared.records.add(record);
     }
     room =
         switch (record) {
-          case JournalRecord.Update update -> room - OVERHEAD - update.update().size();
-          case Logged logged -> room - size(logged.contents());
-          case Checkpoint all ->
-              Math.max(GROWTH, 4 * (size(all.contents()) + (long) OVERHEAD * all.parent().size()));
+          case JournalRecord.Update update -> room - Space.OVERHEAD - update.update().size();
+          case Logged logged -> room - Space.OVERHEAD - Space.size(logged.contents());
+          case Checkpoint all -> {
+            long size = Space.size(all.contents()) + (long) Space.OVERHEAD * all.parent().size();
+            yield Math.max(GROWTH, Math.min(4 * size, shared.space.capacity()));
+          }
         };
-  }
-
-  private static long size(TreeMap<Dir, Bytes> contents) {
-    return contents.foldLeft((long) OVERHEAD, (sum, dir) -> sum + OVERHEAD + dir._2.size());
   }
 
   /// Whether a record is written to disk. Only an `ExportGo` entry is not: an exporter submits it
@@ -116,7 +116,11 @@ final class JournalQueue {
   void commit() {
     var head = pending.remove();
     saved -= isWritten(head.record()) ? 1 : 0;
+    if (isWritten(head.record()) && !(head.record() instanceof Checkpoint)) {
+      shared.lineage = shared.lineage.grown(1);
+    }
     store(shared, head.record());
+    shared.space.applied(head.growth());
     head.then().run();
   }
 
@@ -146,7 +150,8 @@ final class JournalQueue {
               Option.ofOptional(Optional.ofNullable(m.durableError())),
               m.askedToStop(),
               m.exportQueue().maxSize(),
-              shared.storage.pack(_ -> true)),
+              shared.storage.pack(_ -> true),
+              shared.lineage),
           () -> {});
     }
   }
@@ -157,7 +162,7 @@ final class JournalQueue {
   }
 
   boolean awaitsCheckpoint() {
-    return due || (pending.peek() instanceof Pending(Checkpoint _, _));
+    return due || (pending.peek() instanceof Pending(Checkpoint _, _, _));
   }
 
   boolean isIdle() {

@@ -23,6 +23,7 @@ public sealed interface JournalRecord {
   /// @param askedToStop whether the rank has asked the monitor to mark it stopped
   /// @param maxSize the rank's limit on the size of an export
   /// @param contents the result of [Storage#pack] for all directories
+  /// @param lineage the journal's identity and progress
   record Checkpoint(
       Rank rank,
       int life,
@@ -33,8 +34,35 @@ public sealed interface JournalRecord {
       Option<Assertion> error,
       boolean askedToStop,
       int maxSize,
-      TreeMap<Dir, Bytes> contents)
-      implements JournalRecord {}
+      TreeMap<Dir, Bytes> contents,
+      Lineage lineage)
+      implements JournalRecord {
+    /// Creates a checkpoint without a lineage.
+    public Checkpoint(
+        Rank rank,
+        int life,
+        int incarnation,
+        int treeVersion,
+        TreeMap<Dir, Dir> parent,
+        Vector<Entry> entries,
+        Option<Assertion> error,
+        boolean askedToStop,
+        int maxSize,
+        TreeMap<Dir, Bytes> contents) {
+      this(
+          rank,
+          life,
+          incarnation,
+          treeVersion,
+          parent,
+          entries,
+          error,
+          askedToStop,
+          maxSize,
+          contents,
+          Lineage.NONE);
+    }
+  }
 
   /// A record that holds one of the kernel's journal entries. If the entry is an `EImportStart`,
   /// `contents` holds the data of the imported directories.

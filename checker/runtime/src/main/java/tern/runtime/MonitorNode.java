@@ -61,6 +61,10 @@ public final class MonitorNode {
   private final Map<String, Integer> silence = new HashMap<>();
   private final Set<String> agreed = new HashSet<>();
   private Vector<Bulletin> history;
+
+  /// The lineage that each rank's current incarnation last reported. The next bulletin stores it.
+  private TreeMap<Rank, Lineage> journals;
+
   private Option<Request> proposer = Option.none();
   private int votingTicks;
   private boolean led;
@@ -73,6 +77,7 @@ public final class MonitorNode {
     this.world = world;
     members = Names.members(rules);
     history = saved.isEmpty() ? Vector.of(Bulletin.none(rules.firstMap())) : saved;
+    journals = last().journals();
     votingTicks = GRACE;
   }
 
@@ -98,17 +103,27 @@ public final class MonitorNode {
   }
 
   private void heard(Report.Beacon beacon) {
-    if (beacon.seen() > last().number()) {
+    var rank = last().lives().keysIterator().find(r -> Names.of(r).equals(beacon.member()));
+    var known = last().withJournals(journals);
+    if (rank.exists(r -> known.objection(r, beacon.lineage()).isDefined())) {
+      // The sender has the wrong journal. It finds that out from the bulletin, and stops.
+      world.send(beacon, known);
+      return;
+    }
+    if (Math.max(beacon.seen(), beacon.lineage().seen()) > last().number()) {
       throw new StopException(
-          "the monitor's journal is out of date: it lacks map updates that "
+          "the monitor's journal is lost or out of date: it lacks map updates that "
               + beacon.member()
-              + " has seen");
+              + " has seen; restore the latest journal");
     }
     if (beacon.life() >= beacons.getOrDefault(beacon.member(), beacon).life()) {
       beacons.put(beacon.member(), beacon);
       silence.remove(beacon.member());
     }
-    last().lives().find(it -> isFrom(beacon, it)).forEach(it -> appointed.put(it._1, beacon));
+    for (var life : last().lives().find(it -> isFrom(beacon, it))) {
+      appointed.put(life._1, beacon);
+      journals = last().number() == 0 ? journals : journals.put(life._1, beacon.lineage());
+    }
     inform(beacon);
     if (last().number() == 0 && members.forAll(beacons::containsKey)) {
       publish(last().proposing(Option.none()));
@@ -135,8 +150,14 @@ public final class MonitorNode {
     if (next.cause().isDefined()) {
       conclude(new Answer.Refused("the MDS map changed during the vote; try again"));
     }
-    world.save(next);
-    history = history.append(next).takeRight(KEPT);
+    for (var life : next.lives()) {
+      if (last().number() == 0 || !last().lives().contains(life)) {
+        journals = journals.put(life._1, beacon(life._1).lineage());
+      }
+    }
+    var complete = next.withJournals(journals);
+    world.save(complete);
+    history = history.append(complete).takeRight(KEPT);
     beacons.values().forEach(this::inform);
   }
 

@@ -34,6 +34,7 @@ public final class Node {
   private int epoch;
   private boolean opened;
   private boolean ticked;
+  private boolean hasMore;
 
   /// Creates a rank. The rank is recovered from the journal `records`, or starts in the model's
   /// initial state if there are none. It takes no step until it receives a bulletin from the
@@ -41,6 +42,7 @@ public final class Node {
   ///
   /// @param records the result of [Journal#read]
   /// @param storage an empty storage, which the node fills from the records
+  /// @throws StopException if the records belong to another rank or another store
   public Node(Model model, Rank rank, Vector<JournalRecord> records, Storage storage) {
     if (!model.shape().allRanks().contains(rank)) {
       throw new IllegalArgumentException("the model has no rank " + rank);
@@ -49,6 +51,9 @@ public final class Node {
         records.isEmpty()
             ? new NodeState(model.rules(), Cluster.initial(model).mds().get(rank).get(), storage)
             : JournalQueue.recover(model.rules(), rank, records, storage);
+    if (records.isEmpty()) {
+      shared.lineage = Lineage.create(storage.identity());
+    }
     journalQueue = new JournalQueue(shared);
     stepper = new Stepper(shared, inbox, journalQueue);
     requestServer = new RequestServer(shared, journalQueue, stepper);
@@ -107,15 +112,17 @@ public final class Node {
 
   /// Handles a bulletin from the monitor. Repeated and outdated bulletins are ignored.
   public void published(Bulletin bulletin) {
-    if (bulletin.number() <= seen) {
+    int life = bulletin.lives().get(shared.mds.rank()).get();
+    var objection =
+        bulletin
+            .objection(shared.mds.rank(), shared.lineage)
+            .orElse(Option.when(life > shared.life, Lineage.OUTDATED));
+    objection.forEach(shared::stop);
+    if (objection.isDefined() || bulletin.number() <= seen) {
       return;
     }
     seen = bulletin.number();
-    int life = bulletin.lives().get(shared.mds.rank()).get();
-    if (life > shared.life) {
-      shared.stop("has been replaced by another process with a newer journal");
-      return;
-    }
+    shared.lineage = shared.lineage.after(seen, life);
     treeVote.published(bulletin);
     inbox.shutOut(bulletin.gone());
     if (life == shared.life && bulletin.map().epoch() > epoch) {
@@ -137,6 +144,7 @@ public final class Node {
   /// Reports a clock tick. Call this every [Clock#TICK] milliseconds.
   public void tick() {
     ticked = true;
+    shared.space.tick();
   }
 
   /// Switches to manual stepping, for replaying a trace: from now on, the rank takes kernel steps
@@ -170,9 +178,15 @@ public final class Node {
     treeVote.advance();
     beacon();
     ticked = false;
+    hasMore = requestServer.endBatch();
     var ready = shared.ready(reported);
     reported = shared.mds;
     return ready;
+  }
+
+  /// Whether the last [#ready] has left requests for the next one, to limit its own size.
+  boolean hasMore() {
+    return hasMore;
   }
 
   private boolean moves() {
@@ -225,7 +239,8 @@ public final class Node {
       asked = stepper.wanted();
     }
     if (news || (opened && ticked)) {
-      shared.reports.add(new Report.Beacon(shared.name(), shared.life, seen, asked));
+      shared.reports.add(
+          new Report.Beacon(shared.name(), shared.life, seen, asked, shared.lineage));
     }
   }
 }

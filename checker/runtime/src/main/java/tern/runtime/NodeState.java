@@ -10,6 +10,7 @@ import tern.kernel.Rules;
 /// collected for the next [Ready].
 final class NodeState {
   final Storage storage;
+  final Space space;
   final List<Ready.Stepped> steps = new ArrayList<>();
   final List<JournalRecord> records = new ArrayList<>();
   final List<Parcel> parcels = new ArrayList<>();
@@ -18,6 +19,7 @@ final class NodeState {
 
   Rules rules;
   Mds mds;
+  Lineage lineage = Lineage.NONE;
   int life = 1;
   int treeVersion;
   boolean led;
@@ -27,6 +29,7 @@ final class NodeState {
     this.rules = rules;
     this.mds = mds;
     this.storage = storage;
+    space = new Space(this);
   }
 
   String name() {

@@ -13,7 +13,15 @@ public sealed interface Operation {
   }
 
   /// A write: an update for [Storage#apply]. It is acknowledged once it is durable.
-  record Write(Dir dir, Bytes update) implements InDir {}
+  record Write(Dir dir, Bytes update) implements InDir {
+    /// The answer to a write that [#isTooLong].
+    public static final Answer TOO_LONG = new Answer.Refused("an update must not exceed 1 MiB");
+
+    /// Whether the update exceeds the limit of 1 MiB.
+    public boolean isTooLong() {
+      return update.size() > 1 << 20;
+    }
+  }
 
   /// A read: a query for [Storage#read].
   record Read(Dir dir, Bytes query) implements InDir {}

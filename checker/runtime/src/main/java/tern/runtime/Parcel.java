@@ -37,7 +37,7 @@ public sealed interface Parcel {
   }
 
   /// A kernel message from one rank to another. For an `MExportDir`, `contents` holds the contents
-  /// of the exported directories.
+  /// of the exported directories. For an `MExportDirDiscover`, it announces their size.
   record Mail(Rank from, Rank to, Message message, TreeMap<Dir, Bytes> contents)
       implements Parcel {}
 

@@ -14,7 +14,14 @@ public sealed interface Report {
   /// @param life the number of processes that have opened the rank's journal, including the sender
   /// @param seen the number of the latest bulletin that the sender has received
   /// @param wanted the MDS state that the rank asks the monitor for, if any
-  record Beacon(String member, int life, int seen, Option<State> wanted) implements Report {}
+  /// @param lineage the identity and progress of the rank's journal
+  record Beacon(String member, int life, int seen, Option<State> wanted, Lineage lineage)
+      implements Report {
+    /// Creates the beacon of a process that has no journal, such as a client.
+    public Beacon(String member, int life, int seen, Option<State> wanted) {
+      this(member, life, seen, wanted, Lineage.NONE);
+    }
+  }
 
   /// A rank's vote on a proposed change to the directory tree. `bulletin` is the number of the
   /// bulletin that proposed the change. An empty `objection` is a vote in favour.

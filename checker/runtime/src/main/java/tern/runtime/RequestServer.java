@@ -1,12 +1,12 @@
 package tern.runtime;
 
 import io.vavr.control.Option;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;
@@ -19,14 +19,24 @@ import tern.runtime.wire.Bytes;
 /// next tick, or earlier if a freeze is waiting for it.
 final class RequestServer {
   private static final int MOST_WAITING = 100_000;
-  private static final int LONGEST_UPDATE = 1 << 20;
+
+  /// The size up to which a request is accepted however many bytes of other requests are waiting.
+  private static final int SHORT = 256;
+
+  /// The number of bytes of answers after which a [Ready] takes no further request.
+  private static final int BATCH = 4 << 20;
 
   private final NodeState shared;
   private final JournalQueue journalQueue;
   private final Stepper stepper;
-  private final Map<Dir, List<Request>> waiting = new LinkedHashMap<>();
+  private final Map<Dir, Queue<Request>> waiting = new LinkedHashMap<>();
   private final Map<Dir, Integer> writing = new HashMap<>();
-  private int waiters;
+
+  /// The number of requests that have not been answered yet, and their size in bytes.
+  private int open;
+
+  private long openBytes;
+  private long answeredBytes;
 
   RequestServer(NodeState shared, JournalQueue journalQueue, Stepper stepper) {
     this.shared = shared;
@@ -35,27 +45,64 @@ final class RequestServer {
   }
 
   void add(Request request) {
-    if (waiters >= MOST_WAITING) {
+    boolean crowded =
+        open >= MOST_WAITING || (size(request) > SHORT && openBytes > shared.space.capacity() / 2);
+    open++;
+    openBytes += size(request);
+    if (request.operation() instanceof Operation.Write write && write.isTooLong()) {
+      answer(request, Operation.Write.TOO_LONG);
+    } else if (crowded) {
       refuse(request, "too many requests are waiting; try again later");
     } else {
-      waiters++;
       var d = request.operation() instanceof Operation.InDir in ? in.dir() : Dir.NONE;
-      waiting.computeIfAbsent(d, _ -> new ArrayList<>()).add(request);
+      waiting.computeIfAbsent(d, _ -> new ArrayDeque<>()).add(request);
     }
   }
 
-  /// Picks one directory whose queued requests can be handled now, and handles them all. Returns
-  /// false if there is no such directory.
+  private static int size(Request request) {
+    return switch (request.operation()) {
+      case Operation.Write write -> write.update().size();
+      case Operation.Read read -> read.query().size();
+      case Operation.Wish _, Operation.Reshape _ -> 0;
+    };
+  }
+
+  /// Picks one directory whose oldest request can be handled now, and handles its requests until
+  /// one must wait. Returns false if there is no such directory.
   boolean serve() {
-    for (var d : waiting.keySet()) {
-      if (d.equals(Dir.NONE) || Access.of(shared.mds, d) != Access.WAIT) {
-        var requests = Objects.requireNonNull(waiting.remove(d));
-        waiters -= requests.size();
-        requests.forEach(this::serve);
-        return true;
-      }
+    var found =
+        waiting.entrySet().stream().filter(it -> canServe(it.getValue().element())).findFirst();
+    if (found.isEmpty()) {
+      return false;
     }
-    return false;
+    var d = found.get().getKey();
+    var requests = Objects.requireNonNull(waiting.remove(d));
+    do {
+      serve(requests.remove());
+    } while (!requests.isEmpty() && canServe(requests.element()));
+    if (!requests.isEmpty()) {
+      waiting.put(d, requests);
+    }
+    return true;
+  }
+
+  private boolean canServe(Request request) {
+    if (!(request.operation() instanceof Operation.InDir in) || in.dir().equals(Dir.NONE)) {
+      return true;
+    }
+    return switch (Access.of(shared.mds, in.dir())) {
+      case WAIT -> false;
+      case ELSEWHERE -> true;
+      case HERE ->
+          in instanceof Operation.Write ? !shared.storage.isBehind() : answeredBytes < BATCH;
+    };
+  }
+
+  /// Ends the answers of one [Ready]. Returns whether reads may be waiting for the next one.
+  boolean endBatch() {
+    boolean full = answeredBytes >= BATCH;
+    answeredBytes = 0;
+    return full;
   }
 
   private void serve(Request request) {
@@ -63,16 +110,15 @@ final class RequestServer {
       case Operation.InDir in when !exists(in.dir()) ->
           refuse(request, "there is no directory " + in.dir());
       case Operation.InDir in when Access.of(shared.mds, in.dir()) == Access.ELSEWHERE ->
-          shared.answer(request, new Answer.Elsewhere(hint(in.dir())));
-      case Operation.Read(var d, var query) ->
-          shared.answer(request, shared.storage.read(d, query));
+          answer(request, new Answer.Elsewhere(hint(in.dir())));
+      case Operation.Read(var d, var query) -> answer(request, shared.storage.read(d, query));
       case Operation.Write(var d, var update) ->
           objection(d, update)
               .orElse(() -> pin(d))
               .peek(why -> refuse(request, why))
               .onEmpty(() -> write(request, d, update));
       case Operation.Wish(Event.AtRank event) when isWish(event) ->
-          shared.answer(
+          answer(
               request,
               stepper
                   .take(event)
@@ -97,12 +143,17 @@ final class RequestServer {
   }
 
   private Option<String> objection(Dir d, Bytes update) {
-    if (update.size() > LONGEST_UPDATE) {
-      return Option.some("an update must not exceed 1 MiB");
-    }
     return shared.mds.readonly()
         ? Option.some(shared.name() + " is read-only")
-        : shared.storage.objection(d, update);
+        : shared.storage.objection(d, update).orElse(() -> full(d, update));
+  }
+
+  private Option<String> full(Dir d, Bytes update) {
+    return Option.when(
+        !shared.space.fits(shared.storage.growth(d, update)),
+        () ->
+            "%s is full: it may hold %,d bytes; try again later, or export a directory"
+                .formatted(shared.name(), shared.space.capacity()));
   }
 
   private Option<String> pin(Dir d) {
@@ -118,12 +169,19 @@ final class RequestServer {
         () -> {
           writing.merge(d, -1, Integer::sum);
           writing.remove(d, 0);
-          shared.answer(request, Answer.DONE);
+          answer(request, Answer.DONE);
         });
   }
 
+  private void answer(Request request, Answer answer) {
+    open--;
+    openBytes -= size(request);
+    answeredBytes += answer instanceof Answer.Done(var result) ? result.size() : 0;
+    shared.answer(request, answer);
+  }
+
   private void refuse(Request request, String why) {
-    shared.answer(request, new Answer.Refused(why));
+    answer(request, new Answer.Refused(why));
   }
 
   /// Returns the rank to which a request for directory `d` is redirected. This is the authority of

@@ -18,8 +18,17 @@ public final class Server {
   public Server(Model model, Rank rank, Host host, Consumer<Ready> observer) {
     this.host = host;
     this.observer = observer;
-    node = new Node(model, rank, host.journal().read(), host.storage());
+    try {
+      node = new Node(model, rank, host.journal().read(), host.storage());
+    } catch (OutOfMemoryError _) {
+      throw outOfMemory(rank);
+    }
     nextTick = host.clock().millis();
+  }
+
+  private static StopException outOfMemory(Rank rank) {
+    return new StopException(
+        Names.of(rank) + " is out of memory; restart it with a larger heap (-Xmx)");
   }
 
   /// Returns the node. Use it only on the loop's thread, between calls of [#turn].
@@ -31,15 +40,20 @@ public final class Server {
   ///
   /// @throws StopException if the rank's process must exit
   public void run() {
-    while (!Thread.currentThread().isInterrupted()) {
-      await();
-      turn();
+    try {
+      while (!Thread.currentThread().isInterrupted()) {
+        await();
+        turn();
+      }
+    } catch (OutOfMemoryError _) {
+      throw outOfMemory(node.mds().rank());
     }
   }
 
   /// Blocks until input arrives, a journal record becomes durable, or the next tick is due.
   public void await() {
-    host.clock().await(nextTick - host.clock().millis());
+    boolean busy = node.hasMore() || host.storage().isBehind();
+    host.clock().await(busy ? 1 : nextTick - host.clock().millis());
   }
 
   /// Runs one iteration of the loop: passes all pending input to the node, and carries out its
@@ -71,8 +85,9 @@ public final class Server {
     if (ready.end().isDefined()) {
       throw new StopException(ready.end().get());
     }
-    // No write-back during a migration, because its syncs would prolong the freeze.
-    if (ticks && node.mds().exports().isEmpty() && node.mds().imports().isEmpty()) {
+    // Write-back pauses during a migration if it can, because its syncs would prolong the freeze.
+    if (host.storage().isBehind()
+        || (ticks && node.mds().exports().isEmpty() && node.mds().imports().isEmpty())) {
       host.storage().writeBack(node::isWritable);
     }
   }

@@ -11,12 +11,14 @@ import tern.kernel.Kernel;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
+import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Call;
 import tern.runtime.JournalRecord.Logged;
 import tern.runtime.wire.Bytes;
+import tern.runtime.wire.Wire;
 
 /// Takes kernel steps, and turns their results into journal records and outgoing messages.
 final class Stepper {
@@ -67,6 +69,9 @@ final class Stepper {
         shared.mds = before.withAssertion(assertion);
         shared.stop("aborts on assertion " + assertion);
       }
+      case Transition.Taken _ when declines(event) -> {
+        return Option.none();
+      }
       case Transition.Taken(var next, var effects) -> {
         shared.mds = next;
         consume(event);
@@ -77,6 +82,28 @@ final class Stepper {
     }
     shared.steps.add(new Ready.Stepped(event, shared.mds));
     return Option.none();
+  }
+
+  /// Reserves space for the import that `event` begins, if it begins one. If the import does not
+  /// fit, declines it and returns true. The model has no directory contents, so this is no step of
+  /// the kernel. The reply is that of a rank that declines because another rank is recovering.
+  private boolean declines(Event.AtRank event) {
+    if (!(event instanceof Event.HandleExportDiscover(_, var p)
+        && inbox.from(p).element()
+            instanceof Parcel.Mail(_, _, Message.MExportDirDiscover asked, var contents))) {
+      return false;
+    }
+    long size = contents.get(asked.dir()).map(it -> Wire.read(Long.class, it)).getOrElse(0L);
+    if (shared.space.fits(size)) {
+      shared.space.reserve(asked.dir(), size);
+      return false;
+    }
+    inbox.consume(event);
+    Step.begin(shared.rules, shared.mds)
+        .send(p, new Message.MExportDirDiscoverAck(asked.dir(), asked.tid(), false))
+        .effects()
+        .forEach(this::perform);
+    return true;
   }
 
   private void consume(Event.AtRank event) {
@@ -96,7 +123,11 @@ final class Stepper {
     }
     int kept = next.halted() ? old.count(entry -> !(entry instanceof Entry.ExportGo)) : old.size();
     for (var entry : next.journal().drop(kept)) {
-      var contents = entry instanceof Entry.EImportStart start ? arrived.remove(start.dir()) : null;
+      TreeMap<Dir, Bytes> contents = null;
+      if (entry instanceof Entry.EImportStart start) {
+        contents = arrived.remove(start.dir());
+        shared.space.release(start.dir());
+      }
       journalQueue.submit(
           new Logged(entry, contents == null ? TreeMap.empty() : contents), () -> {});
     }
@@ -109,18 +140,20 @@ final class Stepper {
     }
   }
 
+  private TreeMap<Dir, Bytes> contents(Message message) {
+    return switch (message) {
+      case Message.MExportDir tree -> shared.storage.pack(tree.replicas()::containsKey);
+      case Message.MExportDirDiscover asked ->
+          TreeMap.of(asked.dir(), Wire.write(Long.class, shared.space.exportSize(asked.dir())));
+      default -> TreeMap.empty();
+    };
+  }
+
   private void perform(Effect effect) {
     var r = shared.mds.rank();
     switch (effect) {
       case Effect.Send(var to, var message) ->
-          shared.parcels.add(
-              new Parcel.Mail(
-                  r,
-                  to,
-                  message,
-                  message instanceof Message.MExportDir tree
-                      ? shared.storage.pack(tree.replicas()::containsKey)
-                      : TreeMap.empty()));
+          shared.parcels.add(new Parcel.Mail(r, to, message, contents(message)));
       case Effect.Say(var to, var call) -> {
         if (call instanceof Call.Reconnect(var instance)) {
           inbox.called(to, instance);

@@ -50,4 +50,35 @@ public interface Storage {
   /// may write only to the directories that satisfy `writable`, and must finish writing before it
   /// returns.
   default void writeBack(Predicate<Dir> writable) {}
+
+  /// Whether [#writeBack] has fallen behind the writes. While it has, the node delays writes, and
+  /// the server calls [#writeBack] as often as it can. Must be cheap.
+  default boolean isBehind() {
+    return false;
+  }
+
+  /// Returns the highest [#size] that this storage may reach. The node refuses writes and declines
+  /// imports that would exceed it, and never allows more than 240 MiB. The default is an eighth of
+  /// the heap, because writing and recovering a checkpoint both need several copies of the data.
+  default long capacity() {
+    return Math.min(Space.MOST, Runtime.getRuntime().maxMemory() / 8);
+  }
+
+  /// Returns the approximate number of bytes that [#pack] would return for `dirs`. The default
+  /// packs them.
+  default long size(Predicate<Dir> dirs) {
+    return Space.size(pack(dirs));
+  }
+
+  /// Returns an upper bound on the number of bytes that an update adds to [#size]. Return 0 for an
+  /// update that only deletes, so that a full rank accepts it.
+  default long growth(Dir dir, Bytes update) {
+    return (long) Space.OVERHEAD + update.size();
+  }
+
+  /// Returns a number that identifies the store that all ranks share, or 0 if there is none. A rank
+  /// does not start if the number differs from the one in its journal.
+  default long identity() {
+    return 0;
+  }
 }

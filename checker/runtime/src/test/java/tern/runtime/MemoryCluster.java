@@ -35,6 +35,9 @@ final class MemoryCluster implements MonitorNode.World {
   final ClientNode client;
   Vector<Bulletin> bulletins = Vector.empty();
   MonitorNode monitor;
+  long capacity = Long.MAX_VALUE;
+  boolean behind;
+  int writeBacks;
 
   private final Option<Fault> fault;
   private long now;
@@ -231,7 +234,7 @@ final class MemoryCluster implements MonitorNode.World {
     public void await(long millis) {}
   }
 
-  private static final class Lists implements Storage {
+  private final class Lists implements Storage {
     private TreeMap<Dir, String> lists = TreeMap.empty();
 
     @Override
@@ -257,6 +260,26 @@ final class MemoryCluster implements MonitorNode.World {
     @Override
     public void unpack(Dir dir, Bytes contents) {
       lists = lists.put(dir, contents.toString());
+    }
+
+    @Override
+    public long capacity() {
+      return capacity;
+    }
+
+    @Override
+    public long growth(Dir dir, Bytes update) {
+      return update.size();
+    }
+
+    @Override
+    public boolean isBehind() {
+      return behind;
+    }
+
+    @Override
+    public void writeBack(Predicate<Dir> writable) {
+      writeBacks++;
     }
 
     @Override

@@ -21,6 +21,9 @@ import tern.runtime.wire.Wire;
 /// its standard input closes, so it never outlives its parent. On a fatal error it prints one line
 /// and exits with code 2.
 public final class Daemon {
+  /// The prefix of each line of the error output that is no reason to exit.
+  public static final String WARNING = "warning: ";
+
   private Daemon() {}
 
   public static void main(String[] args) throws IOException {

@@ -128,7 +128,8 @@ public enum Fault {
                     it.error(),
                     it.askedToStop(),
                     it.maxSize(),
-                    TreeMap.empty());
+                    TreeMap.empty(),
+                    it.lineage());
             default -> record;
           });
     }

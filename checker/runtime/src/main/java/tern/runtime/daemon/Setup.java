@@ -110,6 +110,11 @@ public record Setup(
     var at =
         new InetSocketAddress(
             InetAddress.getLoopbackAddress(), port == 0 ? 0 : port + names().indexOf(name));
-    return new Site(model(), home, at, Disk.slow(Duration.ofMillis(slowDisk)), System.err::println);
+    return new Site(
+        model(),
+        home,
+        at,
+        Disk.slow(Duration.ofMillis(slowDisk)),
+        line -> System.err.println(Daemon.WARNING + line));
   }
 }

@@ -14,6 +14,7 @@ import tern.runtime.Report;
 import tern.runtime.Request;
 import tern.runtime.Requests;
 import tern.runtime.Transport;
+import tern.runtime.wire.Frames;
 import tern.runtime.wire.WireException;
 
 /// The TCP endpoint of one process. It provides the process's transport, monitor link, request
@@ -31,7 +32,7 @@ public final class Endpoint implements Clock, AutoCloseable {
   Endpoint(Site site, String name) {
     this.name = name;
     members = Names.members(site.model().rules());
-    sockets = new Sockets(site, name);
+    sockets = new Sockets(site, name, Frames.LIMIT, (_, _) -> {});
   }
 
   @Override

@@ -18,6 +18,7 @@ import tern.runtime.StopException;
 /// sync.
 public final class FileJournal implements Journal, AutoCloseable {
   private final RecordFile<JournalRecord> file;
+  private final Path path;
   private final Runnable wake;
   private final BlockingQueue<JournalRecord> waiting = new LinkedBlockingQueue<>();
   private final AtomicInteger saved = new AtomicInteger();
@@ -31,6 +32,7 @@ public final class FileJournal implements Journal, AutoCloseable {
   ///   failed
   /// @throws StopException if the file cannot be opened or another process holds it
   public FileJournal(Path path, Disk disk, Runnable wake) {
+    this.path = path;
     this.wake = wake;
     file = new RecordFile<>(path, JournalRecord.class, disk);
     writer = Thread.ofPlatform().daemon().name("journal").start(this::write);
@@ -76,6 +78,10 @@ public final class FileJournal implements Journal, AutoCloseable {
       // The journal is being closed.
     } catch (RuntimeException e) {
       failure = e;
+    } catch (OutOfMemoryError _) {
+      failure =
+          new StopException(
+              "cannot write " + path + ": out of memory; restart with a larger heap (-Xmx)");
     } finally {
       ended.complete(true);
       wake.run();

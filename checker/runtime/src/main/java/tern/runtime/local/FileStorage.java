@@ -16,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.zip.CRC32C;
 import tern.kernel.Dir;
 import tern.kernel.cache.Tree;
 import tern.runtime.Answer;
@@ -38,12 +40,19 @@ public final class FileStorage implements Storage {
 
   private static final int LONGEST_NAME = 255;
 
+  /// The name of the file in the shared directory that holds the store's [#identity].
+  private static final String MARK = ".tern-store";
+
+  /// The estimated number of bytes that a dirty file occupies in addition to its name and content.
+  private static final int OVERHEAD = 64;
+
   private record Put(String name, Bytes content) {}
 
   private record Folder(Vector<String> names, Vector<Bytes> contents) {}
 
   private final Path root;
   private final Map<Dir, Map<String, Bytes>> dirty = new LinkedHashMap<>();
+  private long dirtyBytes;
 
   /// Creates a storage over the shared directory `root`, which [#create] must have prepared.
   public FileStorage(Path root) {
@@ -52,17 +61,38 @@ public final class FileStorage implements Storage {
 
   /// Creates the directories of a new cluster's tree under `root`.
   public static void create(Path root, Tree tree) throws IOException {
+    create(root, tree, Disk.PLAIN);
+  }
+
+  static synchronized void create(Path root, Tree tree, Disk disk) throws IOException {
     for (var d : tree.parent().keysIterator()) {
       Files.createDirectories(path(root, d));
     }
-    for (var d : tree.children().keysIterator().filter(tree.parent()::containsKey)) {
-      Disk.syncNames(path(root, d));
+    try (var mark =
+            FileChannel.open(
+                root.resolve(MARK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        var _ = mark.lock()) {
+      if (mark.size() == 0) {
+        mark.write(ByteBuffer.wrap(Bytes.of(UUID.randomUUID() + "\n").toArray()));
+      }
+      disk.sync(mark);
     }
+    for (var d : tree.parent().keysIterator()) {
+      if (d.equals(Dir.ROOT) || !tree.childrenOf(d).isEmpty()) {
+        disk.syncDirectory(path(root, d));
+      }
+    }
+    disk.syncAncestors(root);
   }
 
   /// Returns the file-system path under `root` that holds the files of directory `d`.
   public static Path path(Path root, Dir d) {
-    var path = Path.of(root.toString(), d.path()).toAbsolutePath().normalize();
+    Path path;
+    try {
+      path = Path.of(root.toString(), d.path()).toAbsolutePath().normalize();
+    } catch (InvalidPathException e) {
+      throw new StopException("the file system cannot name the directory " + d, e);
+    }
     if (!path.startsWith(root.toAbsolutePath().normalize())) {
       throw new StopException("the directory " + d + " is not below " + root);
     }
@@ -83,7 +113,9 @@ public final class FileStorage implements Storage {
 
   private boolean canBeFile(Dir dir, String name) {
     try {
-      return isName(name) && !Files.isDirectory(path(root, dir).resolve(name));
+      return isName(name)
+          && !(dir.equals(Dir.ROOT) && name.equals(MARK))
+          && !Files.isDirectory(path(root, dir).resolve(name));
     } catch (InvalidPathException _) {
       return false;
     }
@@ -119,7 +151,43 @@ public final class FileStorage implements Storage {
   @Override
   public void apply(Dir dir, Bytes update) {
     var put = Wire.read(Put.class, update);
-    dirty.computeIfAbsent(dir, _ -> new LinkedHashMap<>()).put(put.name(), put.content());
+    var old = dirty.computeIfAbsent(dir, _ -> new LinkedHashMap<>()).put(put.name(), put.content());
+    dirtyBytes += weight(put.name(), put.content()) - (old == null ? 0 : weight(put.name(), old));
+  }
+
+  private static long weight(String name, Bytes content) {
+    return (long) OVERHEAD + name.length() + content.size();
+  }
+
+  @Override
+  public long size(Predicate<Dir> dirs) {
+    return dirty.entrySet().stream()
+        .filter(it -> dirs.test(it.getKey()))
+        .mapToLong(it -> weight(it.getValue()))
+        .sum();
+  }
+
+  private static long weight(Map<String, Bytes> files) {
+    return files.entrySet().stream().mapToLong(it -> weight(it.getKey(), it.getValue())).sum();
+  }
+
+  /// Whether the dirty files fill an eighth of the capacity.
+  @Override
+  public boolean isBehind() {
+    return dirtyBytes > capacity() / 8;
+  }
+
+  @Override
+  public long identity() {
+    try {
+      var crc = new CRC32C();
+      crc.update(Files.readAllBytes(root.resolve(MARK)));
+      return crc.getValue();
+    } catch (NoSuchFileException _) {
+      return 0;
+    } catch (IOException e) {
+      throw new StopException("cannot read " + root.resolve(MARK), e);
+    }
   }
 
   @Override
@@ -136,6 +204,9 @@ public final class FileStorage implements Storage {
     try {
       return new Answer.Done(Bytes.of(Files.readAllBytes(file)));
     } catch (NoSuchFileException _) {
+      if (!Files.isDirectory(path(root, dir))) {
+        throw new StopException(path(root, dir) + " is missing; restore it");
+      }
       return new Answer.Refused("there is no such file");
     } catch (IOException e) {
       throw new StopException("cannot read " + file, e);
@@ -158,11 +229,13 @@ public final class FileStorage implements Storage {
     var files = LinkedHashMap.<String, Bytes>newLinkedHashMap(folder.names().size());
     var rest = folder.contents().iterator();
     folder.names().forEach(name -> files.put(name, rest.next()));
+    dirtyBytes += weight(files) - weight(dirty.getOrDefault(dir, Map.of()));
     dirty.put(dir, files);
   }
 
   @Override
   public void retain(Predicate<Dir> dirs) {
+    dirtyBytes -= size(dirs.negate());
     dirty.keySet().removeIf(dirs.negate());
   }
 
@@ -206,6 +279,7 @@ public final class FileStorage implements Storage {
             for (int i = 0; i < most && rest.hasNext(); i++) {
               var file = rest.next();
               save(path(root, d).resolve(file.getKey()), file.getValue());
+              dirtyBytes -= weight(file.getKey(), file.getValue());
               rest.remove();
             }
             Disk.syncNames(path(root, d));

@@ -3,6 +3,7 @@ package tern.runtime.local;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tern.runtime.wire.Frames;
@@ -14,19 +15,48 @@ import tern.runtime.wire.WireException;
 final class Incoming {
   private static final int LONGEST_HELLO = 256;
 
+  /// The size to which the buffer shrinks after a long packet.
+  private static final int KEPT = 1 << 16;
+
   private final SocketChannel channel;
   private final long key;
+  private final Sockets sockets;
   private ByteBuffer buffer = ByteBuffer.allocate(4096);
   private boolean versioned;
-  private @Nullable String peer;
+  private Packet.@Nullable Hello hello;
+  private long received;
 
-  Incoming(SocketChannel channel, long key) {
+  Incoming(SocketChannel channel, long key, Sockets sockets) {
     this.channel = channel;
     this.key = key;
+    this.sockets = sockets;
   }
 
   String peer() {
-    return peer == null ? "port " + channel.socket().getPort() : peer;
+    return hello == null ? "port " + channel.socket().getPort() : hello.name();
+  }
+
+  /// Whether packets were lost between the peer's `earlier` connection, if any, and this one.
+  boolean hasGap(@Nullable Incoming earlier) {
+    var now = Objects.requireNonNull(hello);
+    if (earlier != null && earlier.hello != null && earlier.hello.ownKey() == now.ownKey()) {
+      return now.sent() > earlier.hello.sent() + earlier.received;
+    }
+    return now.sent() > 0;
+  }
+
+  /// Makes the peer close the connection. The packets that it has sent are still delivered.
+  void hangUp() {
+    try {
+      channel.shutdownOutput();
+    } catch (IOException _) {
+      // The connection has ended already, which the next read reports.
+    }
+  }
+
+  void close() {
+    Sockets.close(channel);
+    buffer = ByteBuffer.allocate(0);
   }
 
   /// Reads the available bytes and delivers each complete packet. Returns false at the end of the
@@ -37,7 +67,7 @@ final class Incoming {
   boolean read(BiConsumer<String, Packet> receiver) {
     int count;
     try {
-      count = channel.read(buffer);
+      count = Slices.read(channel, buffer);
     } catch (IOException _) {
       count = -1;
     }
@@ -46,12 +76,14 @@ final class Incoming {
       version();
     }
     for (var packet = next(); packet != null; packet = next()) {
-      if (peer != null) {
-        receiver.accept(peer, packet);
-      } else if (packet instanceof Packet.Hello hello
-          && hello.key() == key
-          && Address.isName(hello.name())) {
-        peer = hello.name();
+      if (hello != null) {
+        receiver.accept(hello.name(), packet);
+        received++;
+      } else if (packet instanceof Packet.Hello first
+          && first.key() == key
+          && Address.isName(first.name())) {
+        hello = first;
+        sockets.greeted(this);
       } else {
         throw new WireException("the handshake lacks this process's key");
       }
@@ -59,19 +91,23 @@ final class Incoming {
     if (count < 0 && buffer.hasRemaining()) {
       throw new WireException("the connection closed in the middle of a message");
     }
-    if (buffer.position() > 0) {
+    if (!buffer.hasRemaining() && buffer.capacity() > KEPT) {
+      buffer = ByteBuffer.allocate(KEPT);
+    } else if (buffer.position() > 0) {
       buffer.compact();
     } else if (buffer.limit() < buffer.capacity()) {
       buffer.position(buffer.limit()).limit(buffer.capacity());
     } else {
-      buffer = ByteBuffer.allocate(2 * buffer.capacity()).put(buffer);
+      long doubled = Math.min(2L * buffer.capacity(), Frames.HEAD + Frames.LONGEST);
+      buffer = ByteBuffer.allocate((int) doubled).put(buffer);
     }
     return count >= 0;
   }
 
   private @Nullable Packet next() {
     return versioned
-        ? Frames.next(Packet.class, buffer, peer == null ? LONGEST_HELLO : Frames.LIMIT)
+        ? Frames.next(
+            Packet.class, buffer, hello == null ? LONGEST_HELLO : sockets.longest(hello.name()))
         : null;
   }
 

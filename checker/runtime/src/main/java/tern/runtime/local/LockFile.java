@@ -48,8 +48,10 @@ final class LockFile implements AutoCloseable {
     return lock.size() > 0;
   }
 
-  void markUsed() throws IOException {
+  /// Leaves the mark and syncs it. The lock file's name must be durable already.
+  void markUsed(Disk disk) throws IOException {
     lock.write(ByteBuffer.allocate(1), 0);
+    disk.sync(lock);
   }
 
   @Override

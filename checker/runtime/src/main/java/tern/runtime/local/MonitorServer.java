@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import tern.runtime.Answer;
 import tern.runtime.Bulletin;
 import tern.runtime.Clock;
+import tern.runtime.Lineage;
 import tern.runtime.MonitorNode;
 import tern.runtime.Names;
 import tern.runtime.Report;
@@ -27,7 +28,7 @@ public final class MonitorServer implements AutoCloseable {
     file = new RecordFile<>(site.journal(Names.MONITOR), Bulletin.class, site.disk());
     endpoint = new Endpoint(site, Names.MONITOR);
     try {
-      saved = file.read();
+      saved = file.read().map(MonitorServer::upgraded);
       if (!saved.isEmpty()) {
         trim();
         observer.accept(saved.last());
@@ -39,6 +40,14 @@ public final class MonitorServer implements AutoCloseable {
     }
     node = new MonitorNode(site.model().rules(), saved, new Local());
     nextTick = endpoint.millis();
+  }
+
+  /// Completes a bulletin that was written without lineages. The journals of its ranks had none
+  /// either, so a rank that reports a newly created journal has lost its old one.
+  private static Bulletin upgraded(Bulletin stored) {
+    return stored.journals().isEmpty()
+        ? stored.withJournals(stored.lives().mapValues(_ -> Lineage.NONE))
+        : stored;
   }
 
   private void trim() {

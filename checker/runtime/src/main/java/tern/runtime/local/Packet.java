@@ -10,8 +10,9 @@ import tern.runtime.Report;
 sealed interface Packet {
   /// The first packet on a connection. `name` is the sender's name. `key` is the random key from
   /// the intended receiver's `Address`, which distinguishes that process from others that have used
-  /// its port.
-  record Hello(String name, long key) implements Packet {}
+  /// its port. `ownKey` is the sender's key, and `sent` is the number of packets that a reliable
+  /// link has sent on its earlier connections.
+  record Hello(String name, long key, long ownKey, long sent) implements Packet {}
 
   record Posted(Parcel parcel) implements Packet {}
 

@@ -1,7 +1,9 @@
 package tern.runtime.local;
 
 import io.vavr.collection.Vector;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -48,7 +50,9 @@ final class RecordFile<T> implements AutoCloseable {
   Vector<T> read() {
     try {
       if (Files.exists(path)) {
-        return records(ByteBuffer.wrap(Files.readAllBytes(path)));
+        try (var in = new BufferedInputStream(Files.newInputStream(path))) {
+          return records(in);
+        }
       }
       if (lockFile.wasUsed()) {
         throw new StopException(path + " is missing");
@@ -59,27 +63,41 @@ final class RecordFile<T> implements AutoCloseable {
     }
   }
 
-  private Vector<T> records(ByteBuffer in) {
-    long synced = header(in);
+  private Vector<T> records(InputStream in) throws IOException {
+    long synced = header(ByteBuffer.wrap(in.readNBytes(HEADER)));
     var all = new ArrayList<T>();
     var why = "the record's length is wrong";
+    long position = HEADER;
     try {
-      for (var it = Frames.next(type, in, Frames.LIMIT);
-          it != null;
-          it = Frames.next(type, in, Frames.LIMIT)) {
-        all.add(it);
+      while (true) {
+        var frame = frame(in);
+        var record = Frames.next(type, frame, Frames.LONGEST);
+        if (record == null) {
+          break;
+        }
+        all.add(record);
+        position += frame.limit();
       }
     } catch (WireException e) {
       why = e.getMessage();
     }
-    if (in.position() < synced) {
+    if (position < synced) {
       throw new StopException(
-          "%s is damaged in the record at byte %d: %s".formatted(path, in.position(), why));
+          "%s is damaged in the record at byte %d: %s".formatted(path, position, why));
     }
     return Vector.ofAll(all);
   }
 
-  private long header(ByteBuffer in) {
+  /// Reads the next frame, or as much of it as the file holds.
+  private static ByteBuffer frame(InputStream in) throws IOException {
+    in.mark(Integer.BYTES);
+    var start = ByteBuffer.wrap(in.readNBytes(Integer.BYTES));
+    in.reset();
+    int length = start.limit() < Integer.BYTES ? 0 : start.getInt();
+    return ByteBuffer.wrap(in.readNBytes(Frames.HEAD + Math.clamp(length, 0, Frames.LONGEST)));
+  }
+
+  private long header(ByteBuffer in) throws IOException {
     if (in.remaining() < HEADER || in.getInt() != MAGIC) {
       throw new StopException(path + " is not a Tern journal: it has no valid header");
     }
@@ -92,9 +110,10 @@ final class RecordFile<T> implements AutoCloseable {
     if (synced != ~in.getLong()) {
       throw new StopException(path + " has a damaged header");
     }
-    if (synced > in.limit()) {
+    long size = Files.size(path);
+    if (synced > size) {
       throw new StopException(
-          "%s is truncated: it has %d of %d bytes".formatted(path, in.limit(), synced));
+          "%s is truncated: it has %d of %d bytes".formatted(path, size, synced));
     }
     return synced;
   }
@@ -104,6 +123,7 @@ final class RecordFile<T> implements AutoCloseable {
   void replace(List<T> records) {
     var fresh = path.resolveSibling(path.getFileName() + ".new");
     try {
+      boolean first = file == null;
       if (file != null) {
         file.close();
       }
@@ -118,8 +138,11 @@ final class RecordFile<T> implements AutoCloseable {
       mark(next);
       disk.sync(next);
       Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
-      Disk.syncNames(path.resolveSibling("."));
-      lockFile.markUsed();
+      disk.syncDirectory(path.resolveSibling("."));
+      if (first) {
+        disk.syncAncestors(path.resolveSibling("."));
+        lockFile.markUsed(disk);
+      }
     } catch (IOException | WireException e) {
       throw new StopException("cannot write " + path, e);
     }
@@ -137,9 +160,10 @@ final class RecordFile<T> implements AutoCloseable {
   }
 
   private void write(FileChannel out, List<T> records) throws IOException {
-    var frames = records.stream().map(record -> Frames.of(type, record)).toArray(ByteBuffer[]::new);
-    while (frames[frames.length - 1].hasRemaining()) {
-      out.write(frames);
+    for (var record : records) {
+      if (!Slices.write(out, Frames.of(type, record, Frames.LONGEST))) {
+        throw new IOException("the file takes no more data");
+      }
     }
   }
 

@@ -20,7 +20,8 @@ import tern.runtime.Storage;
 /// @param home the directory for journals and address files
 /// @param listen the address that this process listens on; port 0 selects a free port
 /// @param disk the operation that syncs journals
-/// @param warnings receives one line for each incoming message that is refused
+/// @param warnings receives one line for each incoming message that is refused, each link within
+///   the cluster that fails, and each caller that is disconnected
 public record Site(
     Model model, Path home, InetSocketAddress listen, Disk disk, Consumer<String> warnings) {
   /// Creates a site that listens on a free loopback port and prints warnings to standard error.

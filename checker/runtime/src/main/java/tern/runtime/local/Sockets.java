@@ -1,37 +1,58 @@
 package tern.runtime.local;
 
+import io.vavr.collection.TreeSet;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.security.SecureRandom;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import tern.runtime.Names;
 import tern.runtime.StopException;
 import tern.runtime.wire.Frames;
 import tern.runtime.wire.WireException;
 
 /// The TCP connections of one process, one for each peer and direction. They are non-blocking and
-/// served by [#poll], without a thread of their own.
+/// served by [#poll], without a thread of their own. A peer that is not a process of the cluster is
+/// a [Caller], and is forgotten when its connections close.
 final class Sockets implements AutoCloseable {
+  /// The number of connections that may wait to be accepted. The operating system may allow fewer.
+  private static final int BACKLOG = 4096;
+
+  /// An observer of outbound connections.
+  interface Losses {
+    /// Reports that the connection to `peer` has ended. Unless `connected`, nothing was sent on it.
+    void lost(String peer, boolean connected);
+  }
+
   private final Site site;
   private final String name;
+  private final TreeSet<String> members;
+  private final long mostUnsent;
+  private final Losses losses;
   private final Selector selector;
   private final long key = new SecureRandom().nextLong();
   private final Map<String, Outgoing> links = new HashMap<>();
-  private final Map<String, Integer> instances = new HashMap<>();
-  private final Set<String> lost = new HashSet<>();
+  private final Map<String, Outgoing> callers = new HashMap<>();
+  private final Map<String, Incoming> inbound = new HashMap<>();
 
-  Sockets(Site site, String name) {
+  /// @param mostUnsent the number of bytes that may wait to be sent to one process of the cluster,
+  ///   or to all callers together
+  Sockets(Site site, String name, long mostUnsent, Losses losses) {
     this.site = site;
     this.name = name;
+    this.mostUnsent = mostUnsent;
+    this.losses = losses;
+    members = Names.members(site.model().rules());
     try {
       selector = Selector.open();
     } catch (IOException e) {
@@ -46,7 +67,7 @@ final class Sockets implements AutoCloseable {
     try {
       var listener = ServerSocketChannel.open();
       listener.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
-      listener.bind(at);
+      listener.bind(at, BACKLOG);
       new Address(at.getAddress().getHostAddress(), listener.socket().getLocalPort(), key)
           .announce(site.home(), name);
     } catch (IOException e) {
@@ -56,46 +77,115 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  /// Sends a packet to the process that currently has the name `to`. Returns false if there is
-  /// none.
+  private boolean isInCluster(String process) {
+    return members.contains(process) || process.equals(Names.MONITOR);
+  }
+
+  /// Returns the size of the longest packet that a process may send.
+  int longest(String sender) {
+    return isInCluster(sender) ? Frames.LONGEST : Frames.LIMIT;
+  }
+
+  /// Sends a packet to the process that currently has the name `to`. Returns false if the packet is
+  /// discarded because there is none.
   ///
   /// @param instance the receiver's incarnation; when it changes, the address is looked up again
   boolean send(String to, int instance, Packet packet) {
-    var link = links.get(to);
+    ByteBuffer frame;
     try {
-      if (!Objects.equals(instances.put(to, instance), instance)
-          || link == null
-          || !link.isOpen()) {
-        link = connect(to, link);
-      }
-      if (link == null || !link.isOpen()) {
-        return false;
-      }
-      link.send(Frames.of(Packet.class, packet));
-      return true;
-    } catch (IOException | WireException e) {
+      frame = Frames.of(Packet.class, packet, longest(name));
+    } catch (WireException e) {
       throw new StopException(name + " cannot send to " + to, e);
+    }
+    if (isInCluster(name) && !isInCluster(to)) {
+      return answer(to, frame);
+    }
+    boolean reliable = members.contains(name) && members.contains(to);
+    var link = links.computeIfAbsent(to, _ -> new Outgoing(this, to, reliable));
+    if (isCongested(to)) {
+      link.abandon("it has left %,d bytes unread".formatted(link.backlog()));
+    }
+    return link.send(instance, frame);
+  }
+
+  /// Whether the connection to a process of the cluster is open or being opened.
+  boolean isOpen(String to) {
+    var link = links.get(to);
+    return link != null && link.isOpen();
+  }
+
+  /// Whether so much waits to be sent to a process that a further packet would end the connection.
+  boolean isCongested(String to) {
+    var link = links.get(to);
+    return link != null && link.backlog() > mostUnsent;
+  }
+
+  /// Sends a frame to a caller. While too many answers are unread, disconnects the caller that has
+  /// the most.
+  private boolean answer(String to, ByteBuffer frame) {
+    var link = callers.getOrDefault(to, new Outgoing(this, to, false));
+    boolean queued = link.send(0, frame);
+    if (link.isOpen()) {
+      callers.put(to, link);
+    } else {
+      closed(link, false);
+    }
+    long most = Math.min(mostUnsent, Runtime.getRuntime().maxMemory() / 8);
+    while (link.backlog() > 0
+        && callers.values().stream().mapToLong(Outgoing::backlog).sum() > most) {
+      var slowest = Collections.max(callers.values(), Comparator.comparingLong(Outgoing::backlog));
+      var why = "it has left %,d bytes unread".formatted(slowest.backlog());
+      site.warnings().accept("%s disconnects %s: %s".formatted(name, slowest.to, why));
+      slowest.abandon(why);
+    }
+    return queued;
+  }
+
+  /// Returns the number of peers for which this process holds any state.
+  int peers() {
+    return TreeSet.ofAll(links.keySet()).addAll(callers.keySet()).addAll(inbound.keySet()).size();
+  }
+
+  @Nullable Address address(String of) {
+    return Address.read(site.home(), of);
+  }
+
+  Packet hello(Address to, long sent) {
+    return new Packet.Hello(name, to.key(), key, sent);
+  }
+
+  void register(SocketChannel channel, int operations, Outgoing link) throws IOException {
+    channel.register(selector, operations, link);
+  }
+
+  /// Prints a warning that the link between two processes of the cluster has failed.
+  void report(String to, String why) {
+    if (isInCluster(name) && isInCluster(to)) {
+      site.warnings().accept("%s has no connection to %s: %s".formatted(name, to, why));
     }
   }
 
-  private @Nullable Outgoing connect(String to, @Nullable Outgoing old) throws IOException {
-    var address = Address.read(site.home(), to);
-    if (address == null || (old != null && old.leadsTo(address))) {
-      return old;
+  /// Handles the end of an outbound connection. If it led to a caller, hangs up the caller's own
+  /// connection too, so that the caller does not wait for answers that were lost.
+  void closed(Outgoing link, boolean connected) {
+    losses.lost(link.to, connected);
+    if (!links.containsKey(link.to)) {
+      callers.remove(link.to);
+      hangUp(link.to);
     }
-    if (old != null) {
-      old.close();
-    }
-    var link = new Outgoing(name, address, selector, () -> lost.add(to));
-    links.put(to, link);
-    return link;
+  }
+
+  /// Makes a peer close its connection to this process.
+  void hangUp(String peer) {
+    Optional.ofNullable(inbound.get(peer)).ifPresent(Incoming::hangUp);
   }
 
   /// Waits up to `millis` milliseconds, and delivers the packets that have arrived. `receiver` can
   /// refuse a packet by throwing a [WireException], which closes that connection.
   ///
-  /// @return the names of the peers whose outbound connection has broken
-  List<String> poll(long millis, BiConsumer<String, Packet> receiver) {
+  /// @throws StopException if messages from a live rank or client have been lost
+  void poll(long millis, BiConsumer<String, Packet> receiver) {
+    links.values().forEach(Outgoing::retry);
     try {
       if (millis > 0) {
         selector.select(millis);
@@ -111,35 +201,48 @@ final class Sockets implements AutoCloseable {
     } catch (IOException e) {
       throw new StopException(name + " cannot accept a connection", e);
     }
-    var broken = List.copyOf(lost);
-    lost.clear();
-    return broken;
   }
 
   private void serve(SelectionKey ready, BiConsumer<String, Packet> receiver) throws IOException {
     if (ready.attachment() instanceof Incoming in) {
-      try {
-        if (!in.read(receiver)) {
-          close(ready.channel());
+      if (!read(in, receiver)) {
+        in.close();
+        if (!members.contains(in.peer())) {
+          inbound.remove(in.peer(), in);
         }
-      } catch (WireException e) {
-        site.warnings()
-            .accept("%s refuses a message from %s: %s".formatted(name, in.peer(), e.getMessage()));
-        close(ready.channel());
       }
     } else if (ready.attachment() instanceof Outgoing out) {
       if (ready.isReadable()) {
-        out.close();
+        out.fail("the other end has closed it");
       } else {
         out.flush();
       }
     } else {
-      var channel = ((ServerSocketChannel) ready.channel()).accept();
-      if (channel != null) {
-        channel
-            .configureBlocking(false)
-            .register(selector, SelectionKey.OP_READ, new Incoming(channel, key));
+      var listener = (ServerSocketChannel) ready.channel();
+      for (var it = listener.accept(); it != null; it = listener.accept()) {
+        it.configureBlocking(false)
+            .register(selector, SelectionKey.OP_READ, new Incoming(it, key, this));
       }
+    }
+  }
+
+  private boolean read(Incoming in, BiConsumer<String, Packet> receiver) {
+    try {
+      return in.read(receiver);
+    } catch (WireException e) {
+      site.warnings()
+          .accept("%s refuses a message from %s: %s".formatted(name, in.peer(), e.getMessage()));
+      return false;
+    }
+  }
+
+  /// Stops this process if it has missed messages. The protocol cannot recover from lost messages
+  /// between live processes, but it does recover from the failure of a process.
+  void greeted(Incoming in) {
+    if (in.hasGap(inbound.put(in.peer(), in))) {
+      throw new StopException(
+          "%s has missed messages from %s, because their connection broke; restart %1$s to recover"
+              .formatted(name, in.peer()));
     }
   }
 

@@ -28,6 +28,8 @@ final class Codecs {
               Scalar.INT,
               long.class,
               Scalar.LONG,
+              Long.class,
+              Scalar.LONG,
               boolean.class,
               Scalar.BOOLEAN,
               Boolean.class,

@@ -10,8 +10,11 @@ public final class Frames {
   /// The size of a frame's header in bytes.
   public static final int HEAD = 8;
 
-  /// The maximum size of an encoded value: 256 MiB.
+  /// The usual limit on the size of an encoded value: 256 MiB.
   public static final int LIMIT = 1 << 28;
+
+  /// The size of the longest value that a frame can hold: almost 2 GiB.
+  public static final int LONGEST = Integer.MAX_VALUE - 4 * HEAD;
 
   private Frames() {}
 
@@ -19,15 +22,26 @@ public final class Frames {
   ///
   /// @throws WireException if the encoded value exceeds [#LIMIT]
   public static <T> ByteBuffer of(Class<T> type, T value) {
-    var body = Wire.write(type, value);
-    if (body.size() > LIMIT) {
-      throw new WireException("a " + type.getSimpleName() + " is longer than 256 MiB");
+    var frame = of(type, value, LIMIT);
+    return ByteBuffer.allocate(frame.remaining()).put(frame).flip();
+  }
+
+  /// Encodes a value as a frame, in a buffer that is ready to be written to a channel. The buffer's
+  /// array may be longer than the frame.
+  ///
+  /// @throws WireException if the encoded value is longer than `limit` bytes
+  public static <T> ByteBuffer of(Class<T> type, T value, int limit) {
+    var out = new Sink();
+    out.bytes(new byte[HEAD]);
+    Codecs.of(type).write(value, out);
+    int length = out.size() - HEAD;
+    if (length > limit) {
+      throw new WireException(
+          "a %s is longer than %d MiB".formatted(type.getSimpleName(), limit >> 20));
     }
-    return ByteBuffer.allocate(HEAD + body.size())
-        .putInt(body.size())
-        .putInt(checksum(body))
-        .put(body.array)
-        .flip();
+    var crc = new CRC32C();
+    crc.update(out.buffer().position(HEAD));
+    return out.buffer().putInt(0, length).putInt(Integer.BYTES, (int) crc.getValue());
   }
 
   /// Reads the next frame from a buffer and decodes it. Returns null, and consumes nothing, if the

@@ -1,5 +1,6 @@
 package tern.runtime.wire;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /// A growable output buffer for the wire format.
@@ -47,17 +48,30 @@ final class Sink {
     if (length < 0x80) {
       bytes[start] = (byte) length;
     } else {
-      var body = Arrays.copyOfRange(bytes, start + 1, size);
+      int prefix = Math.ceilDiv(Integer.SIZE - Integer.numberOfLeadingZeros(length), 7);
+      reserve(prefix);
+      System.arraycopy(bytes, start + 1, bytes, start + prefix, length);
       size = start;
       number(length);
-      bytes(body);
+      size += length;
     }
   }
 
   private void reserve(int more) {
     if (more > bytes.length - size) {
-      bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, more), 2 * size));
+      long needed = (long) size + more;
+      if (needed > Frames.LONGEST) {
+        throw new WireException("a value is longer than 2 GiB");
+      }
+      // The margin lets `part` insert the lengths before a large value without another copy.
+      long wanted = Math.max(needed + 128, size + size / 2L);
+      bytes = Arrays.copyOf(bytes, (int) Math.min(wanted, Frames.LONGEST));
     }
+  }
+
+  /// Returns the bytes written, without copying them.
+  ByteBuffer buffer() {
+    return ByteBuffer.wrap(bytes, 0, size);
   }
 
   Bytes done() {

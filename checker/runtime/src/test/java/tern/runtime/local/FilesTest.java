@@ -1,7 +1,9 @@
 package tern.runtime.local;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.runtime.Fixtures.A;
@@ -11,12 +13,16 @@ import static tern.runtime.Fixtures.R0;
 import io.vavr.collection.Vector;
 import io.vavr.control.Option;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import tern.kernel.Dir;
 import tern.runtime.Answer;
@@ -27,6 +33,7 @@ import tern.runtime.Server;
 import tern.runtime.StopException;
 import tern.runtime.TreeChange;
 import tern.runtime.wire.Bytes;
+import tern.runtime.wire.Frames;
 
 class FilesTest {
   private static Path journal(Path home) {
@@ -108,6 +115,91 @@ class FilesTest {
           assertThrows(StopException.class, () -> site.rank(R0)).getMessage());
       assertEquals(address, Address.read(home, "r0"));
     }
+  }
+
+  /// A disk that notes its syncs. A sync of a file is noted with the file's size.
+  private record Noting(Path home, List<String> calls) implements Disk {
+    @Override
+    public void sync(FileChannel file) throws IOException {
+      calls.add(file.size() + " bytes");
+    }
+
+    @Override
+    public void syncDirectory(Path directory) throws IOException {
+      if (directory.toRealPath().startsWith(home.toRealPath())) {
+        calls.add("/" + home.toRealPath().relativize(directory.toRealPath()));
+      }
+    }
+  }
+
+  @Test
+  void aNewJournalIsSyncedThenItsPathThenTheMarkInItsLock(@TempDir Path home) {
+    var disk = new Noting(home, new ArrayList<>());
+    try (var file = new RecordFile<>(home.resolve("new/cluster/j"), String.class, disk)) {
+      file.replace(List.of("one"));
+      assertEquals(List.of("35 bytes", "/new/cluster", "/new", "/", "1 bytes"), disk.calls());
+      disk.calls().clear();
+      file.replace(List.of("two"));
+      assertEquals(List.of("35 bytes", "/new/cluster"), disk.calls());
+    }
+  }
+
+  @Test
+  void aNewStoreIsSyncedWithItsPath(@TempDir Path home) throws IOException {
+    var disk = new Noting(home, new ArrayList<>());
+    FileStorage.create(home.resolve("new/files"), Fixtures.MODEL.rules().tree(), disk);
+    assertEquals(List.of("37 bytes", "/new/files", "/new/files/a", "/new", "/"), disk.calls());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aJournalHoldsARecordOfMoreThan256MiB(@TempDir Path home) {
+    try (var file = new RecordFile<>(home.resolve("j"), Bytes.class, _ -> {})) {
+      file.replace(List.of(Bytes.of(new byte[Frames.LIMIT + 1])));
+      assertEquals(Frames.LIMIT + 1, file.read().single().size());
+    }
+  }
+
+  @Test
+  void aRankWhoseStoreIsLostOrReplacedDoesNotStart(@TempDir Path home) throws IOException {
+    var root = home.resolve("files");
+    var tree = Fixtures.MODEL.rules().tree();
+    FileStorage.create(root, tree);
+    var records =
+        Vector.ofAll(
+            new Node(Fixtures.MODEL, R0, Vector.empty(), new FileStorage(root)).ready().records());
+    Executable restart = () -> new Node(Fixtures.MODEL, R0, records, new FileStorage(root));
+    FileStorage.create(root, tree);
+    assertDoesNotThrow(restart);
+    Files.move(root, home.resolve("away"));
+    assertTrue(assertThrows(StopException.class, restart).toString().contains("lost the store"));
+    assertEquals(
+        root.resolve("a") + " is missing; restore it",
+        assertThrows(StopException.class, () -> new FileStorage(root).read(A, Bytes.of("f")))
+            .getMessage());
+    FileStorage.create(root, tree);
+    assertTrue(assertThrows(StopException.class, restart).toString().contains("lost the store"));
+    var overwrite = FileStorage.write(".tern-store", Bytes.EMPTY);
+    assertTrue(new FileStorage(root).objection(Dir.ROOT, overwrite).isDefined());
+  }
+
+  @Test
+  void aStoreIsBehindWhileItsDirtyFilesFillAnEighthOfItsCapacity(@TempDir Path home)
+      throws IOException {
+    FileStorage.create(home, Fixtures.MODEL.rules().tree());
+    var storage = new FileStorage(home);
+    var half = Bytes.of(new byte[(int) (storage.capacity() / 16)]);
+    storage.apply(A, FileStorage.write("f", half));
+    storage.apply(A, FileStorage.write("f", half));
+    assertFalse(storage.isBehind());
+    storage.unpack(B, storage.pack(A::equals).get(A).get());
+    assertTrue(storage.isBehind());
+    storage.retain(A::equals);
+    assertFalse(storage.isBehind());
+    storage.apply(B, FileStorage.write("f", half));
+    assertTrue(storage.isBehind());
+    storage.writeBack(B::equals);
+    assertFalse(storage.isBehind());
   }
 
   @Test

@@ -47,7 +47,7 @@ class SocketsTest {
           ByteBuffer.allocate(200)
               .putInt(RecordFile.MAGIC)
               .putInt(version)
-              .put(Frames.of(Packet.class, new Packet.Hello(name, address.key() + keyError)))
+              .put(Frames.of(Packet.class, new Packet.Hello(name, address.key() + keyError, 1, 0)))
               .put(Frames.of(Packet.class, new Packet.Posted(new Parcel.Marker(R1, R0, 1))))
               .flip();
       try (var out = SocketChannel.open(new InetSocketAddress(LOOPBACK, address.port()))) {
