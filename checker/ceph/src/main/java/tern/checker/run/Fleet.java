@@ -1,17 +1,20 @@
 package tern.checker.run;
 
+import io.vavr.collection.Vector;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tern.runtime.Answer;
@@ -31,18 +34,25 @@ import tern.tla.UserError;
 /// Manages the processes of a run: starts them, kills them, and sends them requests. A run has a
 /// single thread, so it must do all its waiting in this class, which polls the sockets meanwhile.
 final class Fleet implements AutoCloseable {
+  /// The number of ticks that a wait may last, on a disk that is not slowed down.
+  private static final int TIMEOUT = 450;
+
   private final Path home;
   private final Function<String, Jvm> jvms;
-  private final Duration timeout;
+  private final Patience patience;
   private final Caller caller;
   private final Map<String, Process> processes = new LinkedHashMap<>();
+
+  /// The processes that have been started, but have not replied to any request yet.
+  private final Set<String> starting = new HashSet<>();
+
   private Runnable whileWaiting = () -> {};
 
   /// Writes the cluster's configuration to `home`, but starts no process.
   Fleet(Setup setup, Path home, Function<String, Jvm> jvms) throws IOException {
     this.home = home;
     this.jvms = jvms;
-    timeout = Duration.ofSeconds(45).plusMillis(100L * setup.slowDisk());
+    patience = new Patience(TIMEOUT + setup.slowDisk(), () -> System.nanoTime() / 1_000_000);
     setup.write(home);
     // Ignore warnings, because killed processes leave truncated messages.
     caller =
@@ -71,10 +81,18 @@ final class Fleet implements AutoCloseable {
           Cleanup.start(
               jvms.apply(name)
                   .command(Daemon.class, home.toString(), name)
-                  .redirectError(errors(name).toFile())));
+                  .redirectErrorStream(true)
+                  .redirectOutput(errors(name).toFile())));
+      starting.add(name);
     } catch (IOException e) {
       throw new UserError("cannot start " + name + ": " + TextFiles.reason(e), e);
     }
+  }
+
+  /// Starts the successor of a rank that has exited because the monitor gave it up.
+  void replace(String name) {
+    patience.givenUp(name);
+    start(name);
   }
 
   private Path errors(String name) {
@@ -93,6 +111,7 @@ final class Fleet implements AutoCloseable {
   void kill(String name) {
     process(name).destroyForcibly().onExit().join();
     processes.remove(name);
+    starting.remove(name);
     caller.poll(0);
   }
 
@@ -116,24 +135,30 @@ final class Fleet implements AutoCloseable {
     return processes.keySet().stream().filter(name -> !process(name).isAlive()).toList();
   }
 
-  /// Returns the last line of an exited process's error output, ignoring stack frames and warnings
-  /// about refused messages.
-  String lastErrorLine(String name) {
-    return TextFiles.peek(errors(name))
-        .lines()
-        .filter(line -> !line.startsWith("\t") && !line.contains(" refuses a message "))
-        .reduce((_, last) -> last)
-        .orElse(
-            "%s exited with code %d and no error message"
-                .formatted(name, process(name).exitValue()));
+  /// Returns one line that says why a process has exited.
+  String whyEnded(String name) {
+    return whyEnded(name, process(name).exitValue(), TextFiles.peek(errors(name)));
+  }
+
+  /// Returns one line that says why a process has exited, given its exit code and output. A process
+  /// that stops itself exits with code 2 after such a line. Any other output is from the JVM.
+  static String whyEnded(String name, int code, String output) {
+    var lines =
+        Vector.ofAll(output.lines())
+            .reject(
+                line -> line.isBlank() || line.startsWith("\t") || line.startsWith(Daemon.WARNING));
+    if (code == 2 && !lines.isEmpty()) {
+      return lines.last();
+    }
+    return "%s exited with code %d".formatted(name, code)
+        + (lines.isEmpty() ? " and no error message" : lines.take(4).mkString(": ", "; ", ""));
   }
 
   void await(String what, BooleanSupplier done) {
-    long start = System.nanoTime();
+    int start = patience.now();
     while (!done.getAsBoolean()) {
-      if (System.nanoTime() - start > timeout.toNanos()) {
-        throw new RunFailure("stuck: waited %d s for %s".formatted(timeout.toSeconds(), what));
-      }
+      starting.forEach(patience::starting);
+      patience.check(start, what);
       caller.poll(1);
       whileWaiting.run();
     }
@@ -144,9 +169,24 @@ final class Fleet implements AutoCloseable {
     await("time to pass", () -> System.nanoTime() - start >= millis * 1e6);
   }
 
+  /// Sends a request without waiting for the answer. A late answer is a sign of a slow machine.
+  void ask(String to, Operation operation, Consumer<Answer> then) {
+    int asked = patience.now();
+    caller.ask(
+        to,
+        operation,
+        answer -> {
+          if (answer instanceof Answer.Done) {
+            starting.remove(to);
+            patience.replied(to, asked);
+          }
+          then.accept(answer);
+        });
+  }
+
   Answer ask(String to, Operation operation) {
     var answers = new ArrayList<Answer>();
-    caller.ask(to, operation, answers::add);
+    ask(to, operation, answers::add);
     await("a reply from " + to, () -> !answers.isEmpty());
     return answers.getFirst();
   }

@@ -52,6 +52,6 @@ public record Jvm(List<Path> classPath, List<String> options) {
             classPath.stream().map(Path::toString).collect(joining(File.pathSeparator)),
             main.getName()));
     words.addAll(List.of(arguments));
-    return new ProcessBuilder(words).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    return new ProcessBuilder(words);
   }
 }

@@ -74,7 +74,7 @@ public final class Lead {
           fleet
               .ended()
               .forEach(name -> {
-                var words = fleet.lastErrorLine(name);
+                var words = fleet.whyEnded(name);
                 throw words.contains("aborts on assertion")
                     ? new RunFailure(words)
                     : new UserError(words);
@@ -84,6 +84,8 @@ public final class Lead {
       return lead.run();
     } catch (RunFailure e) {
       return new Ending(false, List.of(), "DIVERGES: " + e.getMessage());
+    } catch (Patience.TooSlow e) {
+      throw new UserError(String.valueOf(e.getMessage()), e);
     }
   }
 

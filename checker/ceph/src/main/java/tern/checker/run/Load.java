@@ -73,10 +73,15 @@ final class Load {
     }
   }
 
+  /// Creates `count` files in directory `d`, skipping the names of its subdirectories.
   private void create(Dir d, int count) throws IOException {
-    for (int i = 0; i < count; i++) {
-      files.add(new Tracked(d, i + ".txt"));
-      Files.writeString(path(files.getLast()), "0");
+    int wanted = files.size() + count;
+    for (int i = 0; files.size() < wanted; i++) {
+      var file = new Tracked(d, i + ".txt");
+      if (!Files.isDirectory(path(file))) {
+        files.add(file);
+        Files.writeString(path(file), "0");
+      }
     }
   }
 

@@ -7,32 +7,75 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.fuzz.EventLog;
+import tern.kernel.Event;
 import tern.tla.trace.TraceHead;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The verdict of a run.
 public final class Outcome {
+  private final Plan plan;
   private final Load load;
   private final Optional<String> failure;
+  private final Optional<String> tooSlow;
   private final String owners;
   private final LogReplay.Result replay;
   private final FreezeStats freezes;
 
   Outcome(
+      Plan plan,
       Load load,
       Optional<String> failure,
+      Optional<String> tooSlow,
       String owners,
       LogReplay.Result replay,
       FreezeStats freezes) {
+    this.plan = plan;
     this.load = load;
+    this.tooSlow = tooSlow;
     this.failure = failure;
     this.owners = owners;
     this.replay = replay;
     this.freezes = freezes;
   }
 
-  /// Whether every check has passed.
+  /// Whether the run has tested the cluster, and every check has passed.
   public boolean isWell() {
+    return nothingFailed() && inconclusive().isEmpty();
+  }
+
+  /// Returns the reason why the run proves nothing, although no check has failed.
+  public Optional<String> inconclusive() {
+    return nothingFailed() ? tooSlow.or(this::untested) : Optional.empty();
+  }
+
+  private Optional<String> untested() {
+    boolean disturbed =
+        plan.monitorKills() + replay.treeChanges() > 0
+            || replay.events().stream()
+                .anyMatch(it ->
+                    it instanceof Event.ExportLoggedFinish
+                        || it instanceof Event.Halt
+                        || it instanceof Event.PublishStopping);
+    if (!disturbed || load.writes() == 0) {
+      return Optional.of(
+          "the run tested nothing: %s; raise --handovers or --kill"
+              .formatted(disturbed ? "no write was acknowledged" : "nothing migrated or failed"));
+    }
+    return plan.setup()
+        .fault()
+        .map(fault ->
+            "the fault %s had no effect that the checks could see; raise %s"
+                .formatted(
+                    fault,
+                    switch (fault) {
+                      case THAWED, EMPTY_EXPORT, LOSSY -> "--handovers";
+                      case EARLY_ACK, UNSYNCED -> "--kill and --slow-disk";
+                      case EMPTY_IMPORT, EMPTY_CHECKPOINT -> "--kill and --files";
+                    }))
+        .toJavaOptional();
+  }
+
+  private boolean nothingFailed() {
     return failure.isEmpty()
         && load.wrong().isEmpty()
         && replay.violations().isEmpty()
@@ -48,16 +91,17 @@ public final class Outcome {
   public List<String> lines() {
     var rows = new LinkedHashMap<String, String>();
     var wrong = load.wrong();
+    var early = failure.or(() -> tooSlow.map(_ -> "the run ended early"));
     rows.put(
         "files",
         "%,d writes acknowledged; %s; %s"
             .formatted(
                 load.writes(),
-                failure.isEmpty() ? "%,d files read back".formatted(load.size()) : "not read back",
+                early.isEmpty() ? "%,d files read back".formatted(load.size()) : "not read back",
                 wrong.isEmpty()
                     ? "none wrong"
                     : "%,d WRONG: %s".formatted(wrong.size(), wrong.getFirst())));
-    rows.put("owners", failure.map(why -> "unknown: " + why).orElse(owners));
+    rows.put("owners", early.map(why -> "unknown: " + why).orElse(owners));
     rows.put(
         "replay",
         replay
@@ -96,8 +140,15 @@ public final class Outcome {
     }
     return Stream.concat(
             rows.entrySet().stream().map(row -> "%-12s%s".formatted(row.getKey(), row.getValue())),
-            Stream.of(isWell() ? "All checks passed." : "At least one check FAILED."))
+            Stream.of(summary()))
         .toList();
+  }
+
+  private String summary() {
+    if (inconclusive().isPresent()) {
+      return "The run is INCONCLUSIVE.";
+    }
+    return isWell() ? "All checks passed." : "At least one check FAILED.";
   }
 
   /// Returns the verdict as one JSON object.
@@ -115,6 +166,7 @@ public final class Outcome {
             .put("treeChanges", replay.treeChanges())
             .put("unsent", replay.unsent());
     failure.ifPresent(why -> all.put("failure", why));
+    inconclusive().ifPresent(why -> all.put("inconclusive", why));
     replay.divergence().ifPresent(where -> all.put("divergence", where));
     replay.violations().forEach(all.putArray("violations")::add);
     freezes.millis().forEach(all.putArray("frozenMillis")::add);

@@ -53,17 +53,15 @@ final class StatusPoller {
 
   private void look(String name, long now) {
     if (asking.add(name)) {
-      fleet
-          .caller()
-          .ask(
-              name,
-              new Order.Look(dirs).operation(),
-              answer -> {
-                asking.remove(name);
-                Fleet.status(answer)
-                    .ifPresentOrElse(
-                        status -> seen.put(name, new Seen(now, status)), () -> seen.remove(name));
-              });
+      fleet.ask(
+          name,
+          new Order.Look(dirs).operation(),
+          answer -> {
+            asking.remove(name);
+            Fleet.status(answer)
+                .ifPresentOrElse(
+                    status -> seen.put(name, new Seen(now, status)), () -> seen.remove(name));
+          });
     }
   }
 

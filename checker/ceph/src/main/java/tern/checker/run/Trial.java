@@ -48,10 +48,15 @@ public final class Trial {
       Plan plan, Path home, Jvm jvm, Consumer<String> out, Consumer<Picture> view)
       throws IOException {
     Trial trial;
-    Optional<String> failure;
+    Optional<String> failure = Optional.empty();
+    Optional<String> tooSlow = Optional.empty();
     try (var fleet = new Fleet(plan.setup(), home, _ -> jvm)) {
       trial = new Trial(plan, home, fleet, out, view);
-      failure = trial.run(Chaos::run);
+      try {
+        failure = trial.run(Chaos::run);
+      } catch (Patience.TooSlow e) {
+        tooSlow = Optional.ofNullable(e.getMessage());
+      }
     }
     var freezes = new FreezeStats(plan.first(), plan.handovers());
     var file = home.resolve("merged.log");
@@ -61,8 +66,10 @@ public final class Trial {
         throw new UserError("cannot write " + file);
       }
       return new Outcome(
+          plan,
           trial.load,
           failure,
+          tooSlow,
           plan.watched()
               .toVector()
               .map(d -> d + " at " + Names.of(trial.poller.owner(d)))
@@ -133,16 +140,16 @@ public final class Trial {
   }
 
   /// Restarts a rank that exited because the monitor marked it as failed. An assertion failure ends
-  /// the run instead, as it is terminal in the model.
+  /// the run instead, as it is terminal in the model, and so does a journal that has lost records.
   private void replace(String name) {
-    var words = fleet.lastErrorLine(name);
-    if (words.contains("aborts on assertion")) {
+    var words = fleet.whyEnded(name);
+    if (words.contains("aborts on assertion") || words.contains("has an outdated journal")) {
       throw new RunFailure(words);
     }
     if (!words.contains("has given it up")) {
       throw new UserError(words);
     }
     out.accept(words);
-    fleet.start(name);
+    fleet.replace(name);
   }
 }

@@ -14,6 +14,7 @@ import tern.kernel.Repair;
 import tern.runtime.Names;
 import tern.runtime.daemon.Setup;
 import tern.tla.Cleanup;
+import tern.tla.UserError;
 
 /// Speeds up process starts with the JDK's ahead-of-time cache. Training the cache in a short run
 /// takes some seconds, so it is only done if many processes will start.
@@ -60,6 +61,8 @@ public final class WarmStart {
       new Trial(new Plan(setup, 100, 0, 0, 0, 0, 0, 0, 0), home, fleet, _ -> {}, _ -> {})
           .run(Chaos::warmUp);
       fleet.shutDown(first);
+    } catch (Patience.TooSlow e) {
+      throw new UserError(String.valueOf(e.getMessage()), e);
     }
   }
 

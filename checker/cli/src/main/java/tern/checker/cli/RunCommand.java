@@ -7,6 +7,7 @@ import io.vavr.collection.Vector;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +41,8 @@ import tern.tla.trace.TraceHead;
       "The processes are Tern's servers, not Ceph's. After the run, the command verifies "
           + "the files that the clients wrote, and replays every logged step on the kernel.",
       "Exit code: 0 all checks pass, or with --lead, each finding has its expected outcome "
-          + "on the real processes; 1 otherwise; 2 bad input.",
+          + "on the real processes; 1 otherwise; 2 bad input, a machine that is too slow, or a run "
+          + "that tested nothing.",
     },
     footer = {
       "  tern run",
@@ -114,12 +116,10 @@ final class RunCommand extends Subcommand {
     try {
       return lead == null ? runWorkload() : runFindings(lead);
     } catch (IOException e) {
+      var home = directory == null ? System.getProperty("java.io.tmpdir") : directory.toString();
+      var where = e instanceof FileSystemException failed ? failed.getFile() : null;
       throw new UserError(
-          "cannot write to %s: %s"
-              .formatted(
-                  directory == null ? System.getProperty("java.io.tmpdir") : directory,
-                  TextFiles.reason(e)),
-          e);
+          "cannot write to %s: %s".formatted(where == null ? home : where, TextFiles.reason(e)), e);
     }
   }
 
@@ -177,6 +177,9 @@ final class RunCommand extends Subcommand {
       }
       if (trace != null) {
         OutputFile.write(trace, outcome.trace(head(plan)));
+      }
+      if (outcome.inconclusive().isPresent()) {
+        throw new UserError(outcome.inconclusive().get());
       }
       return outcome.isWell();
     }

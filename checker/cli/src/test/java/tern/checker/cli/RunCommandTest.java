@@ -68,6 +68,22 @@ class RunCommandTest {
   }
 
   @Test
+  void aRunThatDidNothingIsInconclusive() {
+    says(
+        tern(2, "run --ranks 2 --clients 0 --files 1 --handovers 0 --kill 0 --json"),
+        "{\"well\":false,",
+        "\"inconclusive\":\"the run tested nothing");
+  }
+
+  @Test
+  void aRunWhoseFaultCouldNotActIsInconclusive() {
+    says(
+        tern(2, "run --ranks 2 --clients 0 --files 1 --handovers 0 --kill 1 --fault lossy"),
+        "The run is INCONCLUSIVE.",
+        "the fault lossy had no effect that the checks could see; raise --handovers");
+  }
+
+  @Test
   void theLessonMatchesTheOutputOfRunLead() {
     var lesson = TextFiles.read(Path.of("../page/src/main/lessons/11-real.md"));
     says(
