@@ -1,10 +1,9 @@
 ----------------------------- MODULE Properties -----------------------------
 (***************************************************************************)
-(* All invariants, and the refinement of Ownership. Each subject has its   *)
-(* own module:                                                             *)
+(* All invariants and action properties. Each subject has its own module:  *)
 (*                                                                         *)
 (*   PropertiesOfOwnership    each dirfrag has one owner                   *)
-(*   PropertiesOfPhases       authority and freeze match the phase         *)
+(*   PropertiesOfPhases       a migration's phases, authority and freeze   *)
 (*   PropertiesOfQuiescence   nothing is stuck, and the ranks agree        *)
 (*   PropertiesOfClients      sessions and caps                            *)
 (*   PropertiesOfBookkeeping  the pins, flags and counters of one rank     *)

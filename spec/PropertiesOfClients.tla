@@ -84,4 +84,21 @@ UnmountInv ==
 (* Without it: an evicted client keeps its caps, and other clients wait    *)
 (* for them.                                                               *)
 BlacklistInv == \A r \in Up_ : \A c \in Blacklist(mds[r]) : ~IsKillable(mds[r], c)
+
+LOCAL SessionsIn(m, state) == {c \in DOMAIN Sessions(m) : Sessions(m)[c].state = state}
+
+(* Whether a rank may change its blacklist and its sessions from those of  *)
+(* m to those of n.                                                        *)
+LOCAL KeepsBlacklist(m, n) ==
+    (~n.halted /\ n.incarnation = m.incarnation) =>
+        /\ Blacklist(m) \subseteq Blacklist(n)
+        /\ n.incarnation = 1 =>
+               SessionsIn(n, "killing") \subseteq SessionsIn(m, "killing") \cup SessionsIn(m, "stale") \cup Blacklist(n)
+
+(* A running rank never removes a client from its blacklist. It kills a    *)
+(* session only if the session is stale or the client is on that list. A   *)
+(* restarted rank may also kill the session of a client that did not       *)
+(* reconnect.                                                              *)
+(* Without it: a blacklisted client opens a new session, or receives caps. *)
+BlacklistProp == [][Clients # {} => \A r \in Ranks : KeepsBlacklist(mds[r], mds'[r])]_mds
 =============================================================================

@@ -1,7 +1,8 @@
 ------------------------- MODULE PropertiesOfPhases -------------------------
 (***************************************************************************)
 (* The authority and the freeze of a migrating tree match the phase of its *)
-(* migration.                                                              *)
+(* migration, and an export advances through the phases unless something   *)
+(* interferes.                                                             *)
 (***************************************************************************)
 EXTENDS Owing
 LOCAL INSTANCE PropertyPhases
@@ -48,4 +49,42 @@ FrozenUntouchedInv ==
         /\ \A q \in Up_ :
             \/ mds[q].clientPins \cap Region(mds[r], d) = {}
             \/ mds[r].exports[d].state = "NOTIFYING" /\ mds[q].map.state[r] = "failed"
+
+(* A frozen dirfrag has no auth pin.                                       *)
+(* Without it: an operation relies on a dirfrag that is migrating to       *)
+(* another rank.                                                           *)
+FrozenUnpinnedInv ==
+    \A r \in Up_ : \A d \in Held(mds[r]) : IsFrozen(mds[r], d) => mds[r].cache[d].authPins = 0
+
+(* An export leaves LOCKING only after the dentry of its directory is      *)
+(* committed.                                                              *)
+(* Without it: the importer journals a directory whose creation the        *)
+(* exporter loses in a crash.                                              *)
+CommittedExportInv ==
+    \A r \in Up_ : mds[r].uncommitted \cap DOMAIN mds[r].exports \subseteq ExportsOf(mds[r], {"LOCKING"})
+
+(* Whether exactly one export has begun, and nothing interferes with it.   *)
+LOCAL Undisturbed ==
+    /\ \E r \in Ranks : \A q \in Ranks : mds[q].lastTid = (IF q = r THEN 1 ELSE 0)
+    /\ \A r \in Ranks :
+           LET m == mds[r]
+           IN /\ m.map.epoch = FirstMap.epoch /\ ~m.halted /\ ~m.readonly /\ m.locked = Empty
+              /\ \A d \in ExportsOf(m, {"DISCOVERING", "FREEZING"}) : ~m.exports[d].remoteWaiters
+
+(* Whether a step cancels no export, apart from one in PREPPING in a model *)
+(* with locks.                                                             *)
+LOCAL CancelsNothing ==
+    LET phases == {"LOCKING", "DISCOVERING", "FREEZING", "WARNING", "EXPORTING"}
+                      \cup (IF MaxLocks = 0 THEN {"PREPPING"} ELSE {})
+    IN \A r \in Ranks :
+           ExportsOf(mds[r], phases) \subseteq DOMAIN mds'[r].exports \ ExportsOf(mds'[r], {"CANCELLING"})
+
+(* The first export in a cluster is not cancelled unless something         *)
+(* interferes: a second export, a new map, a halted or read-only rank, a   *)
+(* lock, or a request that waits for the freeze. The importer may release  *)
+(* a lock before its refusal arrives, so in a model with locks an export   *)
+(* in PREPPING is exempt.                                                  *)
+(* Without it: a protocol that cancels every export satisfies all other    *)
+(* properties.                                                             *)
+ExportSucceedsProp == [][Undisturbed /\ ~CancelsNothing => ~Undisturbed']_mds
 =============================================================================

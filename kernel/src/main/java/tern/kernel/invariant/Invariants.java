@@ -251,6 +251,17 @@ public final class Invariants {
                   + "The dirfrag of every pending EImportStart is cached.",
               "deferred work is never done, or uses a trimmed object.",
               eachUp(DeferredInvariants::deferredInv)),
+          inv(
+              "FrozenUnpinnedInv",
+              "A frozen dirfrag has no auth pin.",
+              "an operation relies on a dirfrag that is migrating to another rank.",
+              eachUp(PhaseInvariants::frozenUnpinnedInv)),
+          inv(
+              "CommittedExportInv",
+              "An export leaves LOCKING only after the dentry of its directory is " + "committed.",
+              "the importer journals a directory whose creation the exporter loses in a "
+                  + "crash.",
+              eachUp(PhaseInvariants::committedExportInv)),
           prop(
               "OwnershipProp",
               "Migration refines Ownership: the durable journals always name an owner of "
@@ -258,9 +269,24 @@ public final class Invariants {
                   + "SingleDurableOwnerInv adds that they name only one owner.",
               "a crash at the wrong moment loses a directory.",
               new Check.OfSteps<>(
-                  Ownership::durable,
-                  Ownership::everyDirfragHasAnOwner,
-                  Ownership::ownershipProp)));
+                  Ownership::durable, Ownership::everyDirfragHasAnOwner, Ownership::ownershipProp)),
+          prop(
+              "ExportSucceedsProp",
+              "The first export in a cluster is not cancelled unless something "
+                  + "interferes: a second export, a new map, a halted or read-only rank, a "
+                  + "lock, or a request that waits for the freeze. The importer may release a "
+                  + "lock before its refusal arrives, so in a model with locks an export in "
+                  + "PREPPING is exempt.",
+              "a protocol that cancels every export satisfies all other properties.",
+              steps(ExportProgress::of, ExportProgress::exportSucceedsProp)),
+          prop(
+              "BlacklistProp",
+              "A running rank never removes a client from its blacklist. It kills a "
+                  + "session only if the session is stale or the client is on that list. A "
+                  + "restarted rank may also kill the session of a client that did not "
+                  + "reconnect.",
+              "a blacklisted client opens a new session, or receives caps.",
+              steps(BlacklistView::of, BlacklistView::blacklistProp)));
 
   private static final Vector<Property> MUST_BE_FOUND =
       Vector.of(
@@ -379,6 +405,10 @@ public final class Invariants {
   private static <V> Check ranks(
       BiFunction<Model, Mds, V> view, BiPredicate<Model, TreeMap<Rank, V>> test) {
     return new Check.OfRanks<>(view, test);
+  }
+
+  private static <V> Check steps(BiFunction<Model, Mds, V> view, Check.StepTest<V> test) {
+    return new Check.OfSteps<>(view, (_, _) -> true, test);
   }
 
   private static <V> Check quiet(

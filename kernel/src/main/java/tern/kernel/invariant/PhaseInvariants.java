@@ -9,6 +9,7 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Freezing;
 import tern.kernel.cache.Tree;
 import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
@@ -102,5 +103,20 @@ final class PhaseInvariants {
             && ranks
                 .valuesIterator()
                 .forAll(other -> other.runsNoRequestIn(exporter._2, exporter._1)));
+  }
+
+  /// A frozen dirfrag has no auth pin.
+  ///
+  /// Without it: an operation relies on a dirfrag that is migrating to another rank.
+  static boolean frozenUnpinnedInv(Model model, Mds m) {
+    return m.cache().forAll(entry -> entry._2.authPins() == 0 || !Freezing.isFrozen(m, entry._1));
+  }
+
+  /// An export leaves LOCKING only after the dentry of its directory is committed.
+  ///
+  /// Without it: the importer journals a directory whose creation the exporter loses in a crash.
+  static boolean committedExportInv(Model model, Mds m) {
+    return m.exports()
+        .forAll(entry -> entry._2 instanceof Export.Locking || !m.uncommitted().contains(entry._1));
   }
 }

@@ -197,7 +197,17 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             "FrozenUntouchedInv",
             "a request works in a frozen tree",
             0,
-            m -> frozen(m, A, A).withExport(A, warning()).withClientPins(TreeSet.of(A))));
+            m -> frozen(m, A, A).withExport(A, warning()).withClientPins(TreeSet.of(A))),
+        broken(
+            "FrozenUnpinnedInv",
+            "a frozen dirfrag has an auth pin",
+            0,
+            m -> frozen(m, A, A).withDirfrag(A, f -> f.addAuthPins(1))),
+        broken(
+            "CommittedExportInv",
+            "an uncommitted directory is being exported",
+            0,
+            m -> m.withExport(A, warning()).withUncommitted(TreeSet.of(A))));
   }
 
   private static Vector<Broken> ofPins() {

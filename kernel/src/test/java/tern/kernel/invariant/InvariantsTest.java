@@ -39,6 +39,8 @@ final class InvariantsTest {
                 ClientInvariants.class,
                 RestInvariants.class,
                 Ownership.class,
+                ExportProgress.class,
+                BlacklistView.class,
                 ReachClaims.class)
             .flatMap(Texts::ofClass);
     var table =

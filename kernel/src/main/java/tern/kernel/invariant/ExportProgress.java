@@ -1,0 +1,70 @@
+package tern.kernel.invariant;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import java.util.function.Predicate;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Model;
+import tern.kernel.exporting.Export;
+
+/// The part of a rank's state that the property `ExportSucceedsProp` reads. All ranks at which
+/// something interferes with an export have the same value.
+///
+/// @param undisturbed whether nothing at this rank interferes with an export
+/// @param begun whether the rank has begun an export
+/// @param running the roots of the exports that have not been cancelled
+/// @param required those of `running` that must still be running after the next step
+record ExportProgress(
+    boolean undisturbed, boolean begun, TreeSet<Dir> running, TreeSet<Dir> required) {
+  private static final ExportProgress DISTURBED =
+      new ExportProgress(false, false, TreeSet.empty(), TreeSet.empty());
+
+  static ExportProgress of(Model model, Mds m) {
+    boolean disturbed =
+        m.lastTid() > 1
+            || m.map().epoch() != model.rules().firstMap().epoch()
+            || m.halted()
+            || m.readonly()
+            || !m.locked().isEmpty()
+            || m.exports().exists(e -> e._2 instanceof Export.Freezable it && it.remoteWaiters());
+    return disturbed
+        ? DISTURBED
+        : new ExportProgress(
+            true,
+            m.lastTid() == 1,
+            roots(m, export -> !(export instanceof Export.Cancelling)),
+            roots(m, export -> mustContinue(model, export)));
+  }
+
+  private static TreeSet<Dir> roots(Mds m, Predicate<Export> test) {
+    return TreeSet.ofAll(m.exports().filterValues(test).keySet());
+  }
+
+  private static boolean mustContinue(Model model, Export export) {
+    return switch (export) {
+      case Export.Locking _, Export.Freezable _, Export.Warning _, Export.Exporting _ -> true;
+      case Export.Prepping _ -> model.bounds().locks() == 0;
+      case Export.LoggingFinish _, Export.Notifying _, Export.Cancelling _ -> false;
+    };
+  }
+
+  /// The first export in a cluster is not cancelled unless something interferes: a second export, a
+  /// new map, a halted or read-only rank, a lock, or a request that waits for the freeze. The
+  /// importer may release a lock before its refusal arrives, so in a model with locks an export in
+  /// PREPPING is exempt.
+  ///
+  /// Without it: a protocol that cancels every export satisfies all other properties.
+  static boolean exportSucceedsProp(
+      Model model, TreeMap<Rank, ExportProgress> before, TreeMap<Rank, ExportProgress> after) {
+    return !isUndisturbed(before)
+        || !isUndisturbed(after)
+        || before.forAll(rank -> after.get(rank._1).get().running.containsAll(rank._2.required));
+  }
+
+  /// Whether exactly one export has begun, and nothing interferes with it. TLA+: `Undisturbed`.
+  private static boolean isUndisturbed(TreeMap<Rank, ExportProgress> ranks) {
+    return ranks.forAll(rank -> rank._2.undisturbed) && ranks.count(rank -> rank._2.begun) == 1;
+  }
+}
