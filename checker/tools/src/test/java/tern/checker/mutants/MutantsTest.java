@@ -84,19 +84,24 @@ final class MutantsTest {
     var expected =
         Map.of(
             "Discover.findInode: drop _.send(from, discoverAck(message, true))", Result.CAUGHT,
-            "Discover.handleExportDiscover: always known", Result.GOAL,
+            "Clients.blacklistClient: always k.blacklisted()", Result.GOAL,
             "Discover.handleExportDiscover: never recovers", Result.UNCHANGED,
             "Discover.decline: always erases", Result.UNREACHED,
             "Caps.addImportedCaps: always map.capsOn(d).containsKey(c)", Result.THROWS,
             "Answering.answer: always wantsDir", Result.SILENT);
     var files =
-        Stream.of("importing/Discover.java", "session/Caps.java", "cache/Answering.java")
+        Stream.of(
+                "importing/Discover.java",
+                "session/Caps.java",
+                "cache/Answering.java",
+                "client/Clients.java")
             .map(Sources.KERNEL::resolve)
             .toList();
     var mutants =
         Sources.mutants(files).stream().filter(it -> expected.containsKey(it.name())).toList();
     var found = new HashMap<String, Result>();
-    Campaign.run(mutants, List.of("client-pair"), directory, Duration.ofMinutes(2))
+    Campaign.run(
+            mutants, List.of("client-pair", "client-blacklisted"), directory, Duration.ofMinutes(2))
         .forEach((mutant, outcome) -> found.put(mutant.name(), outcome.result()));
     assertEquals(expected, found);
   }
