@@ -5,6 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -13,12 +17,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// Reads text files in UTF-8, or in UTF-16 if they begin with its byte order mark, as files from
 /// PowerShell do. A failure is a [UserError] that names the file and the reason.
 public final class TextFiles {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
+  private static final byte[] UTF_8_MARK = String.valueOf(BYTE_ORDER_MARK).getBytes(UTF_8);
 
   private TextFiles() {}
 
@@ -26,18 +33,62 @@ public final class TextFiles {
   public static String read(Path file) {
     try {
       FilesInUse.reading(file);
-      return decode(file, Files.readAllBytes(file));
-    } catch (NoSuchFileException e) {
-      throw new UserError("no such file: " + file, e);
+      return decode(file.toString(), Files.readAllBytes(file));
     } catch (IOException e) {
-      throw new UserError(
-          Files.isDirectory(file)
-              ? file + " is a directory"
-              : "cannot read " + file + ": " + reason(e),
-          e);
+      throw unreadable(file, e);
     } catch (OutOfMemoryError e) {
       throw new UserError(file + " is too large", e);
     }
+  }
+
+  /// Opens a file, which may be a pipe, and returns what `reader` makes of its bytes.
+  public static <T> T read(Path file, Function<InputStream, T> reader) {
+    FilesInUse.reading(file);
+    if (Files.isDirectory(file)) {
+      throw new UserError(file + " is a directory");
+    }
+    try (var in = Files.newInputStream(file)) {
+      return reader.apply(in);
+    } catch (IOException e) {
+      throw unreadable(file, e);
+    }
+  }
+
+  private static UserError unreadable(Path file, IOException e) {
+    if (e instanceof NoSuchFileException) {
+      return new UserError("no such file: " + file, e);
+    }
+    return Files.isDirectory(file)
+        ? new UserError(file + " is a directory", e)
+        : unreadable(file.toString(), e);
+  }
+
+  /// Returns the error for a file whose reading has failed.
+  public static UserError unreadable(String file, IOException e) {
+    return new UserError("cannot read " + file + ": " + reason(e), e);
+  }
+
+  /// Returns the next bytes of the stream of `file`, but no more than `most`.
+  public static byte[] readAtMost(String file, InputStream in, int most) {
+    try {
+      return in.readNBytes(most);
+    } catch (IOException e) {
+      throw unreadable(file, e);
+    }
+  }
+
+  /// Returns a reader that decodes the stream of `file` as [#decode(byte[])] does.
+  public static Reader reader(String file, InputStream in) {
+    var start = readAtMost(file, in, UTF_8_MARK.length);
+    var charset = charset(start);
+    int mark = Arrays.equals(start, UTF_8_MARK) ? start.length : charset.equals(UTF_8) ? 0 : 2;
+    var rest = new PushbackInputStream(in, UTF_8_MARK.length);
+    try {
+      rest.unread(start, mark, start.length - mark);
+    } catch (IOException e) {
+      throw unreadable(file, e);
+    }
+    return new InputStreamReader(rest, charset);
   }
 
   /// Decodes bytes in the encoding that their byte order mark indicates, or else in UTF-8. Drops
@@ -50,7 +101,8 @@ public final class TextFiles {
     return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
   }
 
-  private static String decode(Path file, byte[] bytes) {
+  /// Decodes the contents of `file` as [#decode(byte[])] does, but refuses malformed input.
+  public static String decode(String file, byte[] bytes) {
     var text = ByteBuffer.wrap(bytes);
     try {
       return unmarked(charset(bytes).newDecoder().decode(text).toString());

@@ -1,7 +1,16 @@
 package tern.checker.validate;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tern.checker.check.Units;
 import tern.checker.value.Difference;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.words.story.Actions;
+import tern.words.story.SpentBudget;
 
 /// A report of the first trace line that the kernel or the spec does not allow.
 ///
@@ -10,4 +19,82 @@ import tern.checker.value.Difference;
 /// @param differences the differences between the state in the line (left) and the most similar
 ///   state that the model allows there (right)
 public record Mismatch(
-    int line, int step, String what, List<String> allowed, List<Difference> differences) {}
+    int line, int step, String what, List<String> allowed, List<Difference> differences) {
+
+  /// Explains why the kernel does not allow a line.
+  ///
+  /// @param before the candidates before the line
+  /// @param possible the candidates that the line's action leads to, none of which has its state
+  static Mismatch of(
+      Model model, LoggedStep line, int step, List<Candidate> before, List<Candidate> possible) {
+    var allowed =
+        before.stream()
+            .flatMap(it -> it.cluster().enabled(model).toJavaStream())
+            .distinct()
+            .map(it -> Actions.call(it).toString())
+            .toList();
+    var spent = spentBudget(model, line, before);
+    if (possible.isEmpty()) {
+      var why =
+          spent
+              .map(it -> ", because it " + exceeds(it))
+              .orElseGet(() -> guard(model, line, before.getFirst().cluster()));
+      return new Mismatch(
+          line.line(), step, line.call() + " is not enabled" + why, allowed, List.of());
+    }
+    var nearest =
+        Collections.min(
+            possible, Comparator.comparingInt(it -> line.differences(it.cluster()).size()));
+    var differences = line.differences(nearest.cluster());
+    var apart = " differs in " + Units.count(differences.size(), "place");
+    if (step == 0) {
+      return new Mismatch(line.line(), 0, "the initial state" + apart, List.of(), differences);
+    }
+    var how =
+        before.contains(nearest)
+            ? "without a step"
+            : "after " + Actions.call(nearest.past().head().event());
+    var otherwise =
+        spent
+            .filter(it -> line.differences(it.step().next()).isEmpty())
+            .map(it ->
+                "; %s would match, but %s".formatted(Actions.call(it.step().event()), exceeds(it)))
+            .orElse("");
+    return new Mismatch(
+        line.line(),
+        step,
+        "the closest state of the model, " + how + "," + apart + otherwise,
+        allowed,
+        differences);
+  }
+
+  /// Returns a budget that prevents the line's step. If there is none, returns one that prevents
+  /// the line's action, whatever the state after it.
+  private static Optional<SpentBudget> spentBudget(
+      Model model, LoggedStep line, List<Candidate> before) {
+    return first(
+            model, before, it -> line.names(it.event()) && line.differences(it.next()).isEmpty())
+        .or(() -> first(model, before, it -> line.names(it.event())));
+  }
+
+  private static Optional<SpentBudget> first(
+      Model model, List<Candidate> before, Predicate<Cluster.Step> wanted) {
+    return before.stream()
+        .flatMap(it -> SpentBudget.of(model, it.cluster(), wanted).stream())
+        .findFirst();
+  }
+
+  private static String exceeds(SpentBudget budget) {
+    return "exceeds %s; raise it with --set %s=N".formatted(budget, budget.constant());
+  }
+
+  /// Returns the clause that names the conjunct that disables the line's event, apart from budgets.
+  private static String guard(Model model, LoggedStep line, Cluster cluster) {
+    var event = line.event();
+    return event != null
+            && SpentBudget.refilled(cluster).apply(model, event)
+                instanceof Cluster.Outcome.Disabled(var conjunct)
+        ? ", because it requires " + conjunct
+        : "";
+  }
+}

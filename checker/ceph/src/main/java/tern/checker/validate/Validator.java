@@ -1,202 +1,237 @@
 package tern.checker.validate;
 
-import io.vavr.collection.Vector;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import tern.checker.tlc.ActionCall;
-import tern.checker.value.Difference;
-import tern.checker.value.Value;
+import java.util.function.IntConsumer;
+import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.BadTrace;
-import tern.tla.trace.Call;
-import tern.tla.trace.Step;
+import tern.tla.trace.LogReader;
 import tern.tla.trace.Trace;
-import tern.words.codec.ClusterCodec;
-import tern.words.codec.CodecException;
-import tern.words.codec.EventCodec;
-import tern.words.codec.Names;
-import tern.words.story.KernelMachine;
+import tern.words.causality.Breach;
+import tern.words.codec.PartialState;
 
-/// Checks a partial trace against the kernel. A line that omits its action or parameters can match
-/// several steps, so the validator tracks every state that is consistent with the trace so far.
+/// Checks a log against the kernel, line by line. A line that omits its action or parameters can
+/// match several steps, so the validator tracks every state that is consistent with the log so far.
 public final class Validator {
-  /// The maximum number of candidate states that the validator tracks at once. A trace that is
+  /// The maximum number of candidate states that the validator tracks at once. A log that is
   /// consistent with more states is rejected as too ambiguous.
   public static final int MOST_CANDIDATES = 10_000;
 
   private final Model model;
-  private final Trace trace;
-  private final EventCodec events;
-  private final ClusterCodec clusters = new ClusterCodec();
-  private final Map<Call, Optional<Event>> named = new HashMap<>();
+  private final Mode mode;
+  private final Trace header;
+  private final LoggedSteps lines;
+  private final PropertyCheck properties;
   private List<Candidate> candidates;
   private int steps;
+  private int blank;
+  private int lastChecked;
 
-  /// An event of the kernel, and the number of the trace line that it matches.
+  /// The use that is made of a validation.
+  public enum Mode {
+    /// Only the kernel checks the log, in memory that does not grow with its length.
+    KERNEL,
+    /// The steps are kept for [SpecValidator], so their number is limited.
+    SPEC,
+    /// The model is a generated cluster. It is too large to try all its steps, or to check its
+    /// invariants in any state but the last.
+    GENERATED
+  }
+
+  /// An event of the kernel, and the number of the line that it matches.
   public record Taken(int line, Event event) {}
 
-  /// A state that is consistent with the trace, and the steps that lead to it, most recent first.
-  private record Candidate(Cluster cluster, io.vavr.collection.List<Taken> past) {
-    Candidate after(Step line, Event event, Cluster next) {
-      return new Candidate(next, past.prepend(new Taken(line.line(), event)));
-    }
-
-    boolean isAlive() {
-      return past.isEmpty() || cluster.assertionAt(past.head().event()) == null;
-    }
-  }
-
-  public Validator(Model model, Trace trace) {
+  public Validator(Model model, LogReader log, Mode mode) {
     this.model = model;
-    this.trace = trace;
-    this.events = EventCodec.among(Names.of(model.shape()));
+    this.mode = mode;
+    this.header = log.header();
+    this.lines = new LoggedSteps(model, log);
+    this.properties = new PropertyCheck(model);
+    var initial = Candidate.initial(model);
     this.candidates =
-        List.of(new Candidate(Cluster.initial(model), io.vavr.collection.List.empty()));
+        List.of(mode == Mode.GENERATED ? initial : checkedWhole(initial, header.line()));
   }
 
-  /// Checks the whole trace, and returns the first mismatch, if any. Throws [BadTrace] if a line
-  /// names something that the model lacks, or if the trace is too ambiguous.
-  public Optional<Mismatch> run() {
-    for (var line : trace.steps()) {
-      var call = line.call();
-      boolean init = steps == 0 && call != null && call.action().equals(Call.INIT);
-      var possible = init ? candidates : successors(line);
-      var state = line.state();
-      var fitting =
-          state == null
-              ? possible
-              : possible.stream().filter(it -> differences(state, it).isEmpty()).toList();
-      if (fitting.isEmpty()) {
-        return Optional.of(mismatch(line, init, possible));
+  /// Checks the log, and returns the first mismatch, if any. Throws [BadTrace] if a line names
+  /// something that the model lacks, or if the log says nothing or is too ambiguous.
+  ///
+  /// @param progress receives the number of steps from time to time
+  public Optional<Mismatch> run(IntConsumer progress) {
+    // Blank lines cannot fail, so they are followed only when a later line needs their states.
+    int waiting = 0;
+    for (var line = lines.next(); line != null; line = lines.next()) {
+      requireSupported(line);
+      if (line.call() == null && !line.hasState()) {
+        waiting++;
+        blank++;
+        steps++;
+        continue;
       }
-      candidates = fitting.size() == 1 ? fitting : distinct(line, fitting);
-      steps += init ? 0 : 1;
+      followBlanks(waiting, line.line());
+      waiting = 0;
+      var mismatch = follow(line);
+      if (mismatch.isPresent()) {
+        return mismatch;
+      }
+      if (steps % 1024 == 0) {
+        progress.accept(steps);
+      }
+    }
+    if (lastChecked == 0) {
+      throw new BadTrace(
+          header.file(),
+          header.line(),
+          steps == 0
+              ? "the trace has no steps"
+              : "nothing to check: no line of the log has an action or a part of the state");
+    }
+    if (mode == Mode.GENERATED) {
+      candidates = candidates.stream().map(it -> checkedWhole(it, lastChecked)).toList();
     }
     return Optional.empty();
   }
 
-  private List<Candidate> successors(Step line) {
-    var call = line.call();
-    var event = event(line);
+  private void requireSupported(LoggedStep line) {
+    if (mode == Mode.GENERATED && (line.call() == null || line.hasState())) {
+      throw refusal(
+          line.line(),
+          "in the log of a generated cluster, each line must have an action and no state");
+    }
+    if (mode == Mode.SPEC && steps == SpecValidator.MOST_STEPS) {
+      throw refusal(
+          line.line(),
+          "TLC validates at most %,d steps, but the log has more; add --kernel-only"
+              .formatted(SpecValidator.MOST_STEPS));
+    }
+  }
+
+  /// Follows the last `count` lines, which say nothing, until they add no further candidate. What
+  /// happens in them is attributed to the line `next`.
+  private void followBlanks(int count, int next) {
+    List<Candidate> before = List.of();
+    for (int i = 0; i < count && !candidates.equals(before); i++) {
+      before = candidates;
+      keep(successors(new LoggedStep(next, null, null, PartialState.ANY)), next, steps + 1);
+    }
+  }
+
+  private Optional<Mismatch> follow(LoggedStep line) {
+    boolean init = steps == 0 && line.isInit();
+    int step = init ? 0 : steps + 1;
+    var possible = init ? candidates : successors(line);
+    var fitting =
+        line.hasState()
+            ? possible.stream().filter(it -> line.differences(it.cluster()).isEmpty()).toList()
+            : possible;
+    if (fitting.isEmpty()) {
+      return Optional.of(Mismatch.of(model, line, step, candidates, possible));
+    }
+    keep(fitting, line.line(), step);
+    steps = step;
+    lastChecked = init && !line.hasState() ? lastChecked : line.line();
+    return Optional.empty();
+  }
+
+  private List<Candidate> successors(LoggedStep line) {
+    var event = line.event();
+    boolean remembers = mode == Mode.SPEC;
     // A line without an action may record a step that does not change the model's state.
-    var next = new ArrayList<Candidate>(call == null ? candidates : List.of());
+    var next = new ArrayList<Candidate>(line.call() == null ? candidates : List.of());
     for (var from : candidates) {
-      if (event.isEmpty()) {
-        for (var step : from.cluster.steps(model)) {
-          if (call == null || call.matches(KernelMachine.call(events, step.event()))) {
-            next.add(from.after(line, step.event(), step.next()));
+      if (event == null) {
+        for (var step : from.cluster().steps(model)) {
+          if (line.names(step.event())) {
+            next.add(from.after(new Taken(line.line(), step.event()), step.next(), remembers));
           }
         }
       } else if (from.isAlive()
-          && from.cluster.applyAlive(model, event.get())
+          && from.cluster().applyAlive(model, event)
               instanceof Cluster.Outcome.Happened(var after)) {
-        next.add(from.after(line, event.get(), after));
+        next.add(from.after(new Taken(line.line(), event), after, remembers));
       }
     }
     return next;
   }
 
-  /// Returns the event that a trace line describes. Returns empty if the line omits the action or
-  /// any of its parameters.
-  private Optional<Event> event(Step line) {
-    var call = line.call();
-    return call == null || call.action().equals(Call.INIT)
-        ? Optional.empty()
-        : named.computeIfAbsent(call, _ -> decode(line, call));
-  }
-
-  private Optional<Event> decode(Step line, Call call) {
-    try {
-      call.parameters().forEach((name, value) -> events.check(call.action(), name, value));
-      return call.parameters().size() < events.parameters(call.action()).size()
-          ? Optional.empty()
-          : Optional.of(
-              events.decode(
-                  new ActionCall(call.action(), List.copyOf(call.parameters().values()))));
-    } catch (CodecException e) {
-      throw new BadTrace(trace.file(), line.line(), call.action() + ": " + e.getMessage());
+  /// Checks the properties of the candidates that match a line, and keeps one for each state.
+  private void keep(List<Candidate> fitting, int line, int step) {
+    if (fitting.size() == 1) {
+      candidates = List.of(checked(fitting.getFirst(), line, step));
+      return;
     }
-  }
-
-  private List<Candidate> distinct(Step line, List<Candidate> all) {
-    var distinct = Vector.ofAll(all).distinctBy(Candidate::cluster).asJava();
-    if (distinct.size() > MOST_CANDIDATES) {
-      throw new BadTrace(
-          trace.file(),
-          line.line(),
-          "the trace is too ambiguous: more than %,d states match it up to this line; log the actions, their parameters, or more of the state"
-              .formatted(MOST_CANDIDATES));
+    var distinct = new LinkedHashMap<Cluster, Candidate>();
+    for (var candidate : fitting) {
+      distinct.merge(candidate.cluster(), checked(candidate, line, step), Candidate::or);
+      if (distinct.size() > MOST_CANDIDATES) {
+        throw refusal(
+            line,
+            "the trace is too ambiguous: more than %,d states match it up to this line; log the actions, their parameters, or more of the state"
+                .formatted(MOST_CANDIDATES));
+      }
     }
-    return distinct;
+    candidates = List.copyOf(distinct.values());
   }
 
-  private List<Difference> differences(Value state, Candidate candidate) {
-    return PartialState.differences(state, clusters.encode(candidate.cluster));
+  private Candidate checked(Candidate candidate, int line, int step) {
+    return mode == Mode.GENERATED ? candidate : candidate.checked(properties, line, step);
   }
 
-  private Mismatch mismatch(Step line, boolean init, List<Candidate> possible) {
-    var allowed =
-        candidates.stream()
-            .flatMap(it -> it.cluster.enabled(model).toJavaStream())
-            .distinct()
-            .map(this::text)
-            .toList();
-    var state = line.state();
-    if (possible.isEmpty() || state == null) {
-      var guard =
-          event(line).map(it -> last().apply(model, it)).orElse(null)
-                  instanceof Cluster.Outcome.Disabled(var conjunct)
-              ? ", because it requires " + conjunct
-              : "";
-      return new Mismatch(
-          line.line(), steps + 1, line.call() + " is not enabled" + guard, allowed, List.of());
-    }
-    var nearest =
-        Collections.min(possible, Comparator.comparingInt(it -> differences(state, it).size()));
-    var differences = differences(state, nearest);
-    var apart =
-        " differs in %d place%s".formatted(differences.size(), differences.size() == 1 ? "" : "s");
-    if (init) {
-      return new Mismatch(line.line(), 0, "the initial state" + apart, List.of(), differences);
-    }
-    var how =
-        nearest
-            .past
-            .headOption()
-            .filter(it -> it.line() == line.line())
-            .map(it -> "after " + text(it.event()))
-            .getOrElse("without a step");
-    return new Mismatch(
-        line.line(),
-        steps + 1,
-        "the closest state of the model, " + how + "," + apart,
-        allowed,
-        differences);
+  private Candidate checkedWhole(Candidate candidate, int line) {
+    return candidate.violating(properties.violatedIn(candidate.cluster()), line, steps);
   }
 
-  private String text(Event event) {
-    return KernelMachine.call(events, event).toString();
+  private BadTrace refusal(int line, String message) {
+    return new BadTrace(header.file(), line, message);
   }
 
-  /// Returns the number of steps of the trace that have been matched.
+  public Mode mode() {
+    return mode;
+  }
+
+  /// Returns the number of steps of the log that have been matched.
   public int steps() {
     return steps;
   }
 
-  /// Returns one sequence of kernel steps that matches the lines accepted so far.
+  /// Returns the number of matched steps that have an action or a part of the state.
+  public int checkedSteps() {
+    return steps - blank;
+  }
+
+  /// Returns the fewest steps of the kernel that match the lines accepted so far.
+  public int fewestSteps() {
+    return certain().fewestSteps();
+  }
+
+  /// Returns the violations of every behaviour that matches the lines accepted so far.
+  public List<Violation> violations() {
+    return certain().violations().asJava();
+  }
+
+  /// Returns the assertion that has failed in every state that matches the lines accepted so far.
+  public Optional<Assertion> assertion() {
+    return Breach.deaths(last()).stream()
+        .filter(it -> candidates.stream().allMatch(c -> Breach.deaths(c.cluster()).contains(it)))
+        .findFirst();
+  }
+
+  private Candidate certain() {
+    return candidates.stream().reduce(Candidate::or).orElseThrow();
+  }
+
+  /// Returns one sequence of kernel steps that matches the lines accepted so far. Requires
+  /// [Mode#SPEC].
   public List<Taken> explanation() {
-    return candidates.getFirst().past.reverse().toJavaList();
+    return candidates.getFirst().past().reverse().toJavaList();
   }
 
   /// Returns the state after the steps of [#explanation].
   public Cluster last() {
-    return candidates.getFirst().cluster;
+    return candidates.getFirst().cluster();
   }
 }

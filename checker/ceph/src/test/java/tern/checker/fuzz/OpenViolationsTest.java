@@ -1,22 +1,22 @@
 package tern.checker.fuzz;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.model.ModelFile;
-import tern.checker.validate.Validator;
 import tern.kernel.Repair;
+import tern.tla.trace.Replay;
 import tern.words.causality.Breach;
 import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
 
 /// Pins the violations that the repaired protocol still has at larger bounds. Repairing one makes
 /// this test fail; the violation then becomes a finding.
@@ -57,9 +57,11 @@ final class OpenViolationsTest {
     var model =
         file.model(
             file.changed(head.set().entrySet().stream().map(Object::toString).toList(), repairs));
-    var validator = new Validator(model, trace);
-    assertEquals(Optional.empty(), validator.run(), path.toString());
+    var replay =
+        assertInstanceOf(
+            Replay.Agreement.class, Replay.run(trace, new KernelMachine(model)), path.toString());
+    var last = KernelMachine.path(replay.behaviour()).last();
     var breach = Breach.named(String.valueOf(head.violates())).orElseThrow();
-    return breach.isIn(model, validator.last(), validator.last());
+    return breach.isIn(model, last, last);
   }
 }

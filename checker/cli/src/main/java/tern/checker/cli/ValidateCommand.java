@@ -1,32 +1,32 @@
 package tern.checker.cli;
 
+import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
-import tern.checker.check.Units;
 import tern.checker.large.Size;
 import tern.checker.model.RootModule;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
-import tern.checker.validate.Mismatch;
+import tern.checker.tlc.TlcJar;
 import tern.checker.validate.SpecValidator;
+import tern.checker.validate.Validation;
 import tern.checker.validate.Validator;
+import tern.checker.validate.Validator.Mode;
 import tern.harness.Plain;
+import tern.tla.Progress;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.trace.Trace;
-import tern.words.causality.Breach;
+import tern.tla.trace.LogReader;
+import tern.tla.trace.TraceHead;
+import tern.words.format.InForce;
 import tern.words.format.TraceFile;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
 /// step in a log from another implementation of the protocol. A line of the log may omit its
@@ -40,14 +40,14 @@ import tools.jackson.databind.node.ObjectNode;
           + "that no more than "
           + Validator.MOST_CANDIDATES
           + " states of the model are consistent with the log.",
-      "Exit code: 0 every step is allowed; 1 a step is not allowed; 2 bad input.",
+      "Exit code: 0 every step is allowed, even if a property is violated; 1 a step is not allowed; 2 bad input.",
     },
-    footer = {"  tern validate mds.ndjson", "  tern validate long.ndjson --kernel-only"})
+    footer = {
+      "  tern validate mds.ndjson",
+      "  tern validate long.ndjson --kernel-only --ignore-key time"
+    })
 final class ValidateCommand extends Subcommand {
-  private static final int MAX_SHOWN = 20;
-  private static final long MAX_BYTES = 256L << 20;
-
-  @Parameters(paramLabel = "FILE", description = "The log, a trace file of at most 256 MiB.")
+  @Parameters(paramLabel = "FILE", description = "The log, or - for standard input.")
   private Path file = Path.of("");
 
   @Option(
@@ -64,6 +64,15 @@ final class ValidateCommand extends Subcommand {
               + " steps (default: off).")
   private boolean kernelOnly;
 
+  @Option(
+      names = "--ignore-key",
+      paramLabel = "KEY",
+      split = ",",
+      description =
+          "Skip KEY, such as a timestamp, wherever the log has it and the model does not; may be "
+              + "repeated (default: an unknown key is an error).")
+  private List<String> ignored = List.of();
+
   @Option(names = "--json", description = "Print the result as one JSON object (default: text).")
   private boolean json;
 
@@ -72,113 +81,95 @@ final class ValidateCommand extends Subcommand {
 
   @Override
   boolean run() {
-    if (file.toFile().length() > MAX_BYTES) {
-      throw new UserError(
-          "%s is larger than the limit of %s; validate a prefix of the log"
-              .formatted(file, Units.bytes(MAX_BYTES)));
-    }
-    return validate(TraceFile.parsePartial(file.toString(), TextFiles.read(file)));
+    var jar = tlc.jar();
+    return file.toString().equals("-")
+        ? validate("stdin", System.in, jar)
+        : TextFiles.read(file, in -> validate(file.toString(), in, jar));
   }
 
-  private boolean validate(Trace trace) {
-    var name = model != null ? model : trace.head().model();
+  private boolean validate(String logName, InputStream in, TlcJar jar) {
+    var log = TraceFile.log(logName, in, Set.copyOf(ignored));
+    var header = log.header();
+    var name = model != null ? model : header.head().model();
     if (name == null) {
-      throw new UserError(trace.place() + ": the log does not name its model; add --model MODEL");
+      throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
     }
+    var run = onKernel(name, log);
+    var result = run.result;
+    if (result.mismatch().isEmpty() && result.validator().mode() == Mode.SPEC) {
+      result = onSpec(run, jar);
+    }
+    print(
+        json ? List.of(result.json().toString()) : result.lines().stream().map(Plain::of).toList());
+    return result.mismatch().isEmpty();
+  }
+
+  /// A model, and the result of validating the log on its kernel.
+  private record KernelRun(CephBinding chosen, Validation result) {}
+
+  /// Validates the log on the kernel. If the log is of the protocol `sound` and fails, tries the
+  /// repairs of earlier releases, as `tern replay` does.
+  private KernelRun onKernel(String name, LogReader log) {
+    var header = log.header();
+    var head = header.head();
     var size = Size.named(name);
-    if (trace.steps().isEmpty()) {
-      throw new UserError(trace.place() + ": the trace has no steps");
-    }
-    for (var step : trace.steps()) {
-      if (size.isPresent() && (step.call() == null || step.state() != null)) {
-        throw new UserError(
-            trace.place(step)
-                + ": in the log of a generated cluster, each line must have an action and no state");
-      }
-    }
-    boolean withSpec = !kernelOnly && size.isEmpty();
-    if (withSpec && trace.steps().size() > SpecValidator.MOST_STEPS) {
-      throw new UserError(
-          "%s has %,d steps, but TLC validates at most %,d; add --kernel-only"
-              .formatted(file, trace.steps().size(), SpecValidator.MOST_STEPS));
+    var mode = size.isPresent() ? Mode.GENERATED : kernelOnly ? Mode.KERNEL : Mode.SPEC;
+    boolean mayBeOlder = "sound".equals(head.protocol()) && !givenOptions().contains("--protocol");
+    if (!mayBeOlder) {
+      log.forgetStart();
     }
     var chosen =
-        size.map(it -> models.generate(it, trace.head()))
-            .orElseGet(() -> models.choose(name, trace));
-    var validator = new Validator(chosen.model(), trace);
-    var mismatch =
-        validator.run().or(() -> withSpec ? validateOnSpec(chosen, validator) : Optional.empty());
-    var aborts = Breach.deaths(validator.last()).stream().findFirst().map(Object::toString);
-    if (json) {
-      var object =
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("file", trace.file())
-              .put("model", name)
-              .put("protocol", chosen.protocol())
-              .put("agrees", mismatch.isEmpty())
-              .put("spec", withSpec)
-              .put("steps", validator.steps());
-      aborts.ifPresent(it -> object.put("assertion", it));
-      mismatch.ifPresent(it -> add(it, object));
-      out().println(object);
-    } else {
-      var valid =
-          "%s: %s (%s), %,d steps, all allowed by %s%s"
-              .formatted(
-                  file,
-                  name,
-                  chosen.protocol(),
-                  validator.steps(),
-                  withSpec ? "kernel and spec" : "the kernel",
-                  aborts.map(it -> "; the last step aborts on assertion " + it).orElse(""));
-      mismatch
-          .map(this::lines)
-          .orElse(List.of(valid))
-          .forEach(line -> out().println(Plain.of(line)));
+        size.map(it -> models.generate(it, head)).orElseGet(() -> models.choose(name, header));
+    var today = onKernel(name, chosen, log, mode);
+    if (today.result.mismatch().isEmpty()) {
+      return today;
     }
-    return mismatch.isEmpty();
+    for (var fewer : InForce.formerlySound()) {
+      if (!log.rewind()) {
+        break;
+      }
+      var older = new TraceHead(name, "seed", fewer, head.set(), head.violates());
+      var former =
+          onKernel(
+              name,
+              size.map(it -> models.generate(it, older))
+                  .orElseGet(() -> models.choose(name, older)),
+              log,
+              mode);
+      if (former.result.mismatch().isEmpty()) {
+        err()
+            .println(
+                Plain.of(
+                    "tern: %s was written when the protocol sound had fewer repairs; reading it as %s"
+                        .formatted(header.file(), former.chosen.protocol())));
+        return former;
+      }
+    }
+    return today;
   }
 
-  private Optional<Mismatch> validateOnSpec(CephBinding chosen, Validator validator) {
-    var root = RootModule.of(ModelOptions.spec(), null, chosen.config().definitions());
-    try (var service = SpecService.open(tlc.jar(), root.with(chosen.config().text()), CORES)) {
-      return SpecValidator.run(service, chosen.model(), validator.explanation());
+  private static KernelRun onKernel(String name, CephBinding chosen, LogReader log, Mode mode) {
+    var validator = new Validator(chosen.model(), log, mode);
+    try (var progress = new Progress()) {
+      var mismatch =
+          validator.run(
+              steps -> progress.show(() -> "%s: %,d steps".formatted(chosen.protocol(), steps)));
+      return new KernelRun(
+          chosen,
+          new Validation(log.header().file(), name, chosen.protocol(), validator, mismatch, null));
+    }
+  }
+
+  private static Validation onSpec(KernelRun run, TlcJar jar) {
+    var config = run.chosen.config();
+    var root = RootModule.of(ModelOptions.spec(), null, config.definitions());
+    try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
+      var warnings = service.warnings().stream().map(Object::toString).toList();
+      return run.result.onSpec(
+          SpecValidator.run(service, run.chosen.model(), run.result.validator().explanation()),
+          new Validation.Tlc(jar.version(), warnings));
     } catch (TlcException e) {
       throw new UserError("TLC: " + e.getMessage(), e);
     }
-  }
-
-  private List<String> lines(Mismatch mismatch) {
-    var lines = new ArrayList<String>();
-    lines.add(
-        "%s:%d: step %d: %s".formatted(file, mismatch.line(), mismatch.step(), mismatch.what()));
-    truncated(mismatch.differences().stream().map(it -> it + " (trace vs model)").toList())
-        .forEach(it -> lines.add("  " + it));
-    if (mismatch.step() > 0) {
-      lines.add(
-          "  steps allowed here: "
-              + (mismatch.allowed().isEmpty()
-                  ? "none"
-                  : String.join(", ", truncated(mismatch.allowed()))));
-    }
-    return lines;
-  }
-
-  private static List<String> truncated(List<String> all) {
-    return all.size() <= MAX_SHOWN
-        ? all
-        : Stream.concat(
-                all.stream().limit(MAX_SHOWN),
-                Stream.of("and %,d more".formatted(all.size() - MAX_SHOWN)))
-            .toList();
-  }
-
-  private static void add(Mismatch mismatch, ObjectNode object) {
-    object.put("line", mismatch.line()).put("step", mismatch.step()).put("what", mismatch.what());
-    mismatch.allowed().forEach(object.putArray("allowed")::add);
-    mismatch.differences().stream()
-        .map(Object::toString)
-        .forEach(object.putArray("differences")::add);
   }
 }

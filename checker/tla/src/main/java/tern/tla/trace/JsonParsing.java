@@ -1,8 +1,16 @@
 package tern.tla.trace;
 
+import static java.util.Objects.requireNonNull;
+
+import java.io.Reader;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tern.tla.TextFiles;
 import tern.tla.json.JacksonTokens;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JacksonException;
@@ -10,6 +18,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
@@ -52,19 +61,43 @@ record JsonParsing(String file, String text) {
 
   <T> T read(Function<JsonTokens, T> reader) {
     try (JsonParser json = JSON.createParser(text)) {
-      try {
-        return reader.apply(new JacksonTokens(json));
-      } catch (IllegalArgumentException e) {
-        int line = json.currentTokenLocation().getLineNr();
-        requireWhole(line);
-        throw new BadTrace(file, line, String.valueOf(e.getMessage()));
-      } catch (JacksonException e) {
-        TokenStreamLocation place =
-            e.getLocation() == null ? json.currentLocation() : e.getLocation();
-        requireWhole(place.getLineNr());
-        throw new BadTrace(
-            file, place.getLineNr(), problem(e, place, json.streamReadContext().inRoot()));
-      }
+      return read(
+          file,
+          json,
+          number -> text.lines().skip(number - 1L).findFirst().orElse(""),
+          () -> Integer.MAX_VALUE,
+          () -> reader.apply(new JacksonTokens(json)));
+    }
+  }
+
+  static JsonParser parser(Reader text) {
+    return JSON.createParser(text);
+  }
+
+  /// Runs `reader`, which takes tokens from `json`, and converts its errors.
+  ///
+  /// @param lines returns the text of a line near the parser's position
+  /// @param lastLine returns the last line for which an error may be reported
+  static <T extends @Nullable Object> T read(
+      String file,
+      JsonParser json,
+      IntFunction<String> lines,
+      IntSupplier lastLine,
+      Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (JacksonIOException e) {
+      throw TextFiles.unreadable(file, requireNonNull(e.getCause()));
+    } catch (IllegalArgumentException e) {
+      int line = json.currentTokenLocation().getLineNr();
+      requireWhole(file, lines, line);
+      throw new BadTrace(file, line, String.valueOf(e.getMessage()));
+    } catch (JacksonException e) {
+      TokenStreamLocation place =
+          e.getLocation() == null ? json.currentLocation() : e.getLocation();
+      int line = Math.min(place.getLineNr(), lastLine.getAsInt());
+      requireWhole(file, lines, line);
+      throw new BadTrace(file, line, problem(e, place, json.streamReadContext().inRoot()));
     }
   }
 
@@ -73,11 +106,11 @@ record JsonParsing(String file, String text) {
   /// the error up to two lines late.
   ///
   /// @param found the line on which the parser reported the error
-  private void requireWhole(int found) {
+  private static void requireWhole(String file, IntFunction<String> lines, int found) {
     for (int line = Math.max(1, found - 2); line < found; line++) {
-      if (STEP.matcher(line(line)).matches()
-          && STEP.matcher(line(line + 1)).matches()
-          && !isWhole(line(line))) {
+      if (STEP.matcher(lines.apply(line)).matches()
+          && STEP.matcher(lines.apply(line + 1)).matches()
+          && !isWhole(lines.apply(line))) {
         throw new BadTrace(file, line, CUT_OFF);
       }
     }
@@ -90,10 +123,6 @@ record JsonParsing(String file, String text) {
     } catch (JacksonException _) {
       return false;
     }
-  }
-
-  private String line(int number) {
-    return text.lines().skip(number - 1L).findFirst().orElse("");
   }
 
   private static String problem(JacksonException e, TokenStreamLocation place, boolean outside) {

@@ -44,14 +44,19 @@ final class JsonSource {
   }
 
   private static String clean(String text) {
-    String json = text.startsWith("\uFEFF") ? text.substring(1) : text;
+    return withoutWrapping(text.startsWith("\uFEFF") ? text.substring(1) : text).stripTrailing();
+  }
+
+  /// Removes colour codes and code fences, but no line break.
+  static String withoutWrapping(String text) {
+    String json = text;
     if (json.indexOf('\u001b') >= 0) {
       json = COLOUR.matcher(json).replaceAll("");
     }
     if (json.contains("```") || json.contains("~~~")) {
       json = FENCE.matcher(json).replaceAll("");
     }
-    return json.stripTrailing();
+    return json;
   }
 
   private void requireStart() {

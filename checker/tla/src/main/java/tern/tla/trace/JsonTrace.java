@@ -35,6 +35,11 @@ final class JsonTrace {
     };
   }
 
+  /// Whether the JSON begins with the header of Tern's own format.
+  static boolean isNdjson(String file, JsonTokens json) {
+    return format(file, json) == Format.NDJSON;
+  }
+
   private static Format format(String file, JsonTokens json) {
     JsonToken token = json.nextToken();
     while (token == JsonToken.START_ARRAY) {

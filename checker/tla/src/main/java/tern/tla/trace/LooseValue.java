@@ -16,12 +16,12 @@ import tern.checker.value.Value;
 /// Corrects values from the JSON of other tools, which write sets as lists and numeric map keys as
 /// strings. The expected [Form] determines what was meant. A value that already has that form, or
 /// cannot be converted to it, is left unchanged.
-final class LooseValue {
+public final class LooseValue {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
   private LooseValue() {}
 
-  static Value fit(Form form, Value value) {
+  public static Value fit(Form form, Value value) {
     return switch (form) {
       case Form.SetOf(Form elements) when value instanceof SetOf set -> {
         List<Value> fitting = fit(elements, set.elements());

@@ -5,6 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
@@ -31,48 +35,80 @@ public final class NdjsonTrace {
   private static final List<String> HEAD =
       Stream.concat(HeadJson.KEYS.stream(), Stream.of(REPEATED)).toList();
   private static final List<String> STEP = List.of("action", "params", "state");
+  private static final Pattern NAME = Pattern.compile("\\w{1,100}");
 
   private final String file;
   private final JsonTokens json;
   private final TraceSpec spec;
-  private final List<Step> steps = new ArrayList<>();
+  private final @Nullable Set<String> ignored;
+  private @Nullable JsonMember repeated;
 
-  private NdjsonTrace(String file, JsonTokens json, TraceSpec spec) {
+  /// Creates a step from its line number, its action and its state.
+  @FunctionalInterface
+  interface StepFactory<S, T> {
+    T create(int line, @Nullable Call call, @Nullable S state);
+  }
+
+  /// Creates a reader.
+  ///
+  /// @param ignored the keys to skip, or null if the user has no option to name such keys
+  NdjsonTrace(String file, JsonTokens json, TraceSpec spec, @Nullable Set<String> ignored) {
     this.file = file;
     this.json = json;
     this.spec = spec;
+    this.ignored = ignored;
   }
 
   static Trace read(String file, JsonTokens json, TraceSpec spec) {
-    return new NdjsonTrace(file, json, spec).trace();
+    return new NdjsonTrace(file, json, spec, null).trace();
   }
 
   private Trace trace() {
-    nextObject();
-    int line = json.line();
-    Map<String, JsonMember> members = JsonMember.read(file, json, _ -> true);
-    for (JsonMember member : members.values()) {
-      if (!HEAD.contains(member.name())) {
-        throw member.error(JsonMember.unknown("the header", member.name(), HEAD));
-      }
-    }
-    TraceHead head = HeadJson.read(members);
-    while (nextObject()) {
-      steps.add(step());
+    Trace header = header();
+    Form form = new Form.RecordOf(new TreeMap<>(spec.variables()));
+    Supplier<Value> state = () -> LooseValue.fit(form, ValueJson.fromTokens(json));
+    List<Step> steps = new ArrayList<>();
+    for (Step step = next(state, Step::new); step != null; step = next(state, Step::new)) {
+      steps.add(step);
     }
     if (!steps.isEmpty() && isBareInit(steps.getFirst())) {
       steps.removeFirst();
     }
-    Trace trace = new Trace(file, line, head, steps);
-    JsonMember repeated = members.get(REPEATED);
+    Trace trace = new Trace(file, header.line(), header.head(), steps);
     return repeated == null
         ? trace
         : new Trace(
             file,
-            line,
-            head,
+            header.line(),
+            header.head(),
             steps,
             OptionalInt.of(repeated.number(trace.hasStates() ? steps.size() - 1 : steps.size())));
+  }
+
+  /// Reads the header, and returns it as a trace without steps.
+  Trace header() {
+    nextObject();
+    int line = json.line();
+    Map<String, JsonMember> members =
+        JsonMember.read(file, json, name -> HEAD.contains(name) || !isIgnored(name));
+    for (JsonMember member : members.values()) {
+      if (!HEAD.contains(member.name())) {
+        throw member.error(unknown("the header", member.name(), HEAD));
+      }
+    }
+    repeated = members.get(REPEATED);
+    return new Trace(file, line, HeadJson.read(members), List.of());
+  }
+
+  private boolean isIgnored(String key) {
+    return ignored != null && ignored.contains(key);
+  }
+
+  private String unknown(String owner, String key, List<String> known) {
+    return JsonMember.unknown(owner, key, known)
+        + (ignored == null
+            ? ""
+            : " (to skip it, add --ignore-key " + TraceHead.quoted(JsonSource.brief(key)) + ")");
   }
 
   /// Whether a step has the action `Init` but no state. A trace begins with such a step if its
@@ -93,31 +129,46 @@ public final class NdjsonTrace {
     return token != null;
   }
 
-  private Step step() {
+  /// Reads the next step, or returns null at the end of the trace.
+  ///
+  /// @param states reads the state that begins at the current token
+  <S, T> @Nullable T next(Supplier<S> states, StepFactory<S, T> steps) {
+    if (!nextObject()) {
+      return null;
+    }
     int line = json.line();
     String action = null;
     Map<String, Value> parameters = Map.of();
-    Value state = null;
+    S state = null;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
-      if (action == null && state == null && HeadJson.KEYS.contains(name)) {
-        throw new BadTrace(file, line, JsonTrace.SECOND_TRACE);
+      if (!STEP.contains(name) && !isIgnored(name)) {
+        throw action == null && state == null && HeadJson.KEYS.contains(name)
+            ? new BadTrace(file, line, JsonTrace.SECOND_TRACE)
+            : new IllegalArgumentException(unknown("a step", name, STEP));
       }
-      if (!STEP.contains(name)) {
-        throw new IllegalArgumentException(JsonMember.unknown("a step", name, STEP));
-      }
-      json.nextToken();
-      switch (name) {
-        case "action" -> action = action();
-        case "params" -> parameters = parameters();
-        default -> state = ValueJson.fromTokens(json);
+      if (hasValue(name)) {
+        switch (name) {
+          case "action" -> action = action();
+          case "params" -> parameters = parameters();
+          default -> state = states.get();
+        }
       }
     }
     if (action == null && !parameters.isEmpty()) {
       throw new BadTrace(file, line, "this step has parameters but no action");
     }
-    return new Step(
+    return steps.create(
         line, action == null ? null : new Call(action, ordered(action, parameters)), state);
+  }
+
+  /// Advances to the value of `key`. Skips it and returns false if it is null or to be ignored.
+  private boolean hasValue(String key) {
+    if (json.nextToken() == JsonToken.VALUE_NULL || isIgnored(key)) {
+      json.skipChildren();
+      return false;
+    }
+    return true;
   }
 
   /// Returns the parameters in the order in which the action declares them, whatever their order in
@@ -135,10 +186,7 @@ public final class NdjsonTrace {
     return ordered;
   }
 
-  private @Nullable String action() {
-    if (json.currentToken() == JsonToken.VALUE_NULL) {
-      return null;
-    }
+  private String action() {
     if (json.currentToken() != JsonToken.VALUE_STRING) {
       throw new IllegalArgumentException(
           "expected a string for action, found "
@@ -151,9 +199,10 @@ public final class NdjsonTrace {
     JsonMember.requireObject(json);
     Map<String, Value> parameters = new LinkedHashMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
-      String name = name("not a valid parameter name: ", json.text());
-      json.nextToken();
-      parameters.put(name, ValueJson.fromTokens(json));
+      String name = json.text();
+      if (hasValue(name)) {
+        parameters.put(name("not a valid parameter name: ", name), ValueJson.fromTokens(json));
+      }
     }
     return parameters;
   }
@@ -163,7 +212,7 @@ public final class NdjsonTrace {
   ///
   /// @param otherwise the beginning of the exception's message if the check fails
   private static String name(String otherwise, String name) {
-    if (!name.matches("\\w{1,100}")) {
+    if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(otherwise + JsonSource.brief(name));
     }
     return name;

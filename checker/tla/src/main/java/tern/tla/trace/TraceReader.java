@@ -1,17 +1,61 @@
 package tern.tla.trace;
 
+import java.io.InputStream;
 import java.nio.file.Path;
 import tern.tla.TextFiles;
 
 /// Reads a trace of any spec, detecting its format.
 public final class TraceReader {
+  /// The heap that a trace needs for each byte of its file, and for each step once it is replayed.
+  private static final int HEAP_PER_BYTE = 8;
+
+  private static final int HEAP_PER_STEP = 4096;
+
   private TraceReader() {}
 
   /// Reads the trace in `file`.
   ///
   /// @throws BadTrace if the file does not contain a valid trace
   public static Trace read(Path file, TraceSpec spec) {
-    return parse(file.toString(), TextFiles.read(file), spec);
+    return parse(file.toString(), text(file), spec);
+  }
+
+  /// Returns the contents of a trace file. Throws [BadTrace] if the trace is too large for the
+  /// heap.
+  public static String text(Path file) {
+    long heap = Runtime.getRuntime().maxMemory();
+    if (file.toFile().length() > heap / HEAP_PER_BYTE) {
+      throw tooLarge(file.toString(), heap);
+    }
+    return TextFiles.read(file, in -> text(file.toString(), in, heap));
+  }
+
+  /// Returns the text of a trace. Throws [BadTrace] if the trace needs more than `heap` bytes.
+  static String text(String file, InputStream in, long heap) {
+    int most = Math.clamp(heap / HEAP_PER_BYTE, 0, 1 << 30);
+    byte[] bytes = TextFiles.readAtMost(file, in, most + 1);
+    if (bytes.length > most) {
+      throw tooLarge(file, heap);
+    }
+    String text = TextFiles.decode(file, bytes);
+    long steps = 0;
+    for (int i = text.indexOf("\"action\""); i >= 0; i = text.indexOf("\"action\"", i + 1)) {
+      steps++;
+    }
+    if (steps > heap / HEAP_PER_STEP) {
+      throw tooLarge(file, heap);
+    }
+    return text;
+  }
+
+  private static BadTrace tooLarge(String file, long heap) {
+    return new BadTrace(
+        "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON"
+            .formatted(
+                file,
+                heap >> 20,
+                Math.min(1024, (heap >> 20) / HEAP_PER_BYTE),
+                heap / HEAP_PER_STEP));
   }
 
   /// Parses the trace in `text`, the contents of `file`. Rejects a trace that records the states of
@@ -24,7 +68,7 @@ public final class TraceReader {
 
   /// Parses the trace in `text`, the contents of `file`. Unlike `parse`, accepts a trace in which
   /// only some steps record a state.
-  public static Trace parseSteps(String file, String text, TraceSpec spec) {
+  static Trace parseSteps(String file, String text, TraceSpec spec) {
     if (text.isBlank()) {
       throw new BadTrace(file, 1, "the file is empty");
     }

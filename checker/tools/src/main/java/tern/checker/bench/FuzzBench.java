@@ -1,11 +1,14 @@
 package tern.checker.bench;
 
+import java.io.ByteArrayInputStream;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -166,14 +169,16 @@ public final class FuzzBench {
     var size = new Size(3, 10, 3);
     var model = generated(size);
     var text =
-        EventLog.text(TraceHead.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest());
+        EventLog.text(TraceHead.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest())
+            .getBytes(StandardCharsets.UTF_8);
     report.accept(
         Figure.warm(
             "validate with parsing, " + size,
             () -> {
-              var validator = new Validator(model, TraceFile.parsePartial("log", text));
+              var log = TraceFile.log("log", new ByteArrayInputStream(text), Set.of());
+              var validator = new Validator(model, log, Validator.Mode.GENERATED);
               validator
-                  .run()
+                  .run(_ -> {})
                   .ifPresent(mismatch -> {
                     throw new IllegalStateException(mismatch.toString());
                   });

@@ -2,12 +2,16 @@ package tern.words.codec;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
+import tern.tla.config.Nearest;
 
 /// Encodes an enum constant as the string that its `toString` returns.
 final class EnumCodec implements Codec {
+  private static final int MOST_LISTED = 20;
+
   private final String type;
   private final Map<Value, Object> constants = new HashMap<>();
 
@@ -27,7 +31,16 @@ final class EnumCodec implements Codec {
   public Object decode(Value value) {
     var constant = constants.get(value);
     if (constant == null) {
-      throw new CodecException("not a valid " + type + ": " + value);
+      var valid = new TreeSet<String>();
+      constants.keySet().forEach(name -> valid.add(name.toString()));
+      throw new CodecException(
+          "not a valid "
+              + type
+              + ": "
+              + value
+              + (valid.size() <= MOST_LISTED
+                  ? " (valid values: " + String.join(", ", valid) + ")"
+                  : Nearest.suggestion(value.toString(), valid)));
     }
     return constant;
   }

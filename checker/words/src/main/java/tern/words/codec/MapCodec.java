@@ -23,6 +23,14 @@ final class MapCodec implements Codec {
     this.values = values;
   }
 
+  Codec keys() {
+    return keys;
+  }
+
+  Codec values() {
+    return values;
+  }
+
   @Override
   public Value encode(@Nullable Object object) {
     var mappings = new HashMap<Value, Value>();

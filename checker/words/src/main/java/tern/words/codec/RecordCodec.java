@@ -59,6 +59,16 @@ final class RecordCodec implements Codec {
     return tag;
   }
 
+  /// Returns the field with this name, or null if there is none.
+  @Nullable Field field(String name) {
+    for (var field : fields) {
+      if (field.name().equals(name)) {
+        return field;
+      }
+    }
+    return null;
+  }
+
   int size() {
     return fields.size();
   }

@@ -17,6 +17,10 @@ final class SequenceCodec implements Codec {
     this.elements = elements;
   }
 
+  Codec elements() {
+    return elements;
+  }
+
   @Override
   public Value encode(@Nullable Object object) {
     var values = new ArrayList<Value>();

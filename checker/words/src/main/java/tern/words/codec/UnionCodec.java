@@ -24,9 +24,23 @@ final class UnionCodec implements Codec {
     alternatives.values().forEach(codec -> this.alternatives.put(codec.tag().name(), codec));
   }
 
+  String tagField() {
+    return tagging.field();
+  }
+
+  /// Returns the codec of each alternative, by its tag.
+  Map<String, RecordCodec> alternatives() {
+    return alternatives;
+  }
+
+  /// Returns the codec of the alternative that `object` belongs to.
+  RecordCodec alternative(Object object) {
+    return requireNonNull(byClass.get(object.getClass()));
+  }
+
   @Override
   public Value encode(@Nullable Object object) {
-    return requireNonNull(byClass.get(requireNonNull(object).getClass())).encode(object);
+    return alternative(requireNonNull(object)).encode(object);
   }
 
   @Override

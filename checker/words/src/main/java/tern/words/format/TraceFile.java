@@ -1,15 +1,16 @@
 package tern.words.format;
 
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import tern.checker.value.Value;
-import tern.tla.TextFiles;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
+import tern.tla.trace.LogReader;
 import tern.tla.trace.Step;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReader;
@@ -35,44 +36,41 @@ public final class TraceFile {
 
   /// Reads a trace file. Throws [BadTrace] if the file is not a valid trace.
   public static Trace read(Path file) {
-    return parse(file.toString(), TextFiles.read(file));
+    return parse(file.toString(), TraceReader.text(file));
   }
 
   /// Parses the text of a trace. `file` is used only in error messages.
   public static Trace parse(String file, String text) {
     Trace trace = TraceReader.parse(file, text, SPEC);
-    trace.steps().forEach(step -> checkNames(trace, step, VARIABLES));
+    for (Step step : trace.steps()) {
+      if (step.call() != null) {
+        requireAction(file, step.line(), step.call());
+      }
+      if (step.state() != null) {
+        checkState(trace, step, step.state());
+      }
+    }
     return trace;
   }
 
-  /// Parses a trace whose states may be incomplete: each step may give only part of its state, or
-  /// none of it.
-  public static Trace parsePartial(String file, String text) {
-    Trace trace = TraceReader.parseSteps(file, text, SPEC);
-    trace.steps().forEach(step -> checkNames(trace, step, Set.of()));
-    return trace;
+  /// Begins to read a log, whose steps may be incomplete. The names in its steps are not checked.
+  ///
+  /// @param ignored the keys to skip
+  public static LogReader log(String file, InputStream in, Set<String> ignored) {
+    return new LogReader(file, in, SPEC, ignored);
   }
 
-  private static void checkNames(Trace trace, Step step, Set<String> required) {
-    Call call = step.call();
-    if (call != null && !call.action().equals(Call.INIT) && Actions.find(call.action()).isEmpty()) {
-      throw new BadTrace(trace.file(), step.line(), Actions.unknown(call.action()));
+  /// Throws [BadTrace] unless the spec has the action and the parameters that `call` names.
+  public static void requireAction(String file, int line, Call call) {
+    if (!call.action().equals(Call.INIT) && Actions.find(call.action()).isEmpty()) {
+      throw new BadTrace(file, line, Actions.unknown(call.action()));
     }
-    if (call != null) {
-      checkParameters(trace, step, call);
-    }
-    if (step.state() != null) {
-      checkState(trace, step, step.state(), required);
-    }
-  }
-
-  private static void checkParameters(Trace trace, Step step, Call call) {
     List<String> known = Actions.parameters(call.action());
     for (String name : call.parameters().keySet()) {
       if (!known.contains(name)) {
         throw new BadTrace(
-            trace.file(),
-            step.line(),
+            file,
+            line,
             call.action()
                 + " has no parameter "
                 + name
@@ -83,9 +81,9 @@ public final class TraceFile {
     }
   }
 
-  private static void checkState(Trace trace, Step step, Value state, Set<String> required) {
+  private static void checkState(Trace trace, Step step, Value state) {
     try {
-      Set<String> missing = new TreeSet<>(required);
+      Set<String> missing = new TreeSet<>(VARIABLES);
       missing.removeAll(Fields.names(state));
       Set<String> foreign = Fields.names(state);
       VARIABLES.forEach(foreign::remove);

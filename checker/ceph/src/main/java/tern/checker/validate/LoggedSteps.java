@@ -1,0 +1,74 @@
+package tern.checker.validate;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.ActionCall;
+import tern.kernel.Event;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.BadTrace;
+import tern.tla.trace.Call;
+import tern.tla.trace.LogReader;
+import tern.words.codec.CodecException;
+import tern.words.codec.EventCodec;
+import tern.words.codec.Names;
+import tern.words.codec.PartialCodec;
+import tern.words.codec.PartialState;
+import tern.words.format.TraceFile;
+
+/// Decodes the lines of a log for one model.
+final class LoggedSteps {
+  private static final int MOST_CACHED = 10_000;
+
+  private final LogReader log;
+  private final String file;
+  private final EventCodec events;
+  private final PartialCodec states;
+  private final Map<Call, Optional<Event>> decoded = new HashMap<>();
+
+  LoggedSteps(Model model, LogReader log) {
+    var names = Names.of(model.shape());
+    this.log = log;
+    this.file = log.header().file();
+    this.events = EventCodec.among(names);
+    this.states = new PartialCodec(names, log.ignored());
+  }
+
+  /// Returns the next step, or null at the end of the log. Throws [BadTrace] if the line names
+  /// something that the model lacks.
+  @Nullable LoggedStep next() {
+    var line = log.next();
+    if (line == null) {
+      return null;
+    }
+    if (decoded.size() > MOST_CACHED) {
+      decoded.clear();
+    }
+    var call = line.call();
+    var event =
+        call == null ? null : decoded.computeIfAbsent(call, _ -> event(line, call)).orElse(null);
+    try {
+      var state = line.state() == null ? PartialState.ANY : states.decode(line.state());
+      return new LoggedStep(line.number(), call, event, state);
+    } catch (CodecException e) {
+      throw new BadTrace(file, line.number(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Optional<Event> event(LogReader.Line line, Call call) {
+    TraceFile.requireAction(file, line.number(), call);
+    try {
+      call.parameters().forEach((name, value) -> events.check(call.action(), name, value));
+      return call.action().equals(Call.INIT)
+              || call.parameters().size() < events.parameters(call.action()).size()
+          ? Optional.empty()
+          : Optional.of(
+              events.decode(
+                  new ActionCall(call.action(), List.copyOf(call.parameters().values()))));
+    } catch (CodecException e) {
+      throw new BadTrace(file, line.number(), call.action() + ": " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,336 @@
+package tern.checker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.cli.MainTest.Outcome;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Tests `tern validate` on logs as other implementations write them. In the logs of this class, an
+/// apostrophe stands for a quotation mark.
+final class ValidateCommandTest {
+  private static final String HEAD = "{'tern':1,'model':'handover'}\n";
+  private static final String EXPORT = "{'action':'ExportDir'}\n";
+  private static final String PIN_AND_UNPIN =
+      """
+      {'action':'AuthPin','params':{'r':0,'d':'/'}}
+      {'action':'AuthUnpin','params':{'r':0,'d':'/'}}
+      """;
+  private static final Outcome ONE_STEP =
+      new Outcome(0, "log: handover (seed), 1 step, all allowed by the kernel\n", "");
+
+  @TempDir private Path directory = Path.of("");
+
+  private static String json(String text) {
+    return text.replace('\'', '"');
+  }
+
+  private static String afterExport(String state) {
+    return HEAD + "{'action':'ExportDir','state':" + state + "}\n";
+  }
+
+  private Outcome tern(String command, byte[] log, String... options) throws IOException {
+    var words = new ArrayList<>(List.of(command.split(" ")));
+    words.add(Files.write(directory.resolve("log"), log).toString());
+    words.addAll(List.of(options));
+    var outcome = MainTest.tern(words.toArray(String[]::new));
+    var place = directory + "/";
+    return new Outcome(
+        outcome.status(), outcome.out().replace(place, ""), outcome.err().replace(place, ""));
+  }
+
+  private Outcome tern(String command, String log, String... options) throws IOException {
+    return tern(command, json(log).getBytes(UTF_8), options);
+  }
+
+  private Outcome validate(String log, String... options) throws IOException {
+    return tern("validate --kernel-only", log, options);
+  }
+
+  private static void assertSays(int status, String text, Outcome outcome) {
+    assertEquals(status, outcome.status(), outcome.toString());
+    assertTrue((status == 2 ? outcome.err() : outcome.out()).contains(text), outcome.toString());
+  }
+
+  private static String finding(String name) throws IOException {
+    return Files.readString(ModelOptions.spec().resolve("findings/" + name + ".ndjson"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'mds':[{'rank':0},{'rank':1}]}",
+        "{'mds':[null,{'exports':{}}]}",
+        "{'mds':{'#map':[[1,{'rank':1}]]}}",
+        "{'monitor':{'map':{'state':['active','active'],'targets':[[1],[0]]}}}",
+        "{'net':[[[],[{'type':'MExportDirDiscover'}]],[[],[]]]}",
+        "{'net':{'0':{'1':[{}]}}}",
+        "{'net':{'0':{'1':{'1':{'tid':1}}}}}",
+        "{'mds':{'0':{'cache':{'/a':{'state':['EXPORTING']},'/':{'state':[]}}}}}",
+        "{'mds':{'0':{'cache':{'/a':{'state':{'#set':['EXPORTING']}},'/':{'state':{}}}}}}",
+        "{'mds':{'0':{'cache':{'/':{'replicas':{'1':1}}}}}}",
+        "{'mds':{'#map':[[0,{'cache':{'/':{'replicas':[1]}}}]]}}",
+        "{'mds':{'0':{},'1':{'recovery':{}}},'net':{}}",
+        "{'mds':{'0':{'exports':{'/a':{},'/':null},'lastTid':null}}}",
+        "{'mds':{'0':{'exports':{'/a':{'peer':1}}}}}",
+        "{'budget':{'snapshots':0}}",
+        "{}",
+        "null",
+      })
+  void aRightStateIsAcceptedInEachNotation(String state) throws IOException {
+    assertEquals(ONE_STEP, validate(afterExport(state)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'mds':[{'exports':{}}]}                           | mds[0].exports['/a']: absent vs
+          {'mds':[{'exports':{'/a':null}}]}                  | mds[0].exports['/a']: absent vs
+          {'mds':[null,{'exports':{'/a':{}}}]}               | mds[1].exports['/a']: <<>> vs absent
+          {'mds':[{'cache':{'/a':{'state':[]}}}]}            | mds[0].cache['/a'].state{}: {} vs {'EXPORTING'}
+          {'mds':[{'exports':{'/a':{'state':'FREEZING'}}}]}  | mds[0].exports['/a'].state: 'FREEZING' vs 'DISCOVERING'
+          {'mds':[{'exports':{'/a':{'notifyAckWaiting':[]}}}]} | vs 'DISCOVERING'
+          {'net':[[[],[]]]}                                  | net[0][1][1]: absent vs
+          {'net':[[[],[{},{}]]]}                             | net[0][1][2]: <<>> vs absent
+          {'budget':{'snapshots':1}}                         | budget.snapshots: 1 vs 0
+          """)
+  void aWrongStateIsRejected(String state, String difference) throws IOException {
+    assertSays(1, json(difference), validate(afterExport(state)));
+  }
+
+  @Test
+  void theElementsOfASetMayHaveAnyOrder() throws IOException {
+    for (var ranks : List.of("[1,2]", "[2,1]")) {
+      var init = "{'action':'Init','state':{'monitor':{'map':{'targets':[%s]}}}}".formatted(ranks);
+      assertSays(0, "0 steps", validate(HEAD + init, "--model", "bystander"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'mds':{'0':{'exprots':{}}}}                    | state.mds['0']: no field exprots, did you mean exports? (valid fields: ambiguousImports,
+          {'msd':{}}                                      | state: no field msd, did you mean mds? (valid fields: budget, calls,
+          {'mds':[{'exports':{'/a':{'per':1}}}]}          | state.mds[0].exports['/a']: no field per, did you mean peer?
+          {'mds':{'r0':{}}}                               | state.mds: no key 'r0' (valid keys: 0, 1)
+          {'mds':{'-1':{}}}                               | state.mds: no key '-1' (valid keys: 0, 1)
+          {'mds':[{},{},{}]}                              | state.mds: no key 2 (valid keys: 0, 1)
+          {'mds':[{'cache':{'/b':{}}}]}                   | state.mds[0].cache: no directory /b in this model, which has only /, /a
+          {'mds':[{'cache':[{}]}]}                        | state.mds[0].cache: expected an object, found [{}]
+          {'mds':[{'cache':{'/':{'replicas':[1]}}}]}      | state.mds[0].cache['/'].replicas: an array does not show its keys
+          {'mds':[{'exports':{'/a':{'state':'X'}}}]}      | state.mds[0].exports['/a'].state: no value 'X' (valid values: CANCELLING,
+          {'mds':[{'cache':{'/a':{'state':['EXPORT']}}}]} | (valid values:
+          {'mds':[{'rank':'0'}]}                          | state.mds[0].rank: not a number: '0'
+          {'mds':[{'rank':0.5}]}                          | state.mds[0].rank: not a TLA+ value: 0.5
+          {'net':[[[],{'0':{}}]]}                         | state.net[0][1]: no key '0': the keys of a sequence begin with 1
+          7                                               | state: expected an object, found 7
+          """)
+  void aStateThatNoModelStateCanMatchIsBadInput(String state, String message) throws IOException {
+    var outcome = validate(afterExport(state));
+    assertSays(2, json(message), outcome);
+    assertSays(2, "tern: log:2: state", outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{}",
+        "{'state':{}}",
+        "{'action':null,'params':null,'state':null}",
+        "{'state':{'mds':[{},{'lastTid':null}]}}",
+        "{'ts':1}",
+      })
+  void aLogThatSaysNothingIsBadInput(String line) throws IOException {
+    assertEquals(
+        new Outcome(
+            2,
+            "",
+            "tern: log:1: nothing to check: no line of the log has an action or a part of the state\n"),
+        validate(HEAD + (line + "\n").repeat(50), "--ignore-key", "ts"));
+  }
+
+  @Test
+  void aLogWithoutStepsIsBadInput() throws IOException {
+    assertSays(2, "log:1: the trace has no steps", validate(HEAD));
+    assertSays(2, "log:1: the trace has no steps", validate(HEAD + "{'action':'Init'}"));
+  }
+
+  @Test
+  void theResultSaysHowMuchWasChecked() throws IOException {
+    var same = "{'state':{'mds':[{'rank':0}]}}\n";
+    var log = HEAD + "{}\n{'action':'HandleExportDiscover'}\n" + same + same + "{}\n";
+    assertEquals(
+        """
+        log: handover (seed), 5 steps, all allowed by the kernel
+          only 3 of them were checked, because the others have neither an action nor a state
+          the model needs only 2 steps for this log, because a line without an action may repeat a state
+        """,
+        validate(log).out());
+    var json = JsonMapper.shared().readTree(validate(log, "--json").out());
+    assertEquals(3, json.get("checked").intValue());
+    assertEquals(2, json.get("fewestSteps").intValue());
+  }
+
+  @Test
+  void keysThatAreNamedAreSkipped() throws IOException {
+    var log =
+        """
+        {'ts':'noon','tern':1,'model':'handover'}
+        {'ts':1.5,'rank':{'id':null},'action':'ExportDir','params':{'ts':99999999999},\
+        'state':{'ts':0.5,'mds':[{'ts':0.5,'rank':0}]}}
+        """;
+    assertEquals(ONE_STEP, validate(log, "--ignore-key", "ts,rank"));
+    assertSays(2, "log:2: a step has no key rank; ", validate(log, "--ignore-key", "ts"));
+    assertSays(2, "(to skip it, add --ignore-key ts)", validate(log));
+    assertSays(
+        1, "mds[0].rank: 1 vs 0", validate(log.replace(":0}", ":1}"), "--ignore-key", "ts,rank"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'action':'AuthPin'}",
+        "{'action':'AuthPin','params':{'r':0,'d':'/'}}",
+        "{'state':{'mds':[{'clientPins':['/']}]}}",
+      })
+  void aSpentBudgetIsNamed(String line) throws IOException {
+    assertSays(
+        1,
+        " exceeds the budget MaxPins = 1; raise it with --set MaxPins=N\n",
+        validate(HEAD + PIN_AND_UNPIN + line));
+  }
+
+  @Test
+  void aBudgetIsNotBlamedForAStepThatIsImpossibleAnyway() throws IOException {
+    var outcome = validate(HEAD + PIN_AND_UNPIN + "{'action':'AuthPin','params':{'r':1,'d':'/a'}}");
+    assertSays(1, "AuthPin(r1, /a) is not enabled, because it requires ", outcome);
+    assertTrue(
+        !outcome.out().contains("Spend") && !outcome.out().contains("budget"), outcome.out());
+  }
+
+  @Test
+  void aViolatedInvariantIsReportedEvenIfALaterStepRestoresIt() throws IOException {
+    var log = finding("warned-stopped");
+    var violation = "\n  step 20, on line 21, violates RestInv\n";
+    assertSays(0, violation, validate(log));
+    assertSays(0, violation, validate(log + "{'action':'PublishEpoch'}", "--set", "MaxEpochs=1"));
+    assertSays(1, violation, validate(log + "{'action':'ExportFrozen'}"));
+    assertSays(
+        0,
+        json("'violations':[{'property':'RestInv','line':21,'step':20}]"),
+        validate(log, "--json"));
+  }
+
+  @Test
+  void anAbortThatTheLogLeavesOpenIsNotReported() throws IOException {
+    var log = finding("unknown-cancel").strip();
+    var open = log.substring(0, log.lastIndexOf('\n')) + "\n{'state':{'mds':[{'rank':0}]}}";
+    assertSays(0, "aborts on assertion HandleExportCancelUnknown", validate(log));
+    assertSays(0, "7 steps, all allowed by the kernel\n", validate(open));
+  }
+
+  @Test
+  void aLogOfAnEarlierSoundIsReadAsReplayReadsIt() throws IOException {
+    var log = Files.readString(Path.of("src/test/resources/released/client-back.ndjson"));
+    assertSays(0, "(sound-FlushUnconnected-", validate(log));
+    assertEquals(tern("replay", log), validate(log));
+    assertSays(1, "is not enabled", validate(log, "--protocol", "sound"));
+  }
+
+  @Test
+  void theSpecAllowsWhatTheKernelAllows() throws IOException {
+    var log =
+        afterExport("{'mds':[{'cache':{'/a':{'state':['EXPORTING']}}},{}]}")
+            + "{}\n{'ts':1,'action':'HandleDiscover','state':null}\n";
+    assertSays(
+        0,
+        "3 steps, all allowed by kernel and spec (TLC 2.18",
+        tern("validate", log, "--ignore-key", "ts"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ndjson", "itf"})
+  void aTraceWithCompleteStatesIsValid(String format) throws IOException {
+    var trace = tern("explain", finding("lost-flush"), "--format", "itf").out();
+    if (format.equals("ndjson")) {
+      var itf = JsonMapper.shared().readTree(trace);
+      var lines = new StringBuilder(finding("lost-flush").lines().findFirst().orElseThrow());
+      for (var state : itf.get("states")) {
+        lines
+            .append("\n{'state':")
+            .append(state.asObject().without("#meta").toString())
+            .append('}');
+      }
+      trace = lines.toString();
+    }
+    assertSays(0, "all allowed by the kernel", validate(trace));
+  }
+
+  @Test
+  void aLogMayBeSavedInAnyCommonForm() throws IOException {
+    var log = HEAD + EXPORT;
+    assertEquals(ONE_STEP, tern("validate --kernel-only", json(log).getBytes(UTF_16)));
+    assertEquals(ONE_STEP, validate("\uFEFF```json\r" + log.replace('\n', '\r') + "```"));
+    assertEquals(ONE_STEP, validate(log.replace("{", "\u001b[1;39m{\u001b[0m")));
+    assertEquals(ONE_STEP, validate(log.replace("\n", "\u001b[0m".repeat(5_000))));
+    assertEquals(ONE_STEP, validate("[" + log.replace('\n', ',') + "]"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n\n", "\n" + EXPORT, "\r\n" + EXPORT + EXPORT})
+  void aStepThatIsCutOffIsReportedWithItsOwnLine(String rest) throws IOException {
+    assertSays(
+        2,
+        "log:3: the JSON is cut off",
+        validate(HEAD + EXPORT + "{'action':'AuthPin','params':" + rest));
+  }
+
+  @Test
+  void aHugeStepIsRefused() throws IOException {
+    assertSays(
+        2,
+        "log:2: this step is longer than 4 million characters",
+        validate(afterExport("[" + "1,".repeat(2_100_000) + "1]")));
+  }
+
+  /// The log is larger than the heap.
+  @Test
+  void aLongLogFromStandardInputFailsAtItsLastLine() throws Exception {
+    var run =
+        TernProcess.start(
+            List.of("-Xmx24m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+            List.of("validate", "-", "--kernel-only", "--set", "MaxPins=25000"));
+    try (var in = run.outputWriter(UTF_8)) {
+      in.write(json(HEAD));
+      var steps = json(PIN_AND_UNPIN).replace("\n", " ".repeat(600) + "\n");
+      for (int i = 0; i < 25_000; i++) {
+        in.write(steps);
+      }
+      in.write(json("{'action':'AuthPin'}"));
+    }
+    try (var out = run.inputReader(UTF_8)) {
+      assertEquals(
+          "stdin:50002: step 50001: AuthPin is not enabled, because it exceeds the budget MaxPins = 25000; raise it with --set MaxPins=N",
+          out.readLine());
+      assertEquals(1, run.waitFor());
+    }
+  }
+}

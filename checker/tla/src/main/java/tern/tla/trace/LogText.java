@@ -1,0 +1,107 @@
+package tern.tla.trace;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.util.Arrays;
+
+/// The text of a JSON log, cleaned as by [JsonSource] and handed on line by line. Only the last few
+/// lines are kept, for error messages.
+final class LogText extends Reader {
+  /// The maximum length of a step, in characters.
+  private static final int MAX_STEP = 4_000_000;
+
+  /// A longer line is handed on in pieces of about this many characters.
+  private static final int PIECE = 8192;
+
+  private final String file;
+  private final Reader in;
+  private final char[] buffer = new char[PIECE];
+  private final String[] recent = new String[4];
+  private int position;
+  private int limit;
+  private String piece = "";
+  private int handed;
+  private char last = '\n';
+  private int line;
+  private int lastWithText = 1;
+  private int stepLength;
+
+  LogText(String file, Reader in) {
+    this.file = file;
+    this.in = in;
+    Arrays.fill(recent, "");
+  }
+
+  /// Starts to count the length of another step.
+  void beginStep() {
+    stepLength = 0;
+  }
+
+  /// Returns the beginning of one of the last lines, or an empty string for any other line.
+  String line(int number) {
+    return number <= line && number > line - recent.length ? recent[number % recent.length] : "";
+  }
+
+  /// Returns the number of the last line so far that is not blank.
+  int lastLine() {
+    return lastWithText;
+  }
+
+  @Override
+  public int read(char[] into, int offset, int length) throws IOException {
+    while (handed == piece.length()) {
+      if (!hasMore()) {
+        return -1;
+      }
+      nextPiece();
+    }
+    int count = Math.min(length, piece.length() - handed);
+    piece.getChars(handed, handed + count, into, offset);
+    handed += count;
+    return count;
+  }
+
+  private boolean hasMore() throws IOException {
+    if (position == limit) {
+      position = 0;
+      limit = Math.max(0, in.read(buffer));
+    }
+    return position < limit;
+  }
+
+  private void nextPiece() throws IOException {
+    boolean begins = last == '\n' || (last == '\r' && buffer[position] != '\n');
+    if (begins && ++line < 0) {
+      throw new BadTrace(file, Integer.MAX_VALUE, "the log has too many lines");
+    }
+    var text = new StringBuilder(64);
+    do {
+      last = buffer[position++];
+      text.append(last);
+    } while (last != '\n' && last != '\r' && hasMore() && !isFull(text));
+    piece = JsonSource.withoutWrapping(text.toString());
+    handed = 0;
+    if (begins) {
+      recent[line % recent.length] = piece.stripTrailing();
+    }
+    if (!piece.isBlank()) {
+      lastWithText = line;
+      stepLength += piece.length();
+    }
+    if (stepLength > MAX_STEP) {
+      throw new BadTrace(file, line, "this step is longer than 4 million characters");
+    }
+  }
+
+  /// Whether a piece must end here. If possible, it ends before a bracket or a colour code, so that
+  /// it splits no colour code.
+  private boolean isFull(CharSequence text) {
+    return text.length() >= PIECE
+        && (buffer[position] == '{' || buffer[position] == '\u001b' || text.length() >= 2 * PIECE);
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}
