@@ -1,7 +1,11 @@
 package org.example;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import tern.checker.engine.Step;
+import tern.harness.Property;
 import tern.harness.StateMachine;
 
 /// Protocols that each contain one programming mistake.
@@ -79,6 +83,55 @@ final class Mistakes {
         throw new IllegalStateException("no third step");
       }
       return number + 1;
+    }
+  }
+
+  /// Fails fatally in its second state, in which its liveness property is false.
+  static final class Dying extends Counting {
+    @Override
+    Object next(int number) {
+      return 1;
+    }
+
+    @Override
+    public Optional<String> failure(Object state) {
+      return state.equals(1) ? Optional.of("Dead") : Optional.empty();
+    }
+
+    @Override
+    public List<Property<Object>> properties() {
+      return List.of(Property.eventually("Returns", state -> state.equals(0)));
+    }
+  }
+
+  /// Has a liveness property that changes the state, a set.
+  static final class Changing implements StateMachine<Set<Integer>, String> {
+    @Override
+    public Set<Integer> initial() {
+      return new HashSet<>();
+    }
+
+    @Override
+    public List<Step<Set<Integer>, String>> steps(Set<Integer> state) {
+      return List.of();
+    }
+
+    @Override
+    public List<Property<Set<Integer>>> properties() {
+      return List.of(Property.eventually("Adds", state -> state.add(0)));
+    }
+  }
+
+  /// Has two properties of one name.
+  static final class Twice extends Counting {
+    @Override
+    Object next(int number) {
+      return 0;
+    }
+
+    @Override
+    public List<Property<Object>> properties() {
+      return List.of(Property.sometimes("Sum", _ -> true), Property.always("Sum", _ -> false));
     }
   }
 

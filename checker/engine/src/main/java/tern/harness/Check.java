@@ -187,7 +187,8 @@ public final class Check<S, E> {
     for (var property : properties) {
       if (property.kind() == Kind.EVENTUALLY) {
         var name = property.name();
-        verdicts.add(name, eventually.lasso(name).map(lasso -> violation(name, lasso)));
+        var violation = eventually.lasso(name).map(lasso -> violation(name, lasso));
+        verdicts.add(name, violation, !eventually.isFalseAtFailure(name));
       } else {
         verdicts.add(question++);
       }
@@ -218,9 +219,9 @@ public final class Check<S, E> {
       return graph.complete() && !threw.contains("") && !threw.contains(property);
     }
 
-    void add(String property, Optional<Violation<S, E>> violation) {
+    void add(String property, Optional<Violation<S, E>> violation, boolean decidable) {
       violation.ifPresent(violations::add);
-      if (violation.isEmpty() && !isExhaustive(property)) {
+      if (violation.isEmpty() && !(decidable && isExhaustive(property))) {
         undecided.add(property);
       }
     }
@@ -230,9 +231,12 @@ public final class Check<S, E> {
       var verdict = graph.verdicts().get(question);
       var name = verdict.name();
       if (verdict.kind() != Question.Kind.REACH) {
-        add(name, graph.witness(question).map(path -> violation(name, path)));
+        add(name, graph.witness(question).map(path -> violation(name, path)), true);
       } else if (!verdict.holds()) {
-        add(name, isExhaustive(name) ? Optional.of(unreached(graph, name)) : Optional.empty());
+        add(
+            name,
+            isExhaustive(name) ? Optional.of(unreached(graph, name)) : Optional.empty(),
+            true);
       }
     }
   }

@@ -67,6 +67,11 @@ final class Eventually<S, E> {
         : "weak fairness of each action as a whole, and none for moves that are not owed";
   }
 
+  /// Whether a property is false in a state with a fatal failure, where every behaviour ends.
+  boolean isFalseAtFailure(String property) {
+    return ends.stream().anyMatch(it -> it.property().equals(property) && it.failed() > 0);
+  }
+
   Optional<Lasso<S, E>> lasso(String property) {
     return ends.stream()
         .filter(it -> it.property().equals(property))

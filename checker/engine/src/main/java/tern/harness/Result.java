@@ -13,7 +13,7 @@ import tern.checker.engine.StateGraph;
 /// @param violations the fatal failures, the exceptions, then the violated properties in their
 ///   order
 /// @param undecided the names of the properties that are neither violated nor known to hold,
-///   because a limit was reached, or a step or the property itself threw
+///   because a limit was reached, a node failed, or a step or the property itself threw
 /// @param fairness the assumption under which the `eventually` properties were checked; empty if
 ///   none was checked
 public record Result<S, E>(

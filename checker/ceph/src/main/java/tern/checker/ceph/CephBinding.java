@@ -67,6 +67,7 @@ import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 import tern.words.why.Endings;
 import tern.words.why.TraceClaims;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A model of Ceph with the chosen protocol variant and bounds. It implements [Binding], the
 /// interface through which the commands work on a model.
@@ -128,9 +129,15 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new CommandResult(
         found.violations()::isEmpty,
         _ -> CommandResult.text(found.lines(name() + " " + protocol())),
-        () -> found.addTo(describe(graph)),
+        () -> withSkipped(found.addTo(describe(graph))),
         () -> found.counterexample().map(path -> view(path, "")),
         Violation.pageCommand(arguments(), found.violations()));
+  }
+
+  /// Adds the properties of the model's file that only TLC can check, if there are any, to `json`.
+  private ObjectNode withSkipped(ObjectNode json) {
+    file.properties().all().forEach(it -> json.withArrayProperty("notChecked").add(it.name()));
+    return json;
   }
 
   @Override
@@ -165,7 +172,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         paper ->
             CommandResult.text(report.lines())
                 + trace.get().map(it -> "\n" + it.diagram(paper)).orElse("");
-    return new CommandResult(report::holds, text, report::json, trace, "");
+    return new CommandResult(report::holds, text, () -> withSkipped(report.json()), trace, "");
   }
 
   @Override

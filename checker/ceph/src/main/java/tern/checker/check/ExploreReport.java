@@ -99,6 +99,7 @@ public final class ExploreReport {
   /// returns `json`.
   public ObjectNode addTo(ObjectNode json) {
     json.withObjectProperty("kernel").put("seconds", Units.rounded(seconds));
+    json.put("livenessChecked", false);
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", memory.json());
     return json.set("violations", ReportJson.violations(violations, _ -> ""));

@@ -109,7 +109,8 @@ public record MatrixText(
                     : "%d unreachable (shown as %s)".formatted(unreached, UNREACHED)));
     boolean right = matrix.cells().stream().allMatch(cell -> cell.complaints().isEmpty());
     if (right && unreached < combinations) {
-      lines.add("In this model, every final owner is as expected, and no property is violated.");
+      lines.add(
+          "In this model, every final owner is as expected, and no property is violated after the crashes.");
     }
     for (var cell : matrix.cells()) {
       if (!cell.complaints().isEmpty()) {

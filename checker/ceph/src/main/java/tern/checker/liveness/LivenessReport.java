@@ -1,9 +1,11 @@
 package tern.checker.liveness;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tern.checker.check.TextTable;
 import tern.checker.check.Units;
 import tern.checker.engine.liveness.Answer;
@@ -11,6 +13,7 @@ import tern.checker.engine.liveness.Ends;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.Rest;
+import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.NdjsonTrace;
@@ -40,12 +43,22 @@ public record LivenessReport(
   public static List<String> table(List<LivenessReport> reports) {
     var table = new TextTable(1);
     table.add(
-        "model", "protocol", "states", "rest", "exports", "imports", "recovery", "stops", "s");
+        "model",
+        "protocol",
+        "states",
+        "rest",
+        "exports",
+        "imports",
+        "recovery",
+        "stops",
+        "s",
+        "weakly fair");
     for (var report : reports) {
       var cells = new ArrayList<>(List.of(report.model, report.protocol));
       cells.add("%,d".formatted(report.liveness.states()));
       report.liveness.answers().forEach(answer -> cells.add(mark(answer)));
       cells.add("%.1f".formatted(report.seconds));
+      cells.add(report.without.isEmpty() ? "all sources" : "all but " + names(report.without));
       table.add(cells.toArray(new String[0]));
     }
     var lines = new ArrayList<>(table.lines());
@@ -90,15 +103,24 @@ public record LivenessReport(
       table.add("  " + ends.property(), words(ends.answer()), sentence(ends));
     }
     lines.addAll(table.lines());
+    lines.addAll(Paper.wrap("Liveness assumes " + fairness() + ".", Paper.LEAST, 2));
     return lines;
   }
 
+  /// Returns the fairness assumption in words.
+  private String fairness() {
+    var fair = Stream.of(FairSource.values()).filter(kind -> !without.contains(kind)).toList();
+    return fair.isEmpty()
+        ? "no fairness"
+        : "weak fairness of each source of steps in " + names(fair);
+  }
+
+  private static String names(Collection<FairSource> kinds) {
+    return kinds.stream().map(FairSource::toString).collect(Collectors.joining(", "));
+  }
+
   private String unfair() {
-    return without.isEmpty()
-        ? ""
-        : without.stream()
-            .map(FairSource::toString)
-            .collect(Collectors.joining(", ", " without fair ", ""));
+    return without.isEmpty() ? "" : " without fair " + names(without);
   }
 
   private String sentence(Rest<Cluster, Event> rest) {
@@ -157,6 +179,7 @@ public record LivenessReport(
     json.put("model", model).put("protocol", protocol).put("states", liveness.states());
     var unfair = json.putArray("without");
     without.forEach(kind -> unfair.add(kind.toString()));
+    json.put("fairness", fairness());
     var properties = json.putArray("properties");
     rest(properties.addObject());
     liveness.ends().forEach(ends -> ends(properties.addObject(), ends));

@@ -153,10 +153,16 @@ final class CheckCommand extends BindingCommand {
     }
     OutputFile.checkAny(junitXml);
     requireSingleClass(models);
+    if (kernelOnly) {
+      ignore("--tlc", "--kernel-only skips TLC");
+    }
     if (models.size() == 1 && isClass(models.getFirst())) {
       return check(load(models.getFirst(), set.over(Map.of())));
     }
     refuseClassOptions();
+    if (!models.isEmpty()) {
+      ignore("--all", "only the named models are checked");
+    }
     var deadline = time.deadline();
     var wanted = new CaseList.Wanted(models, all, protocol, repairs, set.changes);
     var selected = CaseList.of(ModelOptions.spec(), wanted);
@@ -172,6 +178,10 @@ final class CheckCommand extends BindingCommand {
   }
 
   private boolean check(ClassBinding binding) {
+    ignore("--fresh", "TLC's results for a class are never cached");
+    if (kernelOnly) {
+      ignore("--spec", "--kernel-only skips TLC");
+    }
     var check =
         new ClassCheck(
             binding, time.limits(binding.limits()), kernelOnly ? null : tlc.jar(), module.file);

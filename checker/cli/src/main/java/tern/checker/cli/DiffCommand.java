@@ -8,7 +8,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
+import tern.checker.check.Deadline;
 import tern.checker.diff.DiffReport;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.GraphDiff;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
@@ -28,7 +31,7 @@ import tern.tla.trace.TraceHead;
           + "built-in models.",
       "To compare your own protocols written in Java, give two class names. Or give one "
           + "record class and two lists of values for its components (NAME=VALUE,...).",
-      "Exit code: 0 the graphs are equal; 1 they differ; 2 bad input.",
+      "Exit code: 0 the graphs are equal; 1 they differ; 2 bad input, or a limit cut the search short.",
     },
     customSynopsis = "tern diff [MODEL] A B [OPTIONS]",
     footer = {
@@ -51,6 +54,9 @@ final class DiffCommand extends BindingCommand {
 
   private final ModelOptions models = new ModelOptions();
 
+  /// The end of `--time`, which all explorations share.
+  private Deadline deadline = Deadline.in(Limits.NONE.time());
+
   @Mixin private SetOption set = new SetOption();
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private FormatOptions formats = new FormatOptions();
@@ -58,6 +64,7 @@ final class DiffCommand extends BindingCommand {
   @Override
   boolean run() {
     formats.check();
+    deadline = time.deadline();
     if (words.stream().anyMatch(this::isClass)) {
       return compareClasses().diff().equal();
     }
@@ -115,6 +122,12 @@ final class DiffCommand extends BindingCommand {
     return load(words.getFirst(), components);
   }
 
+  private <S, E> StateGraph<S, E> graph(Binding<S, ?, E> binding) {
+    var limits = binding.limits();
+    var left = givenOptions().contains("--time") ? deadline.left() : limits.time();
+    return binding.comparableGraph(new Limits(limits.states(), left, limits.heap()));
+  }
+
   /// Compares the state graphs of two protocol variants, and returns the report. Also prints the
   /// report, unless the caller will print it as one row of a table of several models.
   private <S, N, E> DiffReport<S, E> compare(
@@ -126,8 +139,7 @@ final class DiffCommand extends BindingCommand {
     if (!alone || json) {
       formats.checkTable("name a model, without --json");
     }
-    var limits = time.limits(left.limits());
-    var diff = GraphDiff.of(left.comparableGraph(limits), right.comparableGraph(limits));
+    var diff = GraphDiff.of(graph(left), graph(right));
     var report = new DiffReport<>(name, labels.getFirst(), labels.getLast(), diff);
     var changes = diff.changes();
     if (json) {

@@ -7,6 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
+import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
@@ -25,11 +26,12 @@ import tern.words.format.Dot;
     description = {
       "Checks safety properties in Java only, for large models.",
       "Visits every reachable state of a model without TLC, and checks the invariants, "
-          + "action properties and assertions. It does not check liveness: see tern liveness. If "
-          + "a limit stops the search, prints the limit and a command to continue.",
+          + "action properties and assertions. It does not check the liveness of a Ceph model: "
+          + "see tern liveness. If a limit stops the search, prints the limit and a command to "
+          + "continue. For your own Java class, also checks liveness if the search is complete.",
       "Exit code: 0 no violation found, even if a limit cut the search of a Ceph model "
           + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of"
-          + " your own Java class short.",
+          + " your own Java class short, or any search with --require-complete.",
     },
     footer = {
       "  tern explore attempts --protocol sound",
@@ -65,6 +67,13 @@ final class ExploreCommand extends BindingCommand {
       paramLabel = "NUMBER",
       description = "Explore with NUMBER threads (default: one per processor).")
   private int threads = CORES;
+
+  @Option(
+      names = "--require-complete",
+      description =
+          "Exit with 2 if a limit stops the search before it has found a violation (default: only "
+              + "for your own Java class).")
+  private boolean requireComplete;
 
   @Mixin private ExploreLimits limits = new ExploreLimits();
   @Mixin private CheckpointOptions checkpointOptions = new CheckpointOptions();
@@ -113,15 +122,32 @@ final class ExploreCommand extends BindingCommand {
     var graph = graph(binding, binding.system(), effectiveLimits);
     boolean holds =
         print(binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9), formats);
-    if (graph.stopped().isPresent() && !json) {
-      var why = graph.stopped().get();
-      (formats.printsDiagram() ? out() : err())
-          .println(
-              "%nStopped by %s. %s"
-                  .formatted(
-                      limits.limitName(why), continuationHint(binding, why, effectiveLimits)));
+    var stop = graph.stopped();
+    if (stop.isPresent() && !json) {
+      var hint = continuationHint(binding, stop.get(), effectiveLimits);
+      var report = formats.printsDiagram() ? out() : err();
+      report.println("%nStopped by %s. %s".formatted(limits.limitName(stop.get()), hint));
+      report.println(conclusion(false, holds));
+    } else if (binding instanceof CephBinding && !json && (holds || formats.printsDiagram())) {
+      print(conclusion(true, holds));
+    }
+    if (requireComplete && holds && stop.isPresent()) {
+      out().flush();
+      throw new UserError(
+          "--require-complete: the search was stopped by %s after %,d states"
+              .formatted(limits.limitName(stop.get()), graph.size()));
     }
     return holds;
+  }
+
+  /// Returns the last line for a search that has not checked liveness.
+  private static String conclusion(boolean complete, boolean holds) {
+    if (complete) {
+      return "The search is complete and found %s violation. Liveness was not checked: see tern liveness."
+          .formatted(holds ? "no" : "a");
+    }
+    return "The search is INCOMPLETE and found %s. Liveness was not checked."
+        .formatted(holds ? "no violation so far" : "a violation");
   }
 
   private <S, N, M, E> StateGraph<S, E> graph(

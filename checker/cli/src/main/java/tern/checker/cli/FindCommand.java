@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Finds a shortest trace to a state that satisfies a predicate.",
       "Prints the trace as a sequence diagram.",
-      "Exit code: 0 a trace was found; 1 no such state is reachable in the model; 2 bad input.",
+      "Exit code: 0 a trace was found; 1 no such state is reachable in the model; 2 bad input, or a limit cut the search short.",
     },
     footerHeading = "%nGrammar of predicates:%n%n",
     footer = {

@@ -65,14 +65,14 @@ final class FindingsCommand extends Subcommand {
 
   @Option(
       names = "--json",
-      description = "Print the list as JSON, one finding per line (default: text).")
+      description = "Print each finding as JSON, one per line (default: text).")
   private boolean json;
 
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
   boolean run() {
-    formats.check();
+    formats.check(json && name != null && !write);
     if (name == null || write) {
       formats.checkTable("name a finding, without --write");
     }
@@ -92,7 +92,12 @@ final class FindingsCommand extends Subcommand {
     if (name != null) {
       var finding = findings.named(name);
       var model = choose(finding);
-      formats.print(view(model, Witness.read(directory, finding, model.model())), out());
+      var witness = Witness.read(directory, finding, model.model());
+      if (json) {
+        print(FindingsText.json(witness));
+      } else {
+        formats.print(view(model, witness), out());
+      }
       return true;
     }
     return list(findings);
@@ -162,7 +167,10 @@ final class FindingsCommand extends Subcommand {
       files.put(Witness.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
     }
     OutputFile.write(files);
-    print("%s: %d steps".formatted(finding.name(), way.moves().size()));
+    print(
+        json
+            ? FindingsText.json(witness)
+            : "%s: %d steps".formatted(finding.name(), way.moves().size()));
   }
 
   private static Behaviour shortest(Finding finding, CephBinding chosen) {

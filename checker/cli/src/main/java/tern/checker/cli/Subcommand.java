@@ -68,6 +68,14 @@ abstract class Subcommand implements Callable<Integer> {
     }
   }
 
+  /// Prints a note if the command line has `option`, which the command is about to ignore.
+  void ignore(String option, String reason) {
+    if (givenOptions().contains(option)) {
+      err().println("tern: " + option + " has no effect: " + reason);
+      err().flush();
+    }
+  }
+
   /// Throws a [UserError] if the command line combines `option` with any option that is not in
   /// `others`.
   ///

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.check.Verdict;
 import tern.checker.cli.MainTest.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -72,6 +73,43 @@ class ExploreCommandTest {
         MainTest.tern("explore", "waits-all", "--time", "0s"));
     var json = JSON.readTree(MainTest.tern("explore", "late", "--max-states", "9", "--json").out());
     assertEquals("states", json.at("/stopped").stringValue());
+  }
+
+  @Test
+  void theLastLineAndTheJsonSayWhatWasLeftOut() {
+    assertEquals(
+        "The search is complete and found no violation. Liveness was not checked: see tern liveness.",
+        MainTest.tern("explore", "handover").out().lines().toList().getLast());
+    assertEquals(
+        "The search is INCOMPLETE and found no violation so far. Liveness was not checked.",
+        MainTest.tern("explore", "handover", "--max-states", "9").out().lines().toList().getLast());
+    assertContains("\"livenessChecked\":false", MainTest.tern("explore", "handover", "--json"));
+  }
+
+  @Test
+  void anUnfinishedSearchFailsIfItMustBeComplete() {
+    var cut =
+        MainTest.tern("explore", "handover", "--max-states", "9", "--require-complete", "--json");
+    assertEquals(2, cut.status());
+    assertEquals(
+        "tern: --require-complete: the search was stopped by --max-states after 10 states\n",
+        cut.err());
+    assertContains("\"complete\":false", cut);
+    assertEquals(0, MainTest.tern("explore", "handover", "--require-complete").status());
+    assertEquals(
+        1,
+        MainTest.tern("explore", "cancel", "--max-states", "900", "--require-complete").status());
+  }
+
+  @Test
+  void anUnfinishedSearchOfAClassHasAResultInJson() {
+    var cut =
+        MainTest.tern("explore", "org.example.Mistakes.Growing", "--max-states", "9", "--json");
+    assertEquals(2, cut.status());
+    assertContains("\"complete\":false", cut);
+    assertContains(
+        "\"verdict\":\"" + Verdict.UNFINISHED + "\"",
+        MainTest.tern("check", "org.example.Mistakes.Growing", "--time", "0s", "--json"));
   }
 
   @Test

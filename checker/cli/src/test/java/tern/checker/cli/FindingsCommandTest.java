@@ -54,6 +54,15 @@ final class FindingsCommandTest {
   }
 
   @Test
+  void oneFindingIsPrintedAsJson() {
+    var told = MainTest.tern("findings", "unknown-cancel", "--json");
+    assertEquals(1, told.out().lines().count());
+    assertTrue(told.out().startsWith("{\"name\":\"unknown-cancel\","), told.out());
+    assertEquals(
+        2, MainTest.tern("findings", "unknown-cancel", "--json", "--format", "itf").status());
+  }
+
+  @Test
   void anUnknownNameGetsASuggestion() {
     assertEquals(
         new MainTest.Outcome(2, "", "tern: no finding late-anser, did you mean late-answer?\n"),

@@ -15,6 +15,7 @@ class LivenessCommandTest {
     assertEquals(0, outcome.status(), outcome.err());
     var json = JSON.readTree(outcome.out());
     assertEquals("sound", json.at("/protocol").stringValue());
+    assertTrue(json.at("/fairness").stringValue().startsWith("weak fairness of each source"));
     assertEquals("RestReachable", json.at("/properties/0/name").stringValue());
     json.at("/properties")
         .forEach(property -> assertEquals("holds", property.at("/answer").stringValue()));
@@ -37,6 +38,7 @@ class LivenessCommandTest {
     assertEquals(1, outcome.status(), outcome.err());
     assertEquals(3, outcome.out().lines().count());
     assertTrue(outcome.out().startsWith("model "), outcome.out());
+    assertTrue(outcome.out().endsWith("all but monitor\n"), outcome.out());
   }
 
   @Test

@@ -54,7 +54,7 @@ final class Fingerprint {
   /// Returns the exception for a value that was changed in place.
   static InvalidProtocolException changed(String mistake) {
     return new InvalidProtocolException(
-        mistake, "change a copy instead (with Set.copyOf or List.copyOf, the faulty line throws)");
+        mistake, "copy a value before changing it, and store it unmodifiable, as with Set.copyOf");
   }
 
   private long hash(@Nullable Object value) {
