@@ -1,9 +1,11 @@
 package tern.harness;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
@@ -17,12 +19,25 @@ import tern.checker.engine.Thrown;
 /// each step the node that took it and the messages that it received and sent, so it can draw a
 /// sequence diagram. Not thread-safe.
 public final class Walk<S, N, M, E> {
+  /// The maximum number of walks that are followed at once because they fit the same steps.
+  ///
+  /// Internal: this constant may change with any release.
+  public static final int MOST_ALTERNATIVES = 1_000;
+
   private final NodeSystem<S, N, M, E> system;
-  private final List<Happening> happenings = new ArrayList<>();
   private final S initial;
   private List<N> nodes;
   private List<List<Sent<M>>> links;
   private List<Integer> budget;
+  private @Nullable History history;
+
+  /// The last step taken, with its number and the steps before it. Copies of a walk share it.
+  private record History(@Nullable History before, Happening last, int number) {}
+
+  /// An enabled step, and a copy of the walk that has taken it.
+  ///
+  /// Internal: this record may change with any release.
+  public record Successor<S, N, M, E>(Step<S, E> step, Walk<S, N, M, E> walk) {}
 
   /// A message in flight, with the number of the step that sent it.
   private record Sent<M>(M message, int step) {}
@@ -47,6 +62,15 @@ public final class Walk<S, N, M, E> {
     this.initial = state();
   }
 
+  private Walk(Walk<S, N, M, E> other) {
+    this.system = other.system;
+    this.initial = other.initial;
+    this.nodes = other.nodes;
+    this.links = other.links;
+    this.budget = other.budget;
+    this.history = other.history;
+  }
+
   /// Returns a new walk for each distinct initial state.
   public static <S, N, M, E> List<Walk<S, N, M, E>> all(NodeSystem<S, N, M, E> system) {
     var guarded = Guard.of(system);
@@ -56,20 +80,31 @@ public final class Walk<S, N, M, E> {
   /// Returns a walk that has taken all steps of `path` from the path's initial state.
   public static <S, N, M, E> Walk<S, N, M, E> along(
       NodeSystem<S, N, M, E> system, Path<S, E> path) {
-    var walk =
-        all(system).stream()
-            .filter(it -> it.state().equals(path.initial()))
-            .findFirst()
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "the path does not begin in an initial state: " + path.initial()));
-    path.steps().forEach(walk::take);
-    return walk;
+    // A state may leave out the channels, so several walks can fit the first steps of a path.
+    var walks = all(system).stream().filter(it -> it.state().equals(path.initial())).toList();
+    if (walks.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the path does not begin in an initial state: " + path.initial());
+    }
+    for (var step : path.steps()) {
+      var next = new LinkedHashMap<Object, Walk<S, N, M, E>>();
+      walks.forEach(
+          walk -> walk.after(step).forEach(it -> next.putIfAbsent(it.configuration(), it)));
+      if (next.isEmpty()) {
+        throw walks.getFirst().notEnabled(step);
+      }
+      walks = next.values().stream().limit(MOST_ALTERNATIVES).toList();
+    }
+    return walks.getFirst();
   }
 
   /// Returns a description of each step taken so far.
   public List<Happening> happenings() {
-    return List.copyOf(happenings);
+    var happenings = new ArrayList<Happening>();
+    for (var at = history; at != null; at = at.before) {
+      happenings.add(at.last);
+    }
+    return List.copyOf(happenings.reversed());
   }
 
   /// Returns the steps taken so far as a diagram.
@@ -79,41 +114,51 @@ public final class Walk<S, N, M, E> {
   public String diagram(int repeated, Paper paper) {
     var beginning =
         system.starts().size() == 1 ? "" : "Initial state: " + Names.components(initial);
-    return TraceText.of(system, beginning, happenings, repeated, paper);
+    return TraceText.of(system, beginning, happenings(), repeated, paper);
   }
 
   /// Returns the current state.
   public S state() {
-    return system.state(
-        nodes,
-        links.stream().map(link -> link.stream().map(Sent::message).toList()).toList(),
-        budget);
+    return system.state(nodes, contents(), budget);
+  }
+
+  private List<List<M>> contents() {
+    return links.stream().map(link -> link.stream().map(Sent::message).toList()).toList();
+  }
+
+  /// Returns a value that is equal for two walks if their nodes, channels and budgets are.
+  ///
+  /// Internal: this method may change with any release.
+  public Object configuration() {
+    return List.of(nodes, contents(), budget);
   }
 
   /// Returns the steps that are enabled in the current state.
   public List<Step<S, E>> steps() {
-    return steps(false);
+    return successors(false).stream().map(Successor::step).toList();
   }
 
   /// Returns the enabled steps, without those for which the protocol throws. These are the steps
   /// that [Check] follows.
   public List<Step<S, E>> possibleSteps() {
-    return steps(true);
+    return successors().stream().map(Successor::step).toList();
   }
 
-  private List<Step<S, E>> steps(boolean lenient) {
-    var steps = new ArrayList<Step<S, E>>();
+  /// Returns the [#possibleSteps], each with a copy of this walk that has taken it.
+  ///
+  /// Internal: this method may change with any release.
+  public List<Successor<S, N, M, E>> successors() {
+    return successors(true);
+  }
+
+  private List<Successor<S, N, M, E>> successors(boolean lenient) {
+    var successors = new ArrayList<Successor<S, N, M, E>>();
     for (var option : options(lenient)) {
-      var before = new Object[] {nodes, links, budget};
-      try {
-        if (!results(lenient, () -> List.of(take(option))).isEmpty()) {
-          steps.add(new Step<>(option.move().event(), state()));
-        }
-      } finally {
-        restore(before);
+      for (var walk : results(lenient, () -> List.of(after(option)))) {
+        successors.add(new Successor<>(new Step<>(option.move().event(), walk.state()), walk));
       }
     }
-    return steps;
+    return successors;
   }
 
   /// Returns the results of a call of the protocol, or none if it throws and `lenient` is set.
@@ -132,31 +177,34 @@ public final class Walk<S, N, M, E> {
   ///
   /// @throws IllegalStateException if the step is not enabled
   public void take(Step<S, E> step) {
-    for (var option : options(true)) {
-      if (option.move().event().equals(step.event())) {
-        var before = new Object[] {nodes, links, budget};
-        var taken = results(true, () -> List.of(take(option)));
-        if (!taken.isEmpty() && state().equals(step.next())) {
-          happenings.addAll(taken);
-          return;
-        }
-        restore(before);
-      }
-    }
-    throw new IllegalStateException(
+    var next = after(step).findFirst().orElseThrow(() -> notEnabled(step));
+    nodes = next.nodes;
+    links = next.links;
+    budget = next.budget;
+    history = next.history;
+  }
+
+  private IllegalStateException notEnabled(Step<S, E> step) {
+    return new IllegalStateException(
         "%s is not enabled%s"
             .formatted(
                 Names.stored(step.event()),
-                happenings.isEmpty()
-                    ? " in the initial state"
-                    : " after step " + happenings.size()));
+                history == null ? " in the initial state" : " after step " + history.number));
   }
 
-  @SuppressWarnings("unchecked") // the array holds the earlier values of these fields
-  private void restore(Object[] before) {
-    nodes = (List<N>) before[0];
-    links = (List<List<Sent<M>>>) before[1];
-    budget = (List<Integer>) before[2];
+  /// Returns a copy of this walk for each way of taking `step`.
+  private Stream<Walk<S, N, M, E>> after(Step<S, E> step) {
+    return options(true).stream()
+        .filter(option -> option.move().event().equals(step.event()))
+        .flatMap(option -> results(true, () -> List.of(after(option))).stream())
+        .filter(walk -> walk.state().equals(step.next()));
+  }
+
+  private Walk<S, N, M, E> after(Option<N, M, E> option) {
+    var copy = new Walk<>(this);
+    int number = history == null ? 1 : history.number + 1;
+    copy.history = new History(history, copy.take(option, number), number);
+    return copy;
   }
 
   private List<Option<N, M, E>> options(boolean lenient) {
@@ -190,8 +238,7 @@ public final class Walk<S, N, M, E> {
     return move.cost() == Move.FREE || budget.get(move.cost()) > 0;
   }
 
-  private Happening take(Option<N, M, E> option) {
-    int number = happenings.size() + 1;
+  private Happening take(Option<N, M, E> option, int number) {
     var move = option.move();
     var before = nodes.get(option.node());
     Happening.@Nullable Received received = null;

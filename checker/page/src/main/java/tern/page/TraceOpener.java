@@ -17,6 +17,7 @@ import tern.tla.trace.TraceSpec;
 import tern.words.codec.ConstantLines;
 import tern.words.format.InForce;
 import tern.words.format.TraceFile;
+import tern.words.format.TraceFormat;
 import tern.words.story.Actions;
 import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
@@ -24,10 +25,7 @@ import tern.words.why.Ending;
 /// Converts the text of a trace into data for the page: a run of the kernel if the trace's model is
 /// known, or else a plain list of steps.
 final class TraceOpener {
-  /// The maximum number of steps in a trace. Each step adds a row to the diagram and lengthens the
-  /// page's URL.
-  private static final int MAX_STEPS = 2_000;
-
+  private static final int MAX_STEPS = TraceFormat.MAX_PAGE_STEPS;
   private static final String REPAIRS = "Repairs";
 
   private final Map<String, String> models = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,26 @@ public final class OutputFile {
   /// early.
   public static void check(Path file) {
     requireWritable(file);
+    if (!isStream(file)) {
+      probe(file);
+    }
     FilesInUse.writing(file);
+  }
+
+  /// Finds the problems that permissions do not show, such as a name that is too long, or a file
+  /// system in which no file can be created.
+  private static void probe(Path file) {
+    try {
+      var target = target(file);
+      Cleanup.delete(Cleanup.temporaryFile(directory(target)));
+      try {
+        var _ = Files.size(target);
+      } catch (NoSuchFileException _) {
+        // The name is valid.
+      }
+    } catch (IOException e) {
+      throw failed(file, e);
+    }
   }
 
   /// Calls [#check] unless `file` is null.

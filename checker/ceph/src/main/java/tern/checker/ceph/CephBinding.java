@@ -293,7 +293,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   private void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
     boolean same =
-        (said.model() == null || said.model().equals(head.model()))
+        (said.model() == null || fileName(said.model()).equals(fileName(head.model())))
             && (said.protocol() == null
                 || Protocol.withoutAlias(said.protocol()).equals(head.protocol()))
             && Set.copyOf(said.repairs()).equals(Set.copyOf(head.repairs()))
@@ -308,6 +308,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     } else if (same) {
       TraceClaims.requireViolation(trace, model, behaviour);
     }
+  }
+
+  /// Returns a model's name without its directories, which depend on where the trace is stored.
+  private static String fileName(@Nullable String model) {
+    return String.valueOf(model).replaceFirst("(?s).*/", "");
   }
 
   /// Returns the results that `manifest.json` expects for this model. Returns empty if the model is

@@ -3,9 +3,7 @@ package tern.checker.ceph;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
@@ -24,11 +22,13 @@ import tern.checker.fuzz.FaultyTarget;
 import tern.checker.fuzz.Reach;
 import tern.checker.fuzz.Target;
 import tern.checker.model.Installation;
+import tern.checker.model.ModelPath;
 import tern.checker.value.Str;
 import tern.harness.Fault;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.kernel.cluster.Cluster;
+import tern.tla.UserError;
 import tern.words.causality.Breach;
 import tern.words.format.Diagram;
 import tern.words.why.Ending;
@@ -106,8 +106,11 @@ final class CephFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public String log(List<String> schedule) {
-    return EventLog.text(ceph.head(), ((ClusterTarget) target).events(schedule));
+  public String log(List<String> schedule, Path file) {
+    return schedule.isEmpty()
+        ? view("", "", schedule).storedIn(file).ndjson()
+        : EventLog.text(
+            ModelPath.stored(ceph.head(), file), ((ClusterTarget) target).events(schedule));
   }
 
   @Override
@@ -146,14 +149,20 @@ final class CephFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public void writeTest(Path directory, String name, TraceView trace) {
-    if (ceph.config().constant("Shape") instanceof Str) {
-      var camel =
-          Pattern.compile("-+(.?)")
-              .matcher("-" + name)
-              .replaceAll(it -> it.group(1).toUpperCase(Locale.ROOT));
-      var test = new TestFile(directory.resolve("Fuzz" + camel + "Test.java"));
-      test.add(ceph, ((CephTrace) trace).account().behaviour());
+  public void requireTests(Path directory) {
+    var _ = TestFile.requirePackage(directory);
+    if (!(ceph.config().constant("Shape") instanceof Str)) {
+      throw new UserError(
+          "a generated test needs a named topology from Shapes.tla, but %s defines its own"
+              .formatted(ceph.file().path()));
+    }
+  }
+
+  @Override
+  public void writeTest(Path file, String name, List<String> schedule) {
+    if (FaultyTarget.fault(schedule).isEmpty()) {
+      var test = new TestFile(file);
+      test.add(ceph, target.behaviour(schedule));
       test.write();
     }
   }

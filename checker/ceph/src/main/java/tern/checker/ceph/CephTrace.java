@@ -1,11 +1,17 @@
 package tern.checker.ceph;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tern.checker.bind.TraceView;
+import tern.checker.model.ModelPath;
 import tern.harness.Paper;
+import tern.tla.UserError;
 import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.TraceHead;
+import tern.words.causality.Breach;
 import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
 import tern.words.format.Account;
@@ -47,6 +53,30 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
     return text(TraceFormat.MERMAID);
   }
 
+  /// Returns a copy whose header finds the model from `file`. The header names a violation only if
+  /// the trace still ends in it.
+  @Override
+  public CephTrace storedIn(@Nullable Path file) {
+    var head = ModelPath.stored(account.head(), file);
+    var ending = account.ending();
+    boolean violates =
+        ending.violated().stream()
+            .anyMatch(it ->
+                it.equals(head.violates())
+                    || ("NoAssertionInv".equals(head.violates())
+                        && Breach.named(it).orElse(null) instanceof Breach.Death));
+    var stored =
+        new TraceHead(
+            head.model(),
+            head.protocol(),
+            head.repairs(),
+            head.set(),
+            violates ? head.violates() : null);
+    return new CephTrace(
+        new Account(stored, account.config(), account.behaviour(), account.legend(), ending),
+        drawing);
+  }
+
   @Override
   public String ndjson() {
     return text(TraceFormat.NDJSON);
@@ -63,8 +93,18 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
     return format.text(account, "", Paper.PLAIN);
   }
 
+  /// Throws a [UserError] if the page cannot open a trace of Ceph's protocol with this many steps.
+  public static void requirePageLength(int steps) {
+    if (steps > TraceFormat.MAX_PAGE_STEPS) {
+      throw new UserError(
+          "the trace has %,d steps, but the page opens at most %,d; choose another format, or shorten the trace with tern explain --reduce"
+              .formatted(steps, TraceFormat.MAX_PAGE_STEPS));
+    }
+  }
+
   @Override
   public ObjectNode page() {
+    requirePageLength(length());
     var page = JsonNodeFactory.instance.objectNode();
     page.put("name", Objects.requireNonNullElse(account.head().model(), "The trace"));
     page.put("headline", account.ending().headline());

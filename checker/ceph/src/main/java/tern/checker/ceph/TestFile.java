@@ -14,7 +14,8 @@ import tern.words.story.KernelMachine;
 
 /// Builds and writes a JUnit source file with one test for each added trace.
 public final class TestFile {
-  private static final Pattern CLASS_FILE = Pattern.compile("([A-Z]\\w*)\\.java");
+  private static final Pattern CLASS_FILE =
+      Pattern.compile("([A-Z][\\p{L}\\p{Nd}\\p{Mn}\\p{Mc}_]*)\\.java");
   private static final Pattern SOURCES = Pattern.compile("(?s).*/src/(?:test|main)/java/(.+)");
 
   private final Path file;
@@ -31,7 +32,7 @@ public final class TestFile {
     }
     this.file = file;
     this.name = matcher.group(1);
-    this.home = home(file);
+    this.home = home(OutputFile.directory(file));
     if (!TestSource.isFree(name)) {
       throw new UserError(
           "cannot write %s: the test already uses a class named %s; choose another name"
@@ -62,11 +63,21 @@ public final class TestFile {
     OutputFile.write(file, TestSource.of(home, name, cases));
   }
 
-  /// Returns the Java package of `file`: its directories below `src/test/java` or `src/main/java`,
-  /// or an empty string if it is elsewhere.
-  private static String home(Path file) {
-    var directory = OutputFile.directory(file).normalize().toString().replace('\\', '/');
-    var matcher = SOURCES.matcher(directory);
+  /// Returns the Java package that `directory` implies, and throws a [UserError] if it is invalid.
+  public static String requirePackage(Path directory) {
+    var home = home(directory);
+    if (!home.isEmpty() && !SourceVersion.isName(home)) {
+      throw new UserError(
+          "%s implies the package %s, which is not a valid Java name".formatted(directory, home));
+    }
+    return home;
+  }
+
+  /// Returns the Java package of a directory: its path below `src/test/java` or `src/main/java`, or
+  /// an empty string if it is elsewhere.
+  private static String home(Path directory) {
+    var matcher =
+        SOURCES.matcher(directory.toAbsolutePath().normalize().toString().replace('\\', '/'));
     return matcher.matches() ? matcher.group(1).replace('/', '.') : "";
   }
 }

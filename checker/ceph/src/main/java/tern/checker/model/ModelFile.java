@@ -161,7 +161,7 @@ public record ModelFile(
   }
 
   /// Whether `name` is a file path rather than a model's name.
-  private static boolean isPath(String name) {
+  public static boolean isPath(String name) {
     return isConfig(name) || name.contains("/") || name.contains(File.separator);
   }
 

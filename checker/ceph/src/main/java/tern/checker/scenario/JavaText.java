@@ -4,16 +4,16 @@ import tern.harness.Plain;
 
 /// Escapes text for generated Java source. A backslash followed by `u` starts a Unicode escape
 /// anywhere in the source, even in a comment.
-final class JavaText {
+public final class JavaText {
   private JavaText() {}
 
   /// Escapes text for use within one line of a comment.
-  static String comment(String text) {
+  public static String comment(String text) {
     return Plain.of(text).replace("\\", "\\\\");
   }
 
   /// Returns a string literal with the given value.
-  static String literal(String text) {
+  public static String literal(String text) {
     var literal = new StringBuilder("\"");
     text.chars()
         .forEach(c -> {
@@ -22,7 +22,9 @@ final class JavaText {
             case '\\' -> literal.append("\\\\");
             case '\n' -> literal.append("\\n");
             case '\r' -> literal.append("\\r");
-            default -> literal.append(c < ' ' ? "\\%03o".formatted(c) : String.valueOf((char) c));
+            default ->
+                literal.append(
+                    c < ' ' ? "\\%03o".formatted(c) : Plain.of(String.valueOf((char) c)));
           }
         });
     return literal.append('"').toString();

@@ -12,6 +12,8 @@ import picocli.CommandLine.Option;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.TraceView;
+import tern.checker.large.Size;
+import tern.checker.model.ModelFile;
 import tern.checker.page.Browser;
 import tern.checker.page.PageHint;
 import tern.checker.userclass.ClassBinding;
@@ -20,6 +22,7 @@ import tern.checker.userclass.UserCodeErrors;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceHead;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 import tern.words.format.TraceFile;
@@ -70,23 +73,31 @@ abstract class BindingCommand extends Subcommand {
   /// Whether a command-line argument names a Java class rather than a model. A class name without a
   /// package looks like a model name, so it counts as a class only if a class path is given.
   boolean isClass(String word) {
-    return ClassPath.isClassName(
-        word, classPath != null || (System.getenv(VARIABLE) != null && word.matches("\\p{Lu}.*")));
+    return !ModelFile.isPath(word)
+        && ClassPath.isClassName(
+            word,
+            classPath != null || (System.getenv(VARIABLE) != null && word.matches("\\p{Lu}.*")));
   }
 
   /// Returns the named model or class, configured by the command-line options.
   Binding<?, ?, ?> bind(ModelOptions models, String name) {
+    return bind(models, name, TraceHead.UNKNOWN);
+  }
+
+  /// Returns the named model or class with the settings in `head`, which the options override.
+  Binding<?, ?, ?> bind(ModelOptions models, String name, TraceHead head) {
     if (isClass(name)) {
-      return load(name, models.set.over(Map.of()));
+      return load(name, models.set.over(head.set()));
     }
     refuseClassOptions();
-    return models.choose(name);
+    return models.choose(name, head);
   }
 
   /// Reads a trace file, and loads the model or class that the trace belongs to. If `model` is not
   /// null, it overrides the model name in the trace.
   OpenTrace open(ModelOptions models, Path file, @Nullable String model) {
     var text = TextFiles.read(file);
+    StepsFile.refuseAsTrace(file, text);
     var header = MODEL.matcher(text);
     var name = model != null ? model : header.lookingAt() ? header.group(1) : "";
     if (isClass(name)) {
@@ -96,6 +107,9 @@ abstract class BindingCommand extends Subcommand {
       return new OpenTrace(binding.parse(file.toString(), text), binding);
     }
     refuseClassOptions();
+    if (Size.named(name).isPresent()) {
+      throw new UserError(file + " is a trace of a generated cluster; check it with tern validate");
+    }
     var trace = TraceFile.parse(file.toString(), text);
     name = model != null ? model : trace.head().model();
     return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace));

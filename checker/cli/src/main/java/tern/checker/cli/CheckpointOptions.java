@@ -111,7 +111,8 @@ final class CheckpointOptions {
       err.println("tern: " + note);
     }
     if (checkpoint != null) {
-      file = CheckpointFile.create(checkpoint, SavedModel.identity((CephBinding) binding));
+      file =
+          CheckpointFile.create(checkpoint, SavedModel.identity((CephBinding) binding, checkpoint));
     }
     Cleanup.onInterrupt(() -> {
       if (checkpoints != null) {

@@ -103,6 +103,9 @@ final class ExplainCommand extends BindingCommand {
     try {
       if (opened.binding() == null || opened.binding() instanceof CephBinding) {
         TraceFile.requireRanks(opened.trace());
+        if (!reduce) {
+          formats.checkLength(opened.trace());
+        }
       }
       explain(opened.trace(), opened.binding());
       return true;

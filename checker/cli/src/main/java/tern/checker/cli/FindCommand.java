@@ -98,7 +98,7 @@ final class FindCommand extends BindingCommand {
     }
     var view = found.get();
     if (trace != null) {
-      OutputFile.write(trace, view.ndjson());
+      OutputFile.write(trace, view.storedIn(trace).ndjson());
     }
     if (waiting.wanted()) {
       waiting.print(

@@ -2,7 +2,9 @@ package tern.checker.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -15,6 +17,7 @@ import tern.checker.page.PageHint;
 import tern.harness.Paper;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
+import tern.tla.trace.Trace;
 import tern.words.format.TraceFormat;
 
 /// The options `--format`, `--output` and `--width` of the commands that print a trace.
@@ -72,11 +75,28 @@ final class FormatOptions {
     }
   }
 
-  /// Runs [#check()] and, if `json` is true, also [#checkJson()].
+  /// Runs [#check()] and, if `json` is true, also [#checkJson()]. For `--format html`, makes sure
+  /// that the page is there before a search begins.
   void check(boolean json) {
     check();
     if (json) {
       checkJson();
+    }
+    if (format == TraceFormat.HTML) {
+      var _ = PageFile.lessons();
+    }
+  }
+
+  /// Rejects `--format html` for a trace of Ceph's protocol that is too long for the page.
+  void checkLength(Trace trace) {
+    if (format == TraceFormat.HTML) {
+      var steps = trace.steps();
+      CephTrace.requirePageLength(
+          trace.hasStates()
+              ? IntStream.range(1, steps.size())
+                  .map(i -> Objects.equals(steps.get(i - 1).state(), steps.get(i).state()) ? 0 : 1)
+                  .sum()
+              : steps.size());
     }
   }
 
@@ -121,8 +141,8 @@ final class FormatOptions {
     switch (format) {
       case TERMINAL -> print(trace::diagram, out);
       case MERMAID -> print(_ -> trace.mermaid(), out);
-      case NDJSON -> print(_ -> trace.ndjson(), out);
-      case ITF -> print(_ -> trace.itf(), out);
+      case NDJSON -> print(_ -> trace.storedIn(output).ndjson(), out);
+      case ITF -> print(_ -> trace.storedIn(output).itf(), out);
       case HTML -> Browser.deliver(PageFile.of(trace), output, out);
       case SHIVIZ -> print(_ -> ((CephTrace) trace).text(format), out);
       case TLA -> module().write(((CephTrace) trace).account());

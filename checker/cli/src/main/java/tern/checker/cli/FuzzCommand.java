@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.engine.fuzz.Plan;
@@ -74,7 +75,8 @@ final class FuzzCommand extends BindingCommand {
       paramLabel = "FILE.steps",
       description =
           "Instead of fuzzing, replay the steps in FILE.steps. A run with --network and "
-              + "--output writes such a file for a violation that it finds (default: off).")
+              + "--output writes such a file for a violation that it finds. The file names its model "
+              + "and options, which the command line may override (default: off).")
   private @Nullable Path replay;
 
   @Option(
@@ -142,11 +144,13 @@ final class FuzzCommand extends BindingCommand {
   }
 
   private boolean findsInModels() {
+    if (replay != null) {
+      return replay(replay);
+    }
     var names = names();
     requireSingleClass(names);
-    if ((log != null || replay != null) && names.size() > 1) {
-      throw new UserError(
-          (log != null ? "--log" : "--replay") + " applies to a single model; name only one");
+    if (log != null && names.size() > 1) {
+      throw new UserError("--log applies to a single model; name only one");
     }
     if (log != null && !options.faults().isEmpty()) {
       throw new UserError(
@@ -157,17 +161,7 @@ final class FuzzCommand extends BindingCommand {
     // Bind all models first, so that bad input is reported before any fuzzing starts.
     var runs = new ArrayDeque<FuzzRun>();
     for (var name : new LinkedHashSet<>(names)) {
-      var binding = bind(models, name);
-      runs.add(
-          new FuzzRun(
-              scale == 1 ? binding : ((CephBinding) binding).scaled(scale),
-              situation,
-              scale,
-              this));
-    }
-    if (replay != null) {
-      allowOnly("--replay", "--protocol --repair --set --scale --network --class-path");
-      return runs.remove().replay(replay);
+      runs.add(new FuzzRun(scaled(bind(models, name)), situation, options.faults(), scale, this));
     }
     var _ = options.output();
     boolean found = false;
@@ -175,6 +169,34 @@ final class FuzzCommand extends BindingCommand {
       found |= runs.remove().run(plan, log);
     }
     return found;
+  }
+
+  private Binding<?, ?, ?> scaled(Binding<?, ?, ?> binding) {
+    return scale == 1 ? binding : ((CephBinding) binding).scaled(scale);
+  }
+
+  /// Replays a list of steps with the settings in its header, which the command line overrides.
+  private boolean replay(Path file) {
+    allowOnly("--replay", "--protocol --repair --set --scale --network --class-path");
+    var saved = StepsFile.read(file);
+    if (words.isEmpty() && !saved.hasHeader()) {
+      throw new UserError(
+          file + " does not name its model; use tern fuzz MODEL --network FAULT --replay FILE");
+    }
+    if (!words.isEmpty() && names().size() > 1) {
+      throw new UserError("--replay applies to a single model; name only one");
+    }
+    var head = saved.head();
+    var name =
+        words.isEmpty() ? models.resolve(String.valueOf(head.model()), file) : words.getFirst();
+    var binding = bind(models, name, head);
+    return new FuzzRun(
+            saved.hasHeader() ? binding : scaled(binding), // a header has the scaled budgets
+            words.size() > 1 ? String.join(" ", words.subList(1, words.size())) : saved.predicate(),
+            options.faults().isEmpty() ? saved.network() : options.faults(),
+            Math.max(scale, saved.faults()),
+            this)
+        .replay(file, saved);
   }
 
   /// Returns the model names among the command-line arguments. The names may be followed by a

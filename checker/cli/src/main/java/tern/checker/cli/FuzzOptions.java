@@ -16,6 +16,7 @@ import tern.checker.engine.fuzz.Plan;
 import tern.checker.fuzz.Trial;
 import tern.checker.large.LargeFuzz;
 import tern.harness.Fault;
+import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
@@ -109,9 +110,12 @@ final class FuzzOptions {
       names = {"--output", "--output-dir"},
       paramLabel = "DIR",
       description =
-          "Write each violation to DIR as a diagram, a trace, a JUnit test and an HTML page "
-              + "(default: print the diagram).")
+          "Write each violation to DIR as soon as it is found, as a diagram and a trace. Except with "
+              + "--ranks, also write a JUnit test and an HTML page. Files of other violations are "
+              + "never replaced (default: print the diagram).")
   private @Nullable Path output;
+
+  private @Nullable ViolationFiles files;
 
   /// Returns the fuzzing plan for one model.
   ///
@@ -166,15 +170,13 @@ final class FuzzOptions {
             candidates.stream().filter(Files::exists).findFirst().orElse(candidates.getFirst())));
   }
 
-  /// Returns the `--output` directory, if given, and creates it if it is missing.
-  Optional<Path> output() {
-    return Optional.ofNullable(output).map(FuzzOptions::directory);
-  }
-
-  /// Returns a file name, without an extension, under which to save a violation. It consists of
-  /// `words` joined by hyphens; unsafe characters also become hyphens.
-  static String fileName(String... words) {
-    return String.join(" ", words).strip().replaceAll("\\W+", "-");
+  /// Returns the `--output` directory, if given. The first call creates it if it is missing.
+  Optional<ViolationFiles> output() {
+    if (files == null && output != null) {
+      files = new ViolationFiles(directory(output));
+      OutputFile.check(output.resolve("violation.txt"));
+    }
+    return Optional.ofNullable(files);
   }
 
   private static Path directory(Path path) {

@@ -2,7 +2,9 @@ package tern.checker.cli;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -13,8 +15,9 @@ import tern.checker.engine.fuzz.Plan;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
-import tern.tla.OutputFile;
+import tern.tla.Cleanup;
 import tern.tla.Progress;
+import tern.tla.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,6 +34,7 @@ final class FuzzReport {
   private final long begin = System.nanoTime();
   private final List<String> lines = new ArrayList<>();
   private final List<ObjectNode> violations = new ArrayList<>();
+  private final Map<String, Path> unshrunk = new HashMap<>();
 
   /// Prints the heading and starts the clock.
   ///
@@ -65,20 +69,71 @@ final class FuzzReport {
     return "%s, %,.0f events/s".formatted(Units.time(seconds), events.getAsLong() / seconds);
   }
 
-  /// Prints or saves the sequence diagram of a violation. With `--output`, writes the diagram and
-  /// the trace to files in that directory, and returns the path of the trace file. Otherwise prints
-  /// the diagram, unless the report is JSON, and returns empty.
-  Optional<Path> publish(
-      String name, Function<Paper, String> diagram, String suffix, Supplier<String> trace) {
+  /// Prints a line on standard error, apart from the progress line.
+  void note(String line) {
     progress.clear();
-    var directory = options.output();
-    if (directory.isPresent()) {
-      OutputFile.write(directory.get().resolve(name + ".txt"), diagram.apply(Paper.PLAIN));
-      OutputFile.write(directory.get().resolve(name + suffix), trace.get());
-    } else if (!command.json) {
-      new FormatOptions().print(paper -> "\n" + diagram.apply(paper), command.out());
+    command.err().println(Plain.of(line));
+    command.err().flush();
+  }
+
+  /// The text of a trace file.
+  ///
+  /// @param suffix the extension of the file, with its dot
+  /// @param text returns the text for a file, of which only the directory matters
+  record TraceText(String suffix, Function<Path, String> text) {}
+
+  /// With `--output`, saves a violation's trace until [#publish] saves the shrunk trace. Shrinking
+  /// can be slow, and the run may be killed meanwhile.
+  ///
+  /// @param words the words from which the file's name is made
+  void keep(String property, String words, TraceText trace) {
+    try {
+      options
+          .output()
+          .ifPresent(files ->
+              unshrunk.computeIfAbsent(
+                  property, _ -> files.writeUnshrunk(words, trace.suffix, text(trace, files))));
+    } catch (UserError _) {
+      // If the problem persists, `publish` prints the violation and reports the problem.
     }
-    return directory.map(it -> it.resolve(name + suffix));
+  }
+
+  private static String text(TraceText trace, ViolationFiles files) {
+    return trace.text.apply(files.directory().resolve(trace.suffix));
+  }
+
+  /// Reports a violation at once. With `--output`, writes its diagram and its trace to that
+  /// directory, and returns the trace's file. Otherwise prints the diagram, or the steps on
+  /// standard error if the report is JSON.
+  ///
+  /// @param words the words from which the files' name is made
+  Optional<Path> publish(
+      String property,
+      String words,
+      Function<Paper, String> diagram,
+      TraceText trace,
+      Supplier<List<ObjectNode>> steps) {
+    progress.clear();
+    var files = options.output().orElse(null);
+    if (files == null) {
+      if (command.json) {
+        note("Found %s: %s".formatted(property, json.arrayNode().addAll(steps.get())));
+      } else {
+        new FormatOptions().print(paper -> "\n" + diagram.apply(paper), command.out());
+      }
+      return Optional.empty();
+    }
+    var drawn = diagram.apply(Paper.PLAIN);
+    Path file;
+    try {
+      file = files.write(words, trace.suffix, text(trace, files), drawn);
+    } catch (UserError e) {
+      command.err().print(drawn);
+      throw e;
+    }
+    Optional.ofNullable(unshrunk.remove(property)).ifPresent(Cleanup::delete);
+    note("Found %s: %s".formatted(property, file));
+    return Optional.of(file);
   }
 
   /// Adds a violation to the final summary. Returns the violation's JSON object, to which the

@@ -1,29 +1,31 @@
 package tern.checker.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
-import tern.checker.bind.CommandResult;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
+import tern.checker.cli.FuzzReport.TraceText;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.Found;
 import tern.checker.engine.fuzz.Plan;
 import tern.checker.fuzz.FaultyTarget;
+import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
 import tern.harness.Fault;
-import tern.harness.OneLine;
 import tern.tla.OutputFile;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
 
 /// A run of `tern fuzz` on one model or class.
@@ -35,18 +37,32 @@ final class FuzzRun {
   private final FuzzTarget target;
   private final Map<Found, TraceView> traces = new LinkedHashMap<>();
   private final Map<Found, Path> files = new HashMap<>();
+  private final List<Fault> faults;
+  private final int scale;
+
+  /// The saved violations whose page has yet to be written.
+  private final Deque<Found> withoutPage = new ArrayDeque<>();
+
+  private boolean writesTests;
 
   /// Prepares to fuzz one model or class.
   ///
   /// @param situation a predicate on states, or an empty string for none. If there is a predicate,
   ///   the fuzzer searches for a state that satisfies it instead of for violations.
   /// @param scale the maximum number of network faults in a trace
-  FuzzRun(Binding<?, ?, ?> binding, String situation, int scale, FuzzCommand command) {
+  FuzzRun(
+      Binding<?, ?, ?> binding,
+      String situation,
+      List<Fault> faults,
+      int scale,
+      FuzzCommand command) {
     this.binding = binding;
     this.situation = situation;
     this.options = command.options;
     this.command = command;
-    this.target = binding.fuzz(situation, options.faults(), scale);
+    this.faults = faults;
+    this.scale = scale;
+    this.target = binding.fuzz(situation, faults, scale);
   }
 
   /// Runs the fuzzer and prints its report. Returns whether it found a violation, or a state that
@@ -58,10 +74,19 @@ final class FuzzRun {
     var campaign = new Campaign(target.subject(), plan, corpus.orElse(null));
     var triage = target.triage();
     var report = new FuzzReport(binding, plan, command, campaign::events);
+    options.output().ifPresent(it -> checkTests(it.directory(), report));
     var outOfTime = plan.clock();
     campaign.run(hits -> {
-      for (var hit : hits) {
-        if (!target.reachesGoal(hit.name()) && !isDone() && isWanted(hit.name(), outOfTime)) {
+      var wanted =
+          hits.stream()
+              .filter(hit -> !target.reachesGoal(hit.name()) && isWanted(hit.name(), outOfTime))
+              .toList();
+      wanted.stream()
+          .filter(hit -> !isKnown(hit.name()))
+          .limit(options.untilFirst() ? 1 : Long.MAX_VALUE)
+          .forEach(hit -> report.keep(hit.name(), words(hit.name(), ""), unshrunk(hit.schedule())));
+      for (var hit : wanted) {
+        if (!isDone() && isWanted(hit.name(), outOfTime)) {
           triage.add(hit).ifPresent(found -> publish(found, campaign, report));
         }
       }
@@ -70,15 +95,24 @@ final class FuzzRun {
     });
     report.stopClock();
     traces.keySet().stream().sorted(target.order()).forEach(found -> summarise(found, report));
-    options.faults().stream().map(Fault::toString).forEach(report.json.putArray("network")::add);
+    faults.stream().map(Fault::toString).forEach(report.json.putArray("network")::add);
     var notes = target.coverage(campaign, isDone(), report.json.put("corpus", campaign.corpus()));
     boolean found =
         report.finish(campaign.walks(), ", %,d novel states".formatted(campaign.corpus()), notes);
-    writePages();
     if (log != null) {
-      OutputFile.write(log, target.log(campaign.longest()));
+      OutputFile.write(log, target.log(campaign.longest(), log));
     }
+    writePages(report);
     return found;
+  }
+
+  private void checkTests(Path directory, FuzzReport report) {
+    try {
+      target.requireTests(directory);
+      writesTests = true;
+    } catch (UserError e) {
+      report.note("tern: no JUnit tests will be written: " + e.getMessage());
+    }
   }
 
   /// Whether a trace that the fuzzer has just found should be shrunk and reported. If the user gave
@@ -88,9 +122,12 @@ final class FuzzRun {
   /// @param name the violated property, or the predicate that was searched for
   private boolean isWanted(String name, BooleanSupplier outOfTime) {
     return situation.isEmpty()
-        ? !outOfTime.getAsBoolean()
-            || traces.keySet().stream().noneMatch(it -> it.name().equals(name))
+        ? !outOfTime.getAsBoolean() || !isKnown(name)
         : name.equals(situation);
+  }
+
+  private boolean isKnown(String name) {
+    return traces.keySet().stream().anyMatch(it -> it.name().equals(name));
   }
 
   private boolean isDone() {
@@ -102,30 +139,42 @@ final class FuzzRun {
     campaign.keep(found);
     var trace = target.view(found.name(), found.cause(), found.schedule());
     traces.put(found, trace);
-    var file =
-        isTrace(found)
-            ? report.publish(fileName(found), trace::diagram, ".ndjson", trace::ndjson)
-            : report.publish(
-                fileName(found),
-                trace::diagram,
-                ".steps",
-                () -> CommandResult.text(found.schedule()));
-    file.ifPresent(it -> files.put(found, it));
-    if (isTrace(found)) {
-      options.output().ifPresent(directory -> target.writeTest(directory, fileName(found), trace));
+    // The spec has no steps for network faults, so a trace file cannot hold them.
+    var text =
+        faults.isEmpty() || FaultyTarget.fault(found.schedule()).isEmpty()
+            ? new TraceText(".ndjson", file -> trace.storedIn(file).ndjson())
+            : steps(found.schedule());
+    report
+        .publish(
+            found.name(), words(found.name(), found.cause()), trace::diagram, text, trace::steps)
+        .ifPresent(file -> {
+          files.put(found, file);
+          var test = ViolationFiles.test(file);
+          if (writesTests && !Files.exists(test)) {
+            attempt(test, () -> target.writeTest(test, found.name(), found.schedule()), report);
+          }
+          if (!text.suffix().equals(StepsFile.SUFFIX)) {
+            withoutPage.add(found);
+          }
+        });
+    if (!BuiltPage.mayNeedBuild()) { // a build would use up the campaign's time
+      writePages(report);
     }
   }
 
-  /// Whether the steps of `found` can be written as a trace file. There must be at least one step,
-  /// and no step may be a network fault.
-  private boolean isTrace(Found found) {
-    return !found.schedule().isEmpty()
-        && (options.faults().isEmpty() || FaultyTarget.fault(found.schedule()).isEmpty());
+  private TraceText unshrunk(List<String> schedule) {
+    return faults.isEmpty()
+        ? new TraceText(".ndjson", file -> target.log(schedule, file))
+        : steps(schedule);
   }
 
-  private String fileName(Found found) {
-    return FuzzOptions.fileName(
-        target.fileName(), situation.isEmpty() ? found.name() : "situation", found.cause());
+  private TraceText steps(List<String> schedule) {
+    return new TraceText(
+        StepsFile.SUFFIX, new StepsFile(binding.head(), faults, scale, situation, schedule)::text);
+  }
+
+  private String words(String name, String cause) {
+    return String.join(" ", target.fileName(), situation.isEmpty() ? name : "situation", cause);
   }
 
   private void summarise(Found found, FuzzReport report) {
@@ -149,39 +198,41 @@ final class FuzzRun {
     json.put("event", found.hit().events()).put("shortest", found.shortest());
   }
 
-  /// Writes an HTML page for each violation that was saved as a trace file. Call this at the end of
-  /// the run, because the code that runs in the browser may have to be built first, and that build
-  /// can fail.
-  private void writePages() {
-    try {
-      traces.forEach((found, trace) -> {
-        if (files.containsKey(found) && isTrace(found)) {
-          OutputFile.write(
-              files.get(found).resolveSibling(fileName(found) + ".html"), PageFile.of(trace));
-        }
-      });
-    } catch (UserError e) {
-      command
-          .err()
-          .println(
-              "tern: cannot write the HTML pages: " + OneLine.of(String.valueOf(e.getMessage())));
+  private void writePages(FuzzReport report) {
+    while (!withoutPage.isEmpty()) {
+      var found = withoutPage.remove();
+      var page = ViolationFiles.page(Objects.requireNonNull(files.get(found)));
+      var trace = Objects.requireNonNull(traces.get(found));
+      attempt(page, () -> OutputFile.write(page, PageFile.of(trace)), report);
     }
   }
 
-  /// Replays the steps in `file`, one per line, and prints their diagram. Returns whether they end
-  /// in a violation.
-  boolean replay(Path file) {
-    var schedule =
-        TextFiles.read(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-    if (!schedule.isEmpty() && schedule.getFirst().startsWith("{")) {
-      throw new UserError(file + " is a JSON trace, not a list of steps; use tern replay");
+  /// Writes a file that can be derived from a saved trace. A failure does not end the campaign.
+  private static void attempt(Path file, Runnable write, FuzzReport report) {
+    try {
+      write.run();
+    } catch (UserError e) {
+      report.note("tern: skipping %s: %s".formatted(file, e.getMessage()));
     }
+  }
+
+  /// Replays the steps that were read from `file`, and prints their diagram. Returns whether they
+  /// end in a violation.
+  boolean replay(Path file, StepsFile saved) {
+    var schedule = saved.steps();
     var subject = target.subject();
     subject.reset();
-    try {
-      IntStream.range(0, schedule.size()).forEach(i -> subject.take(subject.require(schedule, i)));
-    } catch (IllegalArgumentException e) {
-      throw new UserError(file + ": " + e.getMessage(), e);
+    for (int i = 0; i < schedule.size(); i++) {
+      try {
+        subject.take(subject.require(schedule, i));
+      } catch (IllegalArgumentException e) {
+        var advice =
+            FaultyTarget.fault(List.of(schedule.get(i)))
+                .filter(it -> !faults.contains(it))
+                .map(it -> "the step needs --network " + it);
+        throw new UserError(
+            "%s: %s; %s".formatted(file, e.getMessage(), advice.orElse(saved.advice())), e);
+      }
     }
     var violated = subject.violated().stream().filter(it -> !target.reachesGoal(it)).findFirst();
     var trace = target.view(violated.orElse("no violation"), Causes.UNKNOWN, schedule);

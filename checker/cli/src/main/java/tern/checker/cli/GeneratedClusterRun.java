@@ -1,16 +1,21 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.CephBinding;
 import tern.checker.findings.Findings;
 import tern.checker.fuzz.EventLog;
 import tern.checker.large.LargeFuzz;
 import tern.checker.large.LargeTrace;
+import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.OutputFile;
 import tern.tla.trace.NdjsonTrace;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A run of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.
 ///
@@ -25,19 +30,16 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     var initial = Cluster.initial(ceph.model());
     var fuzz = new LargeFuzz(ceph.model(), initial, plan, checkEvery);
     var report = new FuzzReport(ceph, plan, command, fuzz::events);
+    var reported = new HashSet<String>();
     fuzz.run(() -> {
+      addNew(fuzz, initial, reported, report);
       report.show(() -> fuzz.violations().size() + " found");
       return command.options.untilFirst() && !fuzz.violations().isEmpty();
     });
+    addNew(fuzz, initial, reported, report);
     report.stopClock();
     fuzz.checkWhole();
-    fuzz.violations().entrySet().stream()
-        .limit(command.options.untilFirst() ? 1 : Long.MAX_VALUE)
-        .forEach(it ->
-            add(
-                it.getKey(),
-                new LargeTrace(ceph.model(), initial, it.getKey(), it.getValue()),
-                report));
+    addNew(fuzz, initial, reported, report);
     boolean found = report.finish(fuzz.walks(), "", List.of());
     if (log != null) {
       OutputFile.write(log, EventLog.text(ceph.head(), fuzz.longest()));
@@ -45,24 +47,38 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     return found;
   }
 
+  /// Saves, shrinks and reports the violations whose names are not yet in `reported`.
+  private void addNew(LargeFuzz fuzz, Cluster initial, Set<String> reported, FuzzReport report) {
+    var found =
+        fuzz.violations().entrySet().stream()
+            .limit(command.options.untilFirst() ? 1 : Long.MAX_VALUE)
+            .filter(it -> reported.add(it.getKey()))
+            .toList();
+    found.forEach(it -> report.keep(it.getKey(), words(it.getKey()), text(it.getValue())));
+    found.forEach(it ->
+        add(
+            it.getKey(),
+            new LargeTrace(ceph.model(), initial, it.getKey(), it.getValue()),
+            report));
+  }
+
+  private String words(String name) {
+    return ceph.head().model() + " " + name;
+  }
+
+  private FuzzReport.TraceText text(List<Event> events) {
+    return new FuzzReport.TraceText(".ndjson", _ -> EventLog.text(ceph.head(), events));
+  }
+
   private void add(String name, LargeTrace trace, FuzzReport report) {
     var walked = "(shrunk from %,d)".formatted(trace.events().size());
     trace.reduce();
     var events = trace.events();
     var repair = trace.repair(Findings.of(ModelOptions.spec()).all());
-    var stem = FuzzOptions.fileName(String.valueOf(ceph.head().model()), name);
+    Supplier<List<ObjectNode>> steps = () -> NdjsonTrace.steps(EventLog.stateless(events));
     var file =
         report.publish(
-            stem,
-            paper -> trace.diagram(_ -> repair, paper),
-            ".ndjson",
-            () -> EventLog.text(ceph.head(), events));
-    report.add(
-        name,
-        repair.orElse(""),
-        events.size(),
-        walked,
-        file,
-        () -> NdjsonTrace.steps(EventLog.stateless(events)));
+            name, words(name), paper -> trace.diagram(_ -> repair, paper), text(events), steps);
+    report.add(name, repair.orElse(""), events.size(), walked, file, steps);
   }
 }

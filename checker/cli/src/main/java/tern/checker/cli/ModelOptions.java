@@ -18,6 +18,7 @@ import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.checker.model.ModelPath;
 import tern.checker.model.Repairs;
 import tern.checker.userclass.ClassPath;
 import tern.harness.Plain;
@@ -86,14 +87,29 @@ public final class ModelOptions {
   /// Returns the model `name`, configured for replaying `trace`. The settings come from the trace's
   /// header, and the command-line options override them.
   CephBinding choose(String name, Trace trace) {
-    if (!name.equals(trace.head().model()) || ModelFile.isThere(directory(), name)) {
-      choose(name); // report errors in the model or the options without blaming the trace
+    boolean fromHeader =
+        name.equals(trace.head().model())
+            && (command == null
+                || !command.commandLine().getParseResult().hasMatchedOption("--model"));
+    var model = fromHeader ? resolve(name, Path.of(trace.file())) : name;
+    boolean missing = fromHeader && !ModelFile.isThere(directory(), model);
+    if (!missing) {
+      choose(model); // report errors in the model or the options without blaming the trace
     }
     try {
-      return choose(name, trace.head());
+      return choose(model, trace.head());
     } catch (UserError e) {
-      throw new UserError(trace.place() + ": " + e.getMessage(), e);
+      var advice =
+          missing && ModelFile.isPath(model)
+              ? "; put the model beside the trace, or name it with --model"
+              : "";
+      throw new UserError(trace.place() + ": " + e.getMessage() + advice, e);
     }
+  }
+
+  /// Returns the name that selects the model that `file` refers to as `model`.
+  String resolve(String model, Path file) {
+    return ModelPath.resolve(model, file, text -> note(Plain.of(text)));
   }
 
   /// Returns the model of a trace that an earlier release may have written. In earlier releases,
@@ -109,7 +125,7 @@ public final class ModelOptions {
     for (var fewer : InForce.formerlySound()) {
       var former =
           choose(
-              name,
+              String.valueOf(chosen.head().model()),
               new TraceHead(name, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
       if (agrees(former, trace)) {
         note(

@@ -66,9 +66,11 @@ final class ReplayCommand extends BindingCommand {
 
   @Override
   boolean run() {
-    formats.check(json && files.size() == 1);
+    formats.check();
     if (files.size() > 1) {
       formats.checkTable("name one file");
+    } else if (json) {
+      formats.checkJson();
     }
     var written = test == null ? null : new TestFile(test);
     int agreeing = 0;
@@ -90,6 +92,9 @@ final class ReplayCommand extends BindingCommand {
     var binding = opened.binding();
     if (binding == null) {
       throw new UserError(file + " does not name its model; add --model MODEL");
+    }
+    if (binding instanceof CephBinding) {
+      formats.checkLength(trace);
     }
     var outcome = binding.replay(trace);
     if (json) {

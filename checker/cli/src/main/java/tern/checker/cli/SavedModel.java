@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import tern.checker.ceph.CephBinding;
 import tern.checker.explore.Code;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.ModelPath;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
 import tern.tla.trace.TraceHead;
@@ -31,8 +32,10 @@ record SavedModel(CephBinding chosen, boolean current) {
 
   /// Returns the metadata to store in a checkpoint. It identifies the model `chosen` and the code
   /// of the running version of Tern.
-  static SortedMap<String, String> identity(CephBinding chosen) {
-    var head = chosen.head();
+  ///
+  /// @param path the checkpoint file
+  static SortedMap<String, String> identity(CephBinding chosen, Path path) {
+    var head = ModelPath.stored(chosen.head(), path);
     var identity = new TreeMap<String, String>();
     identity.put(CODE, Code.hash());
     identity.put(CONSTANTS, lines(chosen.config().constants()));
@@ -78,7 +81,9 @@ record SavedModel(CephBinding chosen, boolean current) {
             list(saved.getOrDefault(REPAIRS, "")),
             map(saved.getOrDefault(SET, "")),
             null);
-    var chosen = models.choose(name.isEmpty() ? String.valueOf(head.model()) : name, head);
+    var chosen =
+        models.choose(
+            name.isEmpty() ? models.resolve(String.valueOf(head.model()), path) : name, head);
     var before = map(lines(ModelCodec.DEFAULTS)); // for bounds that are newer than the checkpoint
     before.putAll(map(saved.getOrDefault(CONSTANTS, "")));
     var now = map(lines(chosen.config().constants()));

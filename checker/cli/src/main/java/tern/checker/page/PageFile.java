@@ -16,7 +16,9 @@ public final class PageFile {
 
   /// Returns the page that shows a trace.
   public static String of(TraceView trace) {
-    return with(lessons(), "trace", trace.page().toString());
+    var data =
+        trace.page().toString(); // may refuse the trace, so it precedes the build of the page
+    return with(lessons(), "trace", data);
   }
 
   /// Returns `page` with `json` as the content of the JSON `script` element that has the given

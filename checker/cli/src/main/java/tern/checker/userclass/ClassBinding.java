@@ -21,6 +21,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Thrown;
 import tern.checker.engine.diff.Change;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.Diff;
@@ -38,8 +39,6 @@ import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
-import tern.tla.trace.TraceReader;
-import tern.tla.trace.TraceSpec;
 import tern.words.format.Dot;
 import tern.words.why.Ending;
 
@@ -86,12 +85,6 @@ public record ClassBinding(
   /// Returns the initial state, or the first if there are several.
   Object initial() {
     return new Walk<>(system).state();
-  }
-
-  /// Whether the protocol has several initial states, in which case a trace must record its first
-  /// state.
-  boolean hasSeveralInitialStates() {
-    return system.starts().size() > 1;
   }
 
   @SuppressWarnings("unchecked") // a protocol's properties test its own state type
@@ -228,20 +221,7 @@ public record ClassBinding(
 
   /// Parses a trace; throws a [BadTrace] unless its states have the variables of this class.
   public Trace parse(String file, String text) {
-    var variables = WrongSpec.variables(ClassSteps.state(initial()));
-    var spec = new TraceSpec(Forms.of(initial().getClass()), ClassSteps.actions(this)::contains);
-    var trace = TraceReader.parse(file, text, spec);
-    for (var step : trace.steps()) {
-      var given = step.state() == null ? variables : WrongSpec.variables(step.state());
-      if (!given.equals(variables)) {
-        throw new BadTrace(
-            file,
-            step.line(),
-            "not a state of %s: the trace has the variables %s, but the class has %s"
-                .formatted(name, String.join(", ", given), String.join(", ", variables)));
-      }
-    }
-    return trace;
+    return new ClassTraceFile(this).parse(file, text);
   }
 
   @Override
@@ -251,16 +231,19 @@ public record ClassBinding(
 
   @Override
   public TraceView view(Trace trace, Replay.Outcome outcome) {
-    var behaviour = outcome.behaviour().withoutStuttering();
-    var path = ClassMachine.path(this, behaviour);
+    var machine = new ClassMachine(this, trace.steps().getFirst().state());
+    var behaviour = Replay.run(trace, machine).behaviour();
+    Predicate<Object> violating = state -> violated(state).findAny().isPresent();
+    var path = machine.path(violating, 0);
+    int repeated =
+        behaviour.repeated().isEmpty() ? -1 : machine.path(violating, behaviour.stem()).length();
     var conclusion =
-        violated(path.last()).map(it -> "✗ " + it + " does not hold at the end").toList();
+        Stream.concat(violated(path.last()), thrown(path)).map(it -> "✗ " + Plain.of(it)).toList();
     if (outcome instanceof Replay.Divergence divergence) {
       var ending = Ending.of(trace, divergence);
       conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
     }
-    return new ClassTrace(
-        this, path, behaviour.repeated().orElse(-1), !conclusion.isEmpty(), conclusion);
+    return new ClassTrace(this, path, repeated, !conclusion.isEmpty(), conclusion);
   }
 
   @Override
@@ -288,9 +271,40 @@ public record ClassBinding(
         under, ClassMachine.path(under, behaviour(change.way())), -1, false, lines);
   }
 
-  /// Returns the names of the invariants that a state violates.
+  /// Returns a sentence for each invariant that a state violates, and for each property that throws
+  /// in it.
   private Stream<String> violated(Object state) {
-    return properties(Kind.ALWAYS).filter(it -> !it.test().test(state)).map(Property::name);
+    return properties().stream()
+        .flatMap(it -> {
+          try {
+            return it.test().test(state) || it.kind() != Kind.ALWAYS
+                ? Stream.of()
+                : Stream.of(it.name() + " does not hold at the end");
+          } catch (RuntimeException | Error e) {
+            return Stream.of(sentence(it.name(), e));
+          }
+        });
+  }
+
+  /// Returns a sentence about the exception that the protocol throws at the end of a path, if any.
+  private Stream<String> thrown(Path<Object, Object> path) {
+    var walk = Walk.along(system, path);
+    try {
+      var _ = walk.steps();
+      return Stream.of();
+    } catch (RuntimeException | Error e) {
+      return Stream.of(sentence("The protocol", e));
+    }
+  }
+
+  private static String sentence(String subject, Throwable e) {
+    if (!Thrown.isViolation(e)) {
+      if (e instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) e;
+    }
+    return "%s throws at the end: %s".formatted(subject, Thrown.of("", e).description());
   }
 
   Stream<Property<Object>> properties(Kind kind) {

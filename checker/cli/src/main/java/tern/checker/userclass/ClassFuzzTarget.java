@@ -24,6 +24,8 @@ import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Unreliable;
 import tern.harness.Walk;
+import tern.tla.OutputFile;
+import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A user's class, prepared for the fuzzer.
@@ -33,6 +35,8 @@ final class ClassFuzzTarget implements FuzzTarget {
   private final List<String> goals;
   private final Set<String> unreached;
   private final Subject subject;
+  private final String situation;
+  private final ClassTestSource test;
 
   @SuppressWarnings("unchecked") // the network passes the class's values through unchanged
   ClassFuzzTarget(ClassBinding plain, String situation, List<Fault> faults, int times) {
@@ -41,6 +45,8 @@ final class ClassFuzzTarget implements FuzzTarget {
             ? plain.system()
             : Unreliable.of(plain.system(), times, faults.toArray(Fault[]::new));
     this.plain = plain;
+    this.situation = situation;
+    this.test = new ClassTestSource(plain, faults, times);
     this.binding =
         new ClassBinding(
             plain.name(),
@@ -98,7 +104,7 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public String log(List<String> schedule) {
+  public String log(List<String> schedule, java.nio.file.Path file) {
     return view("", "", schedule).ndjson();
   }
 
@@ -122,5 +128,18 @@ final class ClassFuzzTarget implements FuzzTarget {
   @Override
   public Comparator<Found> order() {
     return Comparator.comparing(Found::name);
+  }
+
+  @Override
+  public void requireTests(java.nio.file.Path directory) {
+    if (!situation.isEmpty()) {
+      throw new UserError("a test checks the properties of the class, not a predicate");
+    }
+    test.require(directory);
+  }
+
+  @Override
+  public void writeTest(java.nio.file.Path file, String name, List<String> schedule) {
+    OutputFile.write(file, test.of(file, name, schedule));
   }
 }

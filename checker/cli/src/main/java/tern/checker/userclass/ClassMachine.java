@@ -1,32 +1,60 @@
 package tern.checker.userclass;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
 import tern.harness.Walk;
 import tern.tla.trace.Behaviour;
+import tern.tla.trace.Call;
 import tern.tla.trace.Machine;
 
 /// Adapts a user's class to the [Machine] interface, so that traces can be replayed on it. The
-/// adapter only moves forwards: each call of [#moves] must pass either the same state as the
-/// previous call, or a successor of that state.
+/// adapter only moves forwards, with [#follow].
+///
+/// A trace may not determine the state of the class: `NodeSystem.state` may leave out the channels,
+/// and different Java values may have the same TLA+ value. So the adapter follows every path that
+/// fits the trace.
 final class ClassMachine implements Machine {
-  private final Walk<Object, Object, Object, Object> walk;
+  private final Function<Object, Value> translation;
   private final Value initial;
-  private final Map<Value, Step<Object, Object>> next = new HashMap<>();
   private Value current;
+  private int followed;
+  private List<Candidate> candidates;
+  private @Nullable List<Candidate> successors;
+
+  /// The last step of a path that fits the trace so far.
+  ///
+  /// @param before the rest of the path; null in an initial state, where `step` has no event
+  /// @param number the number of the step in the trace
+  private record Candidate(
+      Walk<Object, Object, Object, Object> walk,
+      @Nullable Candidate before,
+      Step<Object, Object> step,
+      Behaviour.Move move,
+      int number) {}
 
   /// Creates a machine that starts in `begin` if that is an initial state of the protocol, and
   /// otherwise in the first initial state.
   ClassMachine(ClassBinding protocol, @Nullable Value begin) {
-    this.walk = walk(protocol, begin);
-    this.initial = ClassSteps.state(walk.state());
+    var starts = Walk.all(protocol.system());
+    this.translation = ClassSteps.translation(protocol, begin);
+    var values = starts.stream().map(walk -> translation.apply(walk.state())).toList();
+    this.initial = begin != null && values.contains(begin) ? begin : values.getFirst();
     this.current = initial;
+    this.candidates =
+        starts.stream()
+            .filter(walk -> translation.apply(walk.state()).equals(initial))
+            .map(walk ->
+                new Candidate(
+                    walk, null, new Step<>("", walk.state()), new Behaviour.Move(null, initial), 0))
+            .toList();
   }
 
   @Override
@@ -36,43 +64,82 @@ final class ClassMachine implements Machine {
 
   @Override
   public List<Behaviour.Move> moves(Value state) {
-    var step = next.get(state);
-    if (!state.equals(current) && step != null) {
-      walk.take(step);
-      current = state;
+    return moves(state, null);
+  }
+
+  @Override
+  public List<Behaviour.Move> moves(Value state, @Nullable Call call) {
+    var named = named(call);
+    if (named.isEmpty()) {
+      var _ = candidates.getFirst().walk.steps(); // an exception here is why the step is missing
     }
-    next.clear();
-    return walk.steps().stream().map(this::move).toList();
+    return named.stream().map(Candidate::move).distinct().toList();
   }
 
-  private Behaviour.Move move(Step<Object, Object> step) {
-    var move = ClassSteps.move(step);
-    next.putIfAbsent(move.next(), step);
-    return move;
+  /// Returns the successors whose action equals `call`, or else those that match its parameters.
+  private List<Candidate> named(@Nullable Call call) {
+    if (successors == null) {
+      successors = candidates.stream().flatMap(this::successors).toList();
+    }
+    if (call == null) {
+      return successors;
+    }
+    var equal = successors.stream().filter(it -> call.equals(it.move.call())).toList();
+    return equal.isEmpty()
+        ? successors.stream()
+            .filter(it -> it.move.call() != null && call.matches(it.move.call()))
+            .toList()
+        : equal;
   }
 
-  private static Walk<Object, Object, Object, Object> walk(
-      ClassBinding protocol, @Nullable Value begin) {
-    return Walk.all(protocol.system()).stream()
-        .filter(walk -> ClassSteps.state(walk.state()).equals(begin))
-        .findFirst()
-        .orElseGet(() -> new Walk<>(protocol.system()));
+  private Stream<Candidate> successors(Candidate before) {
+    return before.walk.successors().stream()
+        .map(it ->
+            new Candidate(
+                it.walk(),
+                before,
+                it.step(),
+                new Behaviour.Move(
+                    ClassSteps.call(it.step().event()), translation.apply(it.step().next())),
+                followed + 1));
   }
 
-  /// Converts a replayed behaviour, which consists of TLA+ values, to a path of the Java states and
-  /// events of the user's class.
-  static Path<Object, Object> path(ClassBinding binding, Behaviour behaviour) {
-    var walk = walk(binding, behaviour.initial());
-    var initial = walk.state();
+  @Override
+  public void follow(@Nullable Call call, Value next) {
+    var fitting = named(call).stream().filter(it -> it.move.next().equals(next)).toList();
+    boolean mayStutter = next.equals(current) && (call == null || fitting.isEmpty());
+    var distinct = new LinkedHashMap<Object, Candidate>();
+    Stream.concat(fitting.stream(), mayStutter ? candidates.stream() : Stream.of())
+        .forEach(it -> distinct.putIfAbsent(it.walk.configuration(), it));
+    candidates = distinct.values().stream().limit(Walk.MOST_ALTERNATIVES).toList();
+    successors = null;
+    current = next;
+    followed++;
+  }
+
+  /// Returns a path of Java states and events that fits the steps followed so far. It leaves out
+  /// stuttering steps that the class does not have.
+  ///
+  /// @param preferred selects among several such paths by their last state
+  /// @param after the number of the trace's steps before the path begins
+  Path<Object, Object> path(Predicate<Object> preferred, int after) {
+    var at =
+        candidates.stream()
+            .filter(it -> preferred.test(it.step.next()))
+            .findFirst()
+            .orElse(candidates.getFirst());
     var steps = new ArrayList<Step<Object, Object>>();
-    for (var move : behaviour.moves()) {
-      steps.add(
-          walk.steps().stream()
-              .filter(step -> ClassSteps.move(step).equals(move))
-              .findFirst()
-              .orElseThrow());
-      walk.take(steps.getLast());
+    for (; at.before != null && at.number > after; at = at.before) {
+      steps.add(at.step);
     }
-    return new Path<>(initial, steps);
+    return new Path<>(at.step.next(), steps.reversed());
+  }
+
+  /// Converts a behaviour of the class, which consists of TLA+ values, to a path of its Java states
+  /// and events.
+  static Path<Object, Object> path(ClassBinding binding, Behaviour behaviour) {
+    var machine = new ClassMachine(binding, behaviour.initial());
+    behaviour.moves().forEach(move -> machine.follow(move.call(), move.next()));
+    return machine.path(_ -> true, 0);
   }
 }

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
@@ -22,7 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
 /// Translates the states and events of a user's class to the TLA+ values and action calls that
 /// traces contain.
 final class ClassSteps {
-  private static final ByName<Object, Object> NAMES = new ByName<>();
+  /// The only variable of a state that is translated by [#whole].
+  static final String WHOLE = "state";
+
+  private static final ByName<Object, Object> NAMES = ByName.total();
 
   private static final Pattern CALL = Pattern.compile("(\\w+)\\((.+)\\)", Pattern.DOTALL);
 
@@ -68,6 +74,22 @@ final class ClassSteps {
       case Record _ -> NAMES.state(state);
       default -> Value.of(state.toString());
     };
+  }
+
+  /// Translates a state of any type to a TLA+ record with the single variable [#WHOLE].
+  static Value whole(Object state) {
+    return Value.record(Map.of(WHOLE, NAMES.value(state)));
+  }
+
+  /// Returns the translation of states that a trace with the initial state `begin` uses: [#whole]
+  /// or [#state].
+  static Function<Object, Value> translation(ClassBinding protocol, @Nullable Value begin) {
+    boolean whole =
+        begin == null
+            || (WrongSpec.variables(begin).equals(Set.of(WHOLE))
+                && Walk.all(protocol.system()).stream()
+                    .noneMatch(walk -> state(walk.state()).equals(begin)));
+    return whole ? ClassSteps::whole : ClassSteps::state;
   }
 
   static Behaviour.Move move(Step<Object, Object> step) {

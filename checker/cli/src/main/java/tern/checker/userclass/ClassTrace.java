@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,10 +13,6 @@ import tern.harness.Happening;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Walk;
-import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.ItfTrace;
-import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -95,30 +90,14 @@ record ClassTrace(
         .collect(joining("<br/>"));
   }
 
-  private Behaviour behaviour() {
-    var steps = binding.behaviour(path);
-    return repeated < 0
-        ? steps
-        : new Behaviour(steps.initial(), steps.moves(), OptionalInt.of(repeated));
-  }
-
-  /// Returns the trace as NDJSON. The text normally lists only the steps. It also has the states if
-  /// the protocol has several initial states, or if the trace has no steps.
   @Override
   public String ndjson() {
-    return NdjsonTrace.write(
-        binding.head(), behaviour(), binding.hasSeveralInitialStates() || length() == 0);
+    return new ClassTraceFile(binding).ndjson(path, repeated);
   }
 
   @Override
   public String itf() {
-    if (!(path.initial() instanceof Record)) {
-      throw new UserError(
-          "--format itf needs states that are records, but the states of "
-              + binding.name()
-              + " are not");
-    }
-    return ItfTrace.write(binding.head(), behaviour(), Forms.of(path.initial().getClass()));
+    return new ClassTraceFile(binding).itf(path, repeated);
   }
 
   @Override

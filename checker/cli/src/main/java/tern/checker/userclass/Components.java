@@ -2,13 +2,17 @@ package tern.checker.userclass;
 
 import static java.util.stream.Collectors.joining;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import tern.harness.OneLine;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
@@ -16,6 +20,19 @@ import tern.tla.config.Nearest;
 /// Instantiates a user's protocol class. A record gets its components from `--set`. Any other class
 /// needs a constructor without parameters.
 final class Components {
+  private static final Map<Class<?>, Function<String, Object>> INTEGERS =
+      Map.of(
+          Integer.class, Integer::valueOf,
+          Long.class, Long::valueOf,
+          Short.class, Short::valueOf,
+          Byte.class, Byte::valueOf,
+          BigInteger.class, BigInteger::new);
+  private static final Map<Class<?>, Function<String, Object>> DECIMALS =
+      Map.of(
+          Double.class, text -> new BigDecimal(text).doubleValue(),
+          Float.class, text -> new BigDecimal(text).floatValue(),
+          BigDecimal.class, BigDecimal::new);
+
   private final String name;
   private final Class<?> type;
   private final Map<String, String> values;
@@ -34,6 +51,15 @@ final class Components {
       throw new UserError(name + " is abstract: name a concrete subclass");
     }
     return new Components(name, type, values).create();
+  }
+
+  /// Returns the arguments with which [#create(String, Class, Map)] has called the constructor.
+  static List<Object> arguments(String name, Class<?> type, Map<String, String> values) {
+    return values.isEmpty()
+        ? List.of()
+        : Arrays.stream(type.getRecordComponents())
+            .map(new Components(name, type, values)::value)
+            .toList();
   }
 
   private Object create() {
@@ -87,11 +113,14 @@ final class Components {
   private Object value(RecordComponent component) {
     var text = String.valueOf(values.get(component.getName()));
     var wanted = component.getType();
-    if (wanted == int.class || wanted == Integer.class) {
+    var boxed = MethodType.methodType(wanted).wrap().returnType();
+    var number = INTEGERS.containsKey(boxed) ? INTEGERS.get(boxed) : DECIMALS.get(boxed);
+    if (number != null) {
       try {
-        return Integer.valueOf(text);
+        return number.apply(text);
       } catch (NumberFormatException _) {
-        throw invalidValue(component, text, "an integer");
+        throw invalidValue(
+            component, text, INTEGERS.containsKey(boxed) ? "an integer" : "a number");
       }
     }
     if (wanted == boolean.class || wanted == Boolean.class) {
@@ -106,7 +135,7 @@ final class Components {
     var constants = wanted.getEnumConstants();
     if (constants == null) {
       throw new UserError(
-          "%s: cannot set %s of type %s, because --set supports only int, boolean, String and enums; add a constructor without parameters"
+          "%s: cannot set %s of type %s, because --set supports only numbers, boolean, String and enums; add a constructor without parameters"
               .formatted(name, component.getName(), wanted.getSimpleName()));
     }
     return Arrays.stream(constants)

@@ -2,6 +2,7 @@ package tern.checker.userclass;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,6 +17,17 @@ import tern.tla.trace.Form;
 /// described without fields.
 final class Forms {
   private static final String TAG = "type";
+  private static final Set<Class<?>> WHOLE_NUMBERS =
+      Set.of(
+          int.class,
+          Integer.class,
+          long.class,
+          Long.class,
+          short.class,
+          Short.class,
+          byte.class,
+          Byte.class,
+          BigInteger.class);
 
   private final Set<Class<?>> visiting = new HashSet<>();
 
@@ -41,7 +53,7 @@ final class Forms {
     return switch (type) {
       case ParameterizedType generic when generic.getRawType() instanceof Class<?> raw ->
           generic(raw, generic.getActualTypeArguments());
-      case Class<?> plain when plain == int.class || plain == Integer.class -> Form.Atom.NUMBER;
+      case Class<?> plain when WHOLE_NUMBERS.contains(plain) -> Form.Atom.NUMBER;
       case Class<?> plain when plain.isRecord() -> record(plain);
       case Class<?> plain when plain.isSealed() -> union(plain);
       default -> Form.Atom.OTHER;

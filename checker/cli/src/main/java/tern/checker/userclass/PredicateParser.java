@@ -1,10 +1,12 @@
 package tern.checker.userclass;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import tern.checker.conform.ByName;
 import tern.checker.value.Value;
 import tern.harness.OneLine;
 import tern.tla.UserError;
@@ -23,6 +25,7 @@ import tern.tla.trace.ValueReader;
 /// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`.
 final class PredicateParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)|-?\\d{10,}");
   private static final List<String> RELATIONS =
       List.of("\\notin", "\\in", "/=", "<=", "=<", ">=", "=", "#", "<", ">");
   private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
@@ -143,6 +146,15 @@ final class PredicateParser {
   private Value value() {
     if (skipWhitespace() == text.length()) {
       throw expected("a value");
+    }
+    var number = NUMBER.matcher(text).region(position, text.length());
+    if (number.lookingAt()) { // TLA+ may not have it
+      position = number.end();
+      return ByName.total()
+          .value(
+              number.group(1) == null
+                  ? new BigInteger(number.group())
+                  : Double.valueOf(number.group()));
     }
     try {
       values.moveTo(position);

@@ -8,7 +8,7 @@ import tern.checker.value.Value;
 /// A state of a user's class, translated to a TLA+ record when a variable is first read. Not
 /// thread-safe.
 final class StateView {
-  private static final ByName<Object, Object> NAMES = new ByName<>();
+  private static final ByName<Object, Object> NAMES = ByName.total();
 
   private final Object state;
   private @Nullable Value value;

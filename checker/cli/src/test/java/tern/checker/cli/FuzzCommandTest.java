@@ -18,13 +18,7 @@ final class FuzzCommandTest {
   @TempDir private Path directory = Path.of("");
 
   private Outcome tern(int status, String command) {
-    var outcome =
-        MainTest.tern(
-            TranscriptTest.split(command).stream()
-                .map(it -> it.replace("TMP", directory.toString()))
-                .toArray(String[]::new));
-    assertEquals(status, outcome.status(), outcome.toString());
-    return outcome;
+    return MainTest.tern(status, command, directory);
   }
 
   private void says(String text, int status, String command) {
@@ -74,7 +68,6 @@ final class FuzzCommandTest {
     var command = "fuzz handover --protocol sound --network loss ";
     says("RestInv: 2 steps (shortest)", 1, command + "--events 2000 --random-seed 1 --output TMP");
     says("Lose(r0, r1)", 1, command + "--replay TMP/handover-RestInv-no-loss.steps");
-    tern(2, "fuzz handover --replay TMP/handover-RestInv-no-loss.steps");
   }
 
   /// A delayed message and the message that overtakes it may be received by events of the same

@@ -53,6 +53,17 @@ final class MainTest {
     return tern(new Fail(new UserError("unused")), args);
   }
 
+  /// Runs a command line in which `TMP` stands for `directory`, and asserts its exit code.
+  static Outcome tern(int status, String command, Path directory) {
+    var outcome =
+        tern(
+            TranscriptTest.split(command).stream()
+                .map(it -> it.replace("TMP", directory.toString()))
+                .toArray(String[]::new));
+    assertEquals(status, outcome.status(), command + ": " + outcome);
+    return outcome;
+  }
+
   @Test
   void aUserErrorIsOneLineAndExitsWithTwo() {
     assertEquals(

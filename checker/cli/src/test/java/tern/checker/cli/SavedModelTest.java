@@ -24,7 +24,7 @@ final class SavedModelTest {
 
   @Test
   void aBoundMissingFromACheckpointHasItsDefault() {
-    var saved = SavedModel.identity(MODELS.choose("cancel"));
+    var saved = SavedModel.identity(MODELS.choose("cancel"), Path.of("a.ckpt"));
     saved.computeIfPresent("constants", (_, lines) -> lines.replace("MaxPins=0\n", ""));
     assertTrue(choose(saved).current());
     saved.computeIfPresent("constants", (_, lines) -> lines.replace("MaxLocks=1\n", ""));
@@ -37,7 +37,7 @@ final class SavedModelTest {
 
   private static SortedMap<String, String> savedWith(String protocol, List<String> repairs) {
     var head = new TraceHead(null, protocol, List.of(), new TreeMap<>(), null);
-    var saved = SavedModel.identity(MODELS.choose("cancel", head));
+    var saved = SavedModel.identity(MODELS.choose("cancel", head), Path.of("a.ckpt"));
     var names = Value.set(repairs.stream().map(Value::of).toList());
     saved.computeIfPresent(
         "constants", (_, lines) -> lines.replaceFirst("Repairs=.*", "Repairs=" + names));

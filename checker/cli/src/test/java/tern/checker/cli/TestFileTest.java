@@ -29,7 +29,7 @@ final class TestFileTest {
   }
 
   /// Compiles and runs a generated test class, and returns the number of its methods.
-  private int run(Path file, String name) throws Exception {
+  static int run(Path file, String name, Path directory) throws Exception {
     var messages = new ByteArrayOutputStream();
     var classes = directory.resolve("classes").toString();
     var options = List.of("-proc:none", "-Xlint:all", "-Werror", "-d", classes, file.toString());
@@ -58,7 +58,7 @@ final class TestFileTest {
     }
     var file = directory.resolve("FindingsTest.java");
     assertEquals(0, replay(file, traces).status());
-    assertEquals(traces.size(), run(file, "FindingsTest"));
+    assertEquals(traces.size(), run(file, "FindingsTest", directory));
   }
 
   @Test
@@ -71,7 +71,7 @@ final class TestFileTest {
     assertEquals(0, found.status(), found.toString());
     var file = strange.resolve("StrangeTest.java");
     assertEquals(0, replay(file, List.of(trace)).status());
-    assertEquals(1, run(file, "StrangeTest"));
+    assertEquals(1, run(file, "StrangeTest", directory));
   }
 
   private void assertRefused(String name, String error) throws Exception {

@@ -30,8 +30,9 @@ public interface FuzzTarget {
   /// @param cause the repair that removes the violation; empty if none is known
   TraceView view(String name, String cause, List<String> schedule);
 
-  /// Converts a schedule (a list of step names) to a trace in Tern's NDJSON format.
-  String log(List<String> schedule);
+  /// Converts a schedule (a list of step names) to a trace in Tern's NDJSON format, to be written
+  /// to `file`.
+  String log(List<String> schedule, Path file);
 
   /// Returns the coverage summary that ends the fuzzer's report, and adds the same data to `json`.
   ///
@@ -61,6 +62,10 @@ public interface FuzzTarget {
     return Comparator.comparingInt(found -> found.schedule().size());
   }
 
-  /// Writes a JUnit test for a trace from [#view], if tests can be generated for this protocol.
-  default void writeTest(Path directory, String name, TraceView trace) {}
+  /// Throws a `UserError` that says why, if no JUnit tests can be written to `directory`.
+  void requireTests(Path directory);
+
+  /// Writes a JUnit test for a schedule that violates the property `name`, if the schedule can be
+  /// expressed as a test.
+  void writeTest(Path file, String name, List<String> schedule);
 }

@@ -1,6 +1,8 @@
 package tern.checker.bind;
 
+import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tern.harness.Paper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,6 +22,11 @@ public interface TraceView {
 
   /// Returns a Mermaid sequence diagram.
   String mermaid();
+
+  /// Returns this trace with the header that it needs in `file`, which is null for standard output.
+  default TraceView storedIn(@Nullable Path file) {
+    return this;
+  }
 
   /// Returns the trace in Tern's NDJSON format.
   String ndjson();

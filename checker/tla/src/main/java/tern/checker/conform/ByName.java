@@ -1,9 +1,14 @@
 package tern.checker.conform;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vavr.Tuple;
 import io.vavr.collection.Traversable;
+import io.vavr.control.Option;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -12,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.StreamSupport;
@@ -27,6 +33,7 @@ import tern.checker.value.Value;
 /// | record that a sealed interface permits | record with an extra field `type`, its class name |
 /// | enum constant, string | string |
 /// | int, boolean | integer, boolean |
+/// | long, short, byte, `BigInteger` | integer, if the value fits in TLC's 32 bits |
 /// | map, set, list (of the JDK or of vavr) | function, set, sequence |
 ///
 /// A state must be a record with one component for each variable of the spec. An event must be a
@@ -34,6 +41,25 @@ import tern.checker.value.Value;
 /// parameters.
 public final class ByName<S, E> implements Translation<S, E> {
   private final Map<Class<?>, List<Method>> accessors = new ConcurrentHashMap<>();
+  private final boolean total;
+
+  /// Creates a translation that rejects the values that TLA+ does not have.
+  public ByName() {
+    this(false);
+  }
+
+  private ByName(boolean total) {
+    this.total = total;
+  }
+
+  /// Returns a translation that accepts every value, for traces and predicates. An optional value
+  /// becomes a set of at most one element, and null becomes `[null |-> TRUE]`. Any other value that
+  /// TLA+ does not have, such as a `double` or a large `long`, becomes its text.
+  ///
+  /// Internal: this method may change with any release.
+  public static ByName<Object, Object> total() {
+    return new ByName<>(true);
+  }
 
   @Override
   public Value state(S state) {
@@ -62,11 +88,15 @@ public final class ByName<S, E> implements Translation<S, E> {
     return object == null ? "null" : object.getClass().getSimpleName();
   }
 
-  private Value value(@Nullable Object object) {
+  /// Translates a value as the table above describes.
+  public Value value(@Nullable Object object) {
     return switch (object) {
       case Boolean truth -> Value.of(truth.booleanValue());
       case Integer number -> Value.of(number.intValue());
-      case String text -> Value.of(text);
+      case Number number
+          when isWhole(number) && new BigInteger(number.toString()).bitLength() < 32 ->
+          Value.of(number.intValue());
+      case String text -> total ? encodable(text) : Value.of(text);
       case Enum<?> constant -> Value.of(constant.toString());
       case Record record -> record(record);
       case Map<?, ?> map -> function(map);
@@ -75,10 +105,37 @@ public final class ByName<S, E> implements Translation<S, E> {
       case io.vavr.collection.Map<?, ?> map -> function(map.toJavaMap());
       case io.vavr.collection.Set<?> set -> Value.set(values(set));
       case Traversable<?> list -> Value.tuple(values(list));
-      case null, default ->
-          throw new IllegalArgumentException(
-              "cannot translate " + named(object) + " to a TLA+ value");
+      case null, default -> foreign(object);
     };
+  }
+
+  private static boolean isWhole(@Nullable Object object) {
+    return object instanceof Long
+        || object instanceof Short
+        || object instanceof Byte
+        || object instanceof BigInteger;
+  }
+
+  /// Translates a value that TLA+ does not have.
+  private Value foreign(@Nullable Object object) {
+    if (!total) {
+      throw new IllegalArgumentException(
+          isWhole(object)
+              ? "cannot translate %s to a TLA+ value: TLC's integers have 32 bits".formatted(object)
+              : "cannot translate " + named(object) + " to a TLA+ value");
+    }
+    return switch (object) {
+      case null -> Value.record(Map.of("null", Value.of(true)));
+      case Optional<?> optional -> Value.set(values(optional.stream().toList()));
+      case Option<?> option -> Value.set(values(option));
+      case Tuple tuple -> Value.tuple(values(tuple.toSeq()));
+      default -> encodable(object.toString());
+    };
+  }
+
+  /// Returns a string without unpaired surrogates, which a JSON key cannot hold.
+  private static Value encodable(String text) {
+    return Value.of(new String(text.getBytes(UTF_8), UTF_8));
   }
 
   private List<Value> values(Iterable<?> elements) {

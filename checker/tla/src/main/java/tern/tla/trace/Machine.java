@@ -20,4 +20,8 @@ public interface Machine {
         .filter(move -> call == null || (move.call() != null && call.matches(move.call())))
         .toList();
   }
+
+  /// Receives each step that a replay has accepted, with the action that the trace records for it.
+  /// A machine needs this only if its steps depend on more than the state that the trace shows.
+  default void follow(@Nullable Call call, Value next) {}
 }

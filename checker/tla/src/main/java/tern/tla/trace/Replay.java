@@ -79,6 +79,7 @@ public final class Replay {
         return divergence;
       }
       state = done.getLast().next();
+      machine.follow(step.call(), state);
     }
     OptionalInt repeated = Behaviour.repeated(trace, done.size());
     return closed(new Behaviour(machine.initial(), done, repeated), steps.getLast());
@@ -121,7 +122,11 @@ public final class Replay {
       return differs(step, step.call() + " is not enabled; enabled: " + enabled, List.of());
     }
     if (expected == null) {
-      return differs(step, step.call() + " is ambiguous; it matches " + calls(named), List.of());
+      String why =
+          calls(named).equals(String.valueOf(step.call()))
+              ? " has several outcomes, and the trace has no states to tell them apart"
+              : " is ambiguous; it matches " + calls(named);
+      return differs(step, step.call() + why, List.of());
     }
     Behaviour.Move nearest =
         named.stream()

@@ -41,7 +41,9 @@ public record TraceHead(
   /// Returns the command-line arguments that select this model, protocol, repairs and constants.
   public String words() {
     var words = new StringJoiner(" ").add(quoted(String.valueOf(model)));
-    words.add("--protocol").add(String.valueOf(protocol));
+    if (protocol != null) {
+      words.add("--protocol").add(protocol);
+    }
     repairs.forEach(repair -> words.add("--repair").add(repair));
     set.forEach((name, value) -> words.add("--set").add(quoted(name + "=" + value)));
     return words.toString();

@@ -24,6 +24,10 @@ public enum TraceFormat {
   /// embed.
   HTML;
 
+  /// The maximum number of steps in a trace that the page opens. Each step adds a row to the
+  /// diagram and lengthens the page's URL.
+  public static final int MAX_PAGE_STEPS = 2_000;
+
   /// Whether the format can be written for a trace whose model is unknown.
   public boolean isForAnyModel() {
     return this != SHIVIZ && this != TLA;
@@ -38,7 +42,9 @@ public enum TraceFormat {
       case TERMINAL ->
           Diagram.of(Story.of(account.behaviour()), account.legend(), account.ending(), paper);
       case MERMAID -> Mermaid.of(Story.of(account.behaviour()), account.ending());
-      case NDJSON -> NdjsonTrace.write(account.head(), account.behaviour(), false);
+      case NDJSON ->
+          NdjsonTrace.write(
+              account.head(), account.behaviour(), account.behaviour().moves().isEmpty());
       case HTML -> NdjsonTrace.write(account.head(), account.behaviour(), true);
       case ITF -> itf(account);
       case SHIVIZ -> ShiViz.of(account.behaviour());
