@@ -1,16 +1,23 @@
 package tern.checker.check;
 
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
 import static tern.checker.check.Units.number;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tern.checker.bind.CommandResult;
 import tern.checker.conform.Certificate;
+import tern.checker.conform.ComparisonScope;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
+import tern.checker.model.SpecProperties.Named;
 import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcResult;
 import tern.harness.Plain;
 import tern.tla.Progress;
 import tern.tla.UserError;
@@ -20,19 +27,46 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Runs `tern conform` on one case: compares the kernel with the spec and formats the result.
 public final class ConformReport {
+  private static final String DEADLOCK =
+      "deadlock was not checked, since a bounded model has last states; the invariant RestInv finds a stuck migration";
 
   private final Case work;
   private final KernelResults findings;
   private final Outcome outcome;
   private final TlcOnlyResults named;
+  private final ComparisonScope scope;
   private final double seconds;
 
-  private ConformReport(Case work, CaseJob.Found found, double seconds) {
+  private ConformReport(Case work, CaseJob.Found found, TlcJar tlc, double seconds) {
     this.work = work;
     this.findings = found.kernel();
     this.outcome = found.spec().outcome();
     this.named = found.spec().named();
+    this.scope = scope(tlc, found.spec().tlc());
     this.seconds = seconds;
+  }
+
+  private ComparisonScope scope(TlcJar tlc, @Nullable TlcResult run) {
+    var ofSteps =
+        findings.properties().stream()
+            .collect(
+                partitioningBy(
+                    property -> property.kind().equals("step"),
+                    mapping(PropertyReport::name, toList())));
+    return new ComparisonScope(
+        tlc.version(),
+        ofSteps.getOrDefault(false, List.of()),
+        List.of(),
+        work.properties().all().stream().map(Named::name).toList(),
+        ofSteps.getOrDefault(true, List.of()),
+        named.properties().stream()
+            .filter(PropertyReport::holds)
+            .map(PropertyReport::name)
+            .toList(),
+        outcome instanceof Outcome.Equal && work.config().deadlocks()
+            ? List.of(DEADLOCK)
+            : List.of(),
+        run == null ? List.of() : run.warnings());
   }
 
   /// Compares the kernel with the spec, on all processors.
@@ -44,7 +78,7 @@ public final class ConformReport {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
       var job = new CaseJob(work, spec, threads, deadline, new ProgressLine(progress, 1, 1));
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
-      var it = new ConformReport(work, found, (System.nanoTime() - begin) / 1e9);
+      var it = new ConformReport(work, found, tlc, (System.nanoTime() - begin) / 1e9);
       var page = Violation.pageCommand(work.words(), it.named.violations());
       return new CommandResult(
           it::holds, _ -> CommandResult.text(it.lines()), it::json, Optional::empty, page);
@@ -80,6 +114,7 @@ public final class ConformReport {
         var lines = new ArrayList<String>();
         lines.add("%s: spec and kernel differ, after %,d equal states".formatted(work, states));
         lines.addAll(MismatchStory.tell(mismatch, "kernel", Actions::text));
+        lines.addAll(scope.caveats());
         yield lines;
       }
       case Outcome.Alone _ -> List.of(work + ": not compared");
@@ -107,6 +142,7 @@ public final class ConformReport {
     var lines = new ArrayList<String>();
     lines.add(work + ": spec and kernel have the same steps and property values in every state");
     lines.addAll(table.lines());
+    lines.addAll(scope.lines("kernel"));
     lines.add("graph hash " + certificate.graphHash());
     lines.add("%.1f s".formatted(seconds));
     return lines;
@@ -136,6 +172,7 @@ public final class ConformReport {
       json.set("properties", ReportJson.properties(named.properties()));
       json.set("violations", ReportJson.violations(named.violations(), _ -> ""));
     }
+    ScopeJson.add(json, scope, outcome instanceof Outcome.Equal);
     return json.put("equal", outcome instanceof Outcome.Equal)
         .put("seconds", Units.rounded(seconds));
   }

@@ -12,7 +12,7 @@ import tern.checker.engine.Limits;
       "Runs only the comparison of spec and kernel from tern check.",
       "Compares the transitions and property values of the TLA+ spec and the Java kernel "
           + "in every state of a model. If a .cfg file names properties that only the spec "
-          + "defines, also checks those with TLC.",
+          + "defines, also checks those with TLC. The result says what was not compared.",
       "Exit code: 0 spec and kernel are equal; 1 they differ, or a property that only the "
           + "spec defines is violated; 2 bad input, or a limit cut the search short.",
     },

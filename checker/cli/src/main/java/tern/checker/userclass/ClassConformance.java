@@ -3,92 +3,95 @@ package tern.checker.userclass;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import tern.checker.bind.CommandResult;
-import tern.checker.bind.Search;
-import tern.checker.check.Deadline;
-import tern.checker.conform.ApartFromClasses;
+import tern.checker.check.ScopeJson;
 import tern.checker.conform.ByName;
-import tern.checker.conform.Certificate;
-import tern.checker.conform.Conformance;
-import tern.checker.conform.Constants;
-import tern.checker.conform.MismatchStory;
+import tern.checker.conform.ComparisonResult;
+import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
+import tern.checker.conform.SpecComparison;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Question;
-import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.TlcSpec;
+import tern.checker.value.ValueJson;
+import tern.tla.Progress;
 import tern.tla.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Compares the state graph of a user's class with that of its TLA+ module.
-///
-/// @param properties the names of the properties that both the class and the module define
-record ClassConformance(ClassBinding binding, SpecFile module, List<String> properties) {
+final class ClassConformance {
+  private ClassConformance() {}
+
   /// Compares the state graph of a user's class with that of a TLA+ module, using TLC. Throws a
-  /// [UserError] if the time runs out, or if the module's variables or actions do not match the
-  /// class.
+  /// [UserError] if a limit is reached first, or if the module's variables or actions do not match
+  /// the class.
   static CommandResult run(ClassBinding binding, SpecFile module, TlcJar tlc, Duration time) {
-    var deadline = Deadline.in(time);
-    var shared = binding.questions().stream().filter(it -> module.defines(it.name())).toList();
     var limits = new Limits(binding.limits().states(), time, binding.limits().heap());
-    var graph = Search.all(binding.name(), binding.system(), shared, limits);
-    var config = Constants.config(module.path(), binding.system());
-    var conformance = new Conformance<>(graph, new ByName<>(), (_, _) -> !deadline.isOver());
-    var compared =
-        new ClassConformance(binding, module, shared.stream().map(Question::name).toList());
-    try (var isolated = ApartFromClasses.of(module.path());
-        var run = TlcRun.start(tlc, new TlcSpec(isolated.module(), config), conformance)) {
-      return switch (conformance.outcome(run.await().verdict())) {
-        case Outcome.Equal(var certificate) -> compared.equal(certificate);
-        case Outcome.Different(var mismatch, int states) -> {
-          WrongSpec.rejectIfNamesDiffer(
-              mismatch, binding, ClassSteps.actions(binding, graph), module);
-          yield compared.different(
-              MismatchStory.tell(mismatch, "class", ActionCall::toString), states);
-        }
-        case Outcome.Alone _, Outcome.Unfinished _ ->
-            throw new UserError("the comparison ran out of time; raise the limit with --time");
-      };
+    var result = compare(binding, module, tlc, limits);
+    if (result.outcome() instanceof Outcome.Unfinished(int states)) {
+      throw new UserError(
+          "%s: the comparison reached a limit after %,d equal states; bound every counter and list on both sides, or raise the limit with --time"
+              .formatted(binding.name(), states));
+    }
+    if (result.graphs() instanceof Outcome.Different(var mismatch, _)) {
+      WrongSpec.rejectIfNamesDiffer(mismatch, binding, module);
+    }
+    return new CommandResult(
+        () -> result.outcome() instanceof Outcome.Equal,
+        _ -> result.text(binding.name() + " and " + module.name()) + "\n",
+        () -> json(binding, result),
+        Optional::empty,
+        "");
+  }
+
+  private static ComparisonResult compare(
+      ClassBinding binding, SpecFile module, TlcJar tlc, Limits limits) {
+    try (var progress = new Progress()) {
+      return new SpecComparison<>(binding.system(), module.path(), new ByName<>(), List.of())
+          .run(
+              tlc,
+              limits,
+              (done, _) -> {
+                progress.show(() -> "%s: compared %,d states".formatted(binding.name(), done));
+                return true;
+              });
     } catch (TlcException e) {
       throw new UserError(module.path() + ": " + e.getMessage(), e);
     }
   }
 
-  private CommandResult equal(Certificate it) {
-    var json =
-        json(it.states()).put("transitions", it.transitions()).put("graphHash", it.graphHash());
-    properties.forEach(json.putArray("properties")::add);
-    var agreed =
-        properties.isEmpty()
-            ? "No property was compared: "
-                + module.name()
-                + " defines none of the class's properties"
-            : "In every state they agree on " + String.join(", ", new TreeSet<>(properties));
-    var verdict =
-        "have the same state graph: %,d states, %,d steps".formatted(it.states(), it.transitions());
-    return result(true, json, verdict, List.of(agreed, "graph hash " + it.graphHash()));
+  private static ObjectNode json(ClassBinding binding, ComparisonResult result) {
+    var json = binding.identify(JsonNodeFactory.instance.objectNode());
+    json.put("states", result.states());
+    boolean equal = result.graphs() instanceof Outcome.Equal;
+    if (result.graphs() instanceof Outcome.Equal(var it)) {
+      json.put("transitions", it.transitions()).put("graphHash", it.graphHash());
+      it.scope().compared().forEach(json.putArray("properties")::add);
+    } else if (result.graphs() instanceof Outcome.Different) {
+      result.difference().forEach(json.putArray("story")::add);
+    }
+    ScopeJson.add(json, result.scope(), equal);
+    var violation = result.violation();
+    if (violation != null) {
+      violation(json.putObject("specViolation"), violation);
+    }
+    return result.graphs() instanceof Outcome.Unfinished
+        ? json.putNull("equal")
+        : json.put("equal", equal);
   }
 
-  private CommandResult different(List<String> explanation, int states) {
-    var json = json(states);
-    explanation.forEach(json.putArray("story")::add);
-    return result(false, json, "differ, after %,d equal states".formatted(states), explanation);
-  }
-
-  private ObjectNode json(long states) {
-    return binding.identify(JsonNodeFactory.instance.objectNode()).put("states", states);
-  }
-
-  private CommandResult result(boolean equal, ObjectNode json, String verdict, List<String> lines) {
-    var text =
-        "%s and %s %s\n%s"
-            .formatted(binding.name(), module.name(), verdict, CommandResult.text(lines));
-    return new CommandResult(
-        () -> equal, _ -> text, () -> json.put("equal", equal), Optional::empty, "");
+  private static void violation(ObjectNode json, Mismatch.Violation violation) {
+    violation.properties().forEach(json.putArray("properties")::add);
+    json.put("deadlock", violation.properties().isEmpty());
+    var trace = json.putArray("trace");
+    for (var step : violation.behaviour().steps()) {
+      var object = trace.addObject().put("action", step.action().toString());
+      object.set("state", ValueJson.toJson(step.state()));
+    }
+    var loop = violation.behaviour().loop();
+    if (loop != null) {
+      json.putObject("loop").put("action", loop.action().toString()).put("backTo", loop.backTo());
+    }
   }
 }

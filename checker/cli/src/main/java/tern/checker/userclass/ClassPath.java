@@ -51,12 +51,14 @@ public record ClassPath(String text, List<Path> entries) {
     }
   }
 
-  /// Whether a command-line argument names a class, rather than a model or a file.
+  /// Whether a command-line argument names a class, rather than a model or a file. A directory is
+  /// neither, so it does not hide a class of the same name.
   ///
   /// @param expected true if the command expects a class at this position. A name without a package
   ///   then counts as a class name too.
   public static boolean isClassName(String word, boolean expected) {
-    return (expected ? NAME : CLASS).matcher(word).matches() && !Files.exists(Path.of(word));
+    return (expected ? NAME : CLASS).matcher(word).matches()
+        && (!Files.exists(Path.of(word)) || Files.isDirectory(Path.of(word)));
   }
 
   /// Loads a class. The name of a nested class may use dots in place of `$`.

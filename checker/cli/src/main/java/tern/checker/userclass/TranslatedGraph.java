@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
@@ -25,7 +26,22 @@ record TranslatedGraph(
       states.add(state);
       numbers.put(state, number);
     }
-    return new TranslatedGraph(graph, states, numbers);
+    var translated = new TranslatedGraph(graph, states, numbers);
+    translated.requireFaithful();
+    return translated;
+  }
+
+  /// Throws an [IllegalArgumentException] if two states have one translation but different steps,
+  /// since the translated graph would lack the steps of one of them.
+  private void requireFaithful() {
+    for (int number = 0; number < states.size(); number++) {
+      int kept = numbers.getOrDefault(states.get(number), number);
+      if (kept != number && !Set.copyOf(stepsAt(number)).equals(Set.copyOf(stepsAt(kept)))) {
+        throw new IllegalArgumentException(
+            "two states with different steps are both shown as %s: make the state a record that includes every node, channel and budget"
+                .formatted(states.get(number)));
+      }
+    }
   }
 
   @Override
@@ -40,9 +56,13 @@ record TranslatedGraph(
 
   @Override
   public List<Step<Object, Object>> steps(Object state) {
+    return stepsAt(numbers.getOrDefault(state, StateGraph.INITIAL));
+  }
+
+  private List<Step<Object, Object>> stepsAt(int number) {
     var steps = new ArrayList<Step<Object, Object>>();
     graph.forEachStep(
-        numbers.getOrDefault(state, StateGraph.INITIAL),
+        number,
         (event, successor) -> steps.add(new Step<>(ClassSteps.call(event), states.get(successor))));
     return steps;
   }

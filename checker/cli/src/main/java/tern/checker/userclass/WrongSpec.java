@@ -1,10 +1,13 @@
 package tern.checker.userclass;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tern.checker.bind.Search;
 import tern.checker.conform.Mismatch;
 import tern.checker.conform.Side;
+import tern.checker.engine.Limits;
 import tern.checker.value.Fn;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
@@ -14,14 +17,14 @@ import tern.tla.config.Nearest;
 /// Detects that a TLA+ module does not belong to a user's class, because their variables or actions
 /// have different names.
 final class WrongSpec {
+  /// The number of states in which to look for a class's actions.
+  private static final int SMALL = 1_000_000;
+
   private WrongSpec() {}
 
   /// Throws a [UserError] if `mismatch` arises because the user's class and its TLA+ module name
   /// their variables or actions differently. The error gives the relevant location in the module.
-  ///
-  /// @param actions the names of the actions that the class has
-  static void rejectIfNamesDiffer(
-      Mismatch mismatch, ClassBinding protocol, Set<String> actions, SpecFile module) {
+  static void rejectIfNamesDiffer(Mismatch mismatch, ClassBinding protocol, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {
       var specVariables = variables(spec.getFirst());
       var classVariables = variables(java);
@@ -38,14 +41,8 @@ final class WrongSpec {
     if (mismatch instanceof Mismatch.Steps(_, _, var extra)) {
       for (var step : extra) {
         var action = step.action().name();
-        if (step.side() == Side.SPEC && !actions.contains(action)) {
-          throw new UserError(
-              "%s: %s has no event named %s%s"
-                  .formatted(
-                      module.locationOf(action),
-                      protocol.name(),
-                      action,
-                      Nearest.hint(action, actions, protocol.name() + " has")));
+        if (step.side() == Side.SPEC && !ClassSteps.actions(protocol).contains(action)) {
+          requireEvent(action, protocol, module);
         }
         if (step.side() == Side.KERNEL && !module.defines(action)) {
           throw new UserError(
@@ -53,6 +50,22 @@ final class WrongSpec {
                   .formatted(module.locationOf("Next"), action, protocol.name()));
         }
       }
+    }
+  }
+
+  /// Throws a [UserError] if the class is small enough to explore, and never takes `action`.
+  private static void requireEvent(String action, ClassBinding protocol, SpecFile module) {
+    var limits = new Limits(SMALL, protocol.limits().time(), protocol.limits().heap());
+    var graph = Search.explore(protocol.name(), protocol.system(), List.of(), limits);
+    var actions = ClassSteps.actions(protocol, graph);
+    if (graph.complete() && !actions.contains(action)) {
+      throw new UserError(
+          "%s: %s has no event named %s%s"
+              .formatted(
+                  module.locationOf(action),
+                  protocol.name(),
+                  action,
+                  Nearest.hint(action, actions, protocol.name() + " has")));
     }
   }
 

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -25,6 +26,9 @@ class ConformCommandTest {
       assertEquals(json.at("/specActions"), json.at("/kernelActions"));
       assertTrue(json.at("/kernelActions/HandleExportAck").intValue() > 0);
       assertEquals(32, json.at("/graphHash").stringValue().length());
+      assertEquals("2.18 of 20 March 2023", json.at("/tlcVersion").stringValue());
+      assertTrue(json.at("/scope/compared").toString().contains("\"RestInv\""));
+      assertFalse(json.at("/scope/temporal").isEmpty());
     }
   }
 
@@ -40,6 +44,7 @@ class ConformCommandTest {
           In the initial state:
           Then ExportDir(r0, /a, r1) gives different states:
             mds[0].lastTid: spec 2, kernel 1
+          TLC 2.18 of 20 March 2023
           """,
           outcome.out());
     }

@@ -11,6 +11,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
@@ -34,12 +36,18 @@ public final class Conformance<S, E> implements GraphListener {
   private final KernelSide<S, E> kernel;
   private final StateGraph<S, E> graph;
   private final ConformProgress progress;
+  private final BooleanSupplier exploreMore;
   private final BitSet found = new BitSet();
   private final Queue<Integer> waiting = new ArrayDeque<>();
   private final SortedMap<String, Long> specActions = new TreeMap<>();
   private int done;
   private long repeated;
   private @Nullable Mismatch mismatch;
+  private @Nullable Value start;
+  private Unmatched unmatched = new Unmatched(List.of(), List.of());
+
+  /// The steps that only the spec allows, and those that only the kernel allows, in one state.
+  record Unmatched(List<TraceStep> spec, List<TraceStep> kernel) {}
 
   /// Creates a comparison, to be passed to TLC as its [GraphListener].
   ///
@@ -47,6 +55,18 @@ public final class Conformance<S, E> implements GraphListener {
   /// @param progress a callback that is called after each state, and can cancel the comparison
   public Conformance(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
+    this(KernelSide.complete(graph), translation, progress, () -> false);
+  }
+
+  /// Creates a comparison with a graph that is still being explored.
+  ///
+  /// @param exploreMore expands more states of `graph`, or returns false if a limit forbids that
+  Conformance(
+      StateGraph<S, E> graph,
+      Translation<S, E> translation,
+      ConformProgress progress,
+      BooleanSupplier exploreMore) {
+    this.exploreMore = exploreMore;
     this.graph = graph;
     this.kernel = new KernelSide<>(graph, translation);
     this.progress = progress;
@@ -61,8 +81,8 @@ public final class Conformance<S, E> implements GraphListener {
   @Override
   public boolean begin(List<Value> theirs) {
     var ours = new LinkedHashMap<Value, Integer>();
-    for (int start = 0; start < graph.starts(); start++) {
-      ours.put(kernel.value(start), start);
+    for (int number = 0; number < graph.starts(); number++) {
+      ours.put(kernel.value(number), number);
     }
     if (!Set.copyOf(theirs).equals(ours.keySet())) {
       mismatch = beginning(theirs, ours.keySet());
@@ -73,23 +93,29 @@ public final class Conformance<S, E> implements GraphListener {
   }
 
   /// Describes how the initial states of the spec (`theirs`) and of the kernel (`ours`) differ.
-  /// From each side it picks a state that the other side lacks, if there is one.
   private static Mismatch beginning(List<Value> theirs, Set<Value> ours) {
-    var our = firstNotIn(ours, theirs);
+    var onlySpec = notIn(theirs, ours);
+    var onlyKernel = notIn(ours, Set.copyOf(theirs));
     return new Mismatch.Beginning(
-        theirs, our, theirs.isEmpty() ? List.of() : Diff.between(firstNotIn(theirs, ours), our));
+        Stream.concat(onlySpec.stream(), theirs.stream().filter(ours::contains)).toList(),
+        onlyKernel.isEmpty() ? ours.iterator().next() : onlyKernel.getFirst(),
+        onlySpec.isEmpty() || onlyKernel.isEmpty()
+            ? List.of()
+            : Diff.between(onlySpec.getFirst(), onlyKernel.getFirst()));
   }
 
-  private static Value firstNotIn(Collection<Value> states, Collection<Value> others) {
-    return states.stream()
-        .filter(state -> !others.contains(state))
-        .findFirst()
-        .orElseGet(() -> states.iterator().next());
+  private static <T> List<T> notIn(Collection<T> some, Set<T> others) {
+    return some.stream().filter(it -> !others.contains(it)).toList();
   }
 
   @Override
   public boolean next(Expansion theirs) {
     int at = dequeue(theirs.state());
+    while (at >= graph.expanded()) {
+      if (!exploreMore.getAsBoolean()) {
+        return false;
+      }
+    }
     mismatch = compare(at, theirs);
     if (mismatch != null) {
       return false;
@@ -101,7 +127,13 @@ public final class Conformance<S, E> implements GraphListener {
   @Override
   public void fail(Value state, Fault fault) {
     int at = dequeue(state);
-    mismatch = new Mismatch.Unevaluated(kernel.path(at), state, fault.toString());
+    mismatch = new Mismatch.Unevaluated(path(at), state, fault.toString());
+  }
+
+  /// Returns the actions that lead to a mismatch, and remembers their initial state.
+  private List<ActionCall> path(int number) {
+    start = kernel.start(number);
+    return kernel.path(number);
   }
 
   private void find(int number) {
@@ -114,6 +146,7 @@ public final class Conformance<S, E> implements GraphListener {
   private int dequeue(Value state) {
     Integer number = waiting.poll();
     if (number == null || !kernel.value(number).equals(state)) {
+      kernel.requireDistinct();
       throw new IllegalStateException("TLC expanded a state out of order: " + state);
     }
     return number;
@@ -125,15 +158,16 @@ public final class Conformance<S, E> implements GraphListener {
     for (int i = 0; i < names.size(); i++) {
       boolean ours = truths.get(i);
       if (ours != theirs.truths().get(i)) {
-        return new Mismatch.Truth(kernel.path(at), theirs.state(), names.get(i), !ours, ours);
+        return new Mismatch.Truth(path(at), theirs.state(), names.get(i), !ours, ours);
       }
     }
     var ours = kernel.takeSteps(at);
     var spec = distinct(theirs.successors());
     var successors = spec.stream().map(ours::get).filter(Objects::nonNull).toList();
     if (successors.size() != spec.size() || successors.size() != ours.size()) {
+      unmatched = new Unmatched(notIn(spec, ours.keySet()), notIn(ours.keySet(), spec));
       return new Mismatch.Steps(
-          kernel.path(at), theirs.state(), Comparison.extraSteps(spec, ours.keySet()));
+          path(at), theirs.state(), Comparison.extraSteps(spec, ours.keySet()));
     }
     successors.forEach(this::find);
     return null;
@@ -168,6 +202,7 @@ public final class Conformance<S, E> implements GraphListener {
       return new Outcome.Equal(certificate());
     }
     if (verdict instanceof Verdict.Holds) {
+      kernel.requireDistinct();
       throw new IllegalStateException(
           "TLC reported only %d of %d states".formatted(done, graph.size()));
     }
@@ -181,7 +216,18 @@ public final class Conformance<S, E> implements GraphListener {
         repeated,
         specActions,
         graph.actionCounts(),
-        digest().graphHash());
+        digest().graphHash(),
+        ComparisonScope.of(kernel.predicates()));
+  }
+
+  /// Returns the initial state that leads to the mismatch; null unless the kernel has several.
+  @Nullable Value start() {
+    return graph.starts() > 1 ? start : null;
+  }
+
+  /// Returns the steps in which the two sides differ; none unless the mismatch is in the steps.
+  Unmatched unmatched() {
+    return unmatched;
   }
 
   /// Returns the hashes of the part of the state graph that has been compared so far. If the
@@ -192,10 +238,11 @@ public final class Conformance<S, E> implements GraphListener {
 
   /// Returns the mismatch for a state in which TLC could not evaluate the spec. `behaviour` is
   /// TLC's path to that state, along which the spec and the kernel agree.
-  private static Mismatch unevaluated(Fault fault, Behaviour behaviour) {
-    if (behaviour.steps().isEmpty()) {
+  private Mismatch unevaluated(Fault fault, Behaviour behaviour) {
+    if (behaviour.steps().isEmpty() || fault.kind() == Fault.Kind.SYSTEM) {
       throw new TlcException(fault, null);
     }
+    start = behaviour.steps().getFirst().state();
     List<ActionCall> path = behaviour.steps().stream().skip(1).map(TraceStep::action).toList();
     return new Mismatch.Unevaluated(path, behaviour.steps().getLast().state(), fault.toString());
   }

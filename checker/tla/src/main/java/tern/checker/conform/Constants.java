@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
@@ -15,15 +14,12 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.config.Config;
+import tern.tla.config.ConfigParser;
 
 /// Builds the TLC configuration for the spec of a protocol written in Java.
 public final class Constants {
   private static final Pattern DECLARATION =
       Pattern.compile("\\bCONSTANTS?\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
-  private static final Pattern OUTSIDE_COMMENT =
-      Pattern.compile("\\(\\*|\\\\\\*.*|\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
-  private static final Pattern INSIDE_COMMENT = Pattern.compile("\\(\\*|\\*\\)");
 
   private Constants() {}
 
@@ -34,7 +30,7 @@ public final class Constants {
   /// then takes its value from the record component of the same name in `protocol`.
   public static String config(Path module, Object protocol) {
     var name = String.valueOf(module.getFileName());
-    var file = module.resolveSibling(name.replaceFirst("\\.tla$", ".cfg"));
+    var file = ConfigFile.beside(module);
     if (Files.isRegularFile(file)) {
       var text = TextFiles.read(file);
       requireSame(file, text, protocol);
@@ -59,52 +55,31 @@ public final class Constants {
     if (!(protocol instanceof Record record)) {
       return;
     }
-    Map<String, Value> constants;
-    try {
-      constants = Config.parse(file.toString(), text).constants();
-    } catch (UserError _) {
-      return; // TLC accepts more syntax than Tern's parser, and reports errors itself
+    for (var assignment : new ConfigFile(file, text).assignments()) {
+      Value value;
+      Value other;
+      try {
+        other = new ConfigParser(_ -> "", assignment.value()).parseValue();
+        value = new ByName<>().fields(record).getOrDefault(assignment.name(), other);
+      } catch (UserError | IllegalArgumentException _) {
+        continue; // Tern has no value for an operator, a model value, or some Java types
+      }
+      if (!other.equals(value)) {
+        throw new UserError(
+            "%s: %s is %s in this file but %s in %s: give both the same value"
+                .formatted(
+                    file, assignment.name(), other, value, protocol.getClass().getSimpleName()));
+      }
     }
-    new ByName<>()
-        .fields(record)
-        .forEach((name, value) -> {
-          var other = constants.getOrDefault(name, value);
-          if (!other.equals(value)) {
-            throw new UserError(
-                "%s: %s is %s in this file but %s in %s: give both the same value"
-                    .formatted(file, name, other, value, protocol.getClass().getSimpleName()));
-          }
-        });
   }
 
   private static List<String> declared(String text) {
     var names = new ArrayList<String>();
     DECLARATION
-        .matcher(code(text))
+        .matcher(TlaText.code(text))
         .results()
         .forEach(found -> names.addAll(List.of(found.group(1).split("\\s*,\\s*"))));
     return names;
-  }
-
-  /// Returns the text of a module without its strings and comments. Block comments may nest.
-  private static String code(String text) {
-    var code = new StringBuilder();
-    var mark = OUTSIDE_COMMENT.matcher(text);
-    int depth = 0;
-    int start = 0;
-    while (mark.usePattern(depth == 0 ? OUTSIDE_COMMENT : INSIDE_COMMENT).find(start)) {
-      if (depth == 0) {
-        code.append(text, start, mark.start()).append(' ');
-      }
-      depth +=
-          switch (mark.group()) {
-            case "(*" -> 1;
-            case "*)" -> -1;
-            default -> 0;
-          };
-      start = mark.end();
-    }
-    return code.append(text, start, text.length()).toString();
   }
 
   /// Whether a value can be written directly in a `.cfg` file. In such a file, unlike in a module,

@@ -1,6 +1,7 @@
 package tern.checker.conform;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,14 +26,11 @@ final class KernelSide<S, E> {
   private final Map<Integer, Value> frontier = new HashMap<>();
   private final Map<E, ActionCall> actions = new HashMap<>();
   private final Map<E, String> labels = new HashMap<>();
-  private final GraphHash.Digest[] digests;
+  private GraphHash.Digest[] digests;
   private final BitSet taken = new BitSet();
   private long transitions;
 
   KernelSide(StateGraph<S, E> graph, Translation<S, E> translation) {
-    if (!graph.complete()) {
-      throw new IllegalArgumentException("the state graph is incomplete");
-    }
     this.graph = graph;
     this.translation = translation;
     this.digests = new GraphHash.Digest[graph.size()];
@@ -43,6 +41,14 @@ final class KernelSide<S, E> {
       }
     }
     hash.addPredicates(predicates);
+  }
+
+  /// Returns `graph`, or throws an [IllegalArgumentException] if it is incomplete.
+  static <S, E> StateGraph<S, E> complete(StateGraph<S, E> graph) {
+    if (!graph.complete()) {
+      throw new IllegalArgumentException("the state graph is incomplete");
+    }
+    return graph;
   }
 
   /// Returns the names of the state predicates that were evaluated on the graph.
@@ -100,6 +106,9 @@ final class KernelSide<S, E> {
   }
 
   private GraphHash.Digest digest(int number) {
+    if (number >= digests.length) {
+      digests = Arrays.copyOf(digests, graph.size());
+    }
     if (digests[number] == null) {
       digests[number] = hash.state(value(number));
     }
@@ -112,6 +121,27 @@ final class KernelSide<S, E> {
     return hash.result();
   }
 
+  /// Throws an [IllegalArgumentException] if two of the states seen so far have one translation.
+  void requireDistinct() {
+    var numbers = new HashMap<GraphHash.Digest, Integer>();
+    for (int number = 0; number < digests.length; number++) {
+      var other =
+          digests[number] == null && number >= graph.starts()
+              ? null
+              : numbers.putIfAbsent(digest(number), number);
+      if (other != null && graph.state(other).equals(graph.state(number))) {
+        throw new IllegalArgumentException(
+            "state(nodes, links, purse) returns %s for two different states: include every node, channel and budget"
+                .formatted(graph.state(number)));
+      }
+      if (other != null) {
+        throw new IllegalArgumentException(
+            "the states %s and %s are both translated to %s: each state needs a value of its own"
+                .formatted(graph.state(other), graph.state(number), translate(number)));
+      }
+    }
+  }
+
   /// Returns the number of steps that have been added to the graph's hash so far.
   long transitions() {
     return transitions;
@@ -120,6 +150,11 @@ final class KernelSide<S, E> {
   /// Returns the actions on a shortest path from an initial state to the state with this number.
   List<ActionCall> path(int number) {
     return graph.path(number).steps().stream().map(step -> action(step.event())).toList();
+  }
+
+  /// Returns the initial state of that path.
+  Value start(int number) {
+    return translation.state(graph.path(number).initial());
   }
 
   private ActionCall action(E event) {

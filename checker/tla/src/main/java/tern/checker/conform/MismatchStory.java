@@ -5,8 +5,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
+import tern.checker.value.Diff;
 import tern.checker.value.Difference;
+import tern.checker.value.Fn;
+import tern.checker.value.Str;
 import tern.checker.value.Value;
+import tern.harness.Plain;
 
 /// Formats a [Mismatch] as text: the steps that lead to it, then what differs between the two
 /// sides.
@@ -34,18 +38,22 @@ public final class MismatchStory {
   /// @param names formats an action
   public static List<String> tell(
       Mismatch mismatch, String java, Function<ActionCall, String> names) {
+    return tell(mismatch, null, java, names);
+  }
+
+  /// Returns the lines that describe a mismatch, whose path begins in `start` unless that is null.
+  static List<String> tell(
+      Mismatch mismatch, @Nullable Value start, String java, Function<ActionCall, String> names) {
     var story = new MismatchStory(java, names);
     switch (mismatch) {
-      case Mismatch.Beginning(_, _, var differences) -> {
-        story.lines.add("The spec and the %s have different initial states:".formatted(java));
-        story.differences(differences);
-      }
+      case Mismatch.Beginning beginning -> story.beginning(beginning);
+      case Mismatch.Violation violation -> story.violation(violation);
       case Mismatch.Steps(var path, _, var extra) -> {
-        story.path(path);
+        story.path(start, path);
         extra.forEach(story::extra);
       }
       case Mismatch.Truth(var path, _, var predicate, var spec, var kernel) -> {
-        story.path(path);
+        story.path(start, path);
         story.lines.add(
             predicate
                 + " is "
@@ -57,21 +65,94 @@ public final class MismatchStory {
                 + ".");
       }
       case Mismatch.Unevaluated(var path, _, var problem) -> {
-        story.path(path);
+        story.path(start, path);
         story.lines.add("TLC cannot evaluate the spec in this state:");
         problem.lines().forEach(line -> story.lines.add("  " + line.strip()));
       }
     }
-    return story.lines;
+    return story.lines.stream().map(Plain::of).toList();
   }
 
-  private void path(List<ActionCall> path) {
-    if (path.isEmpty()) {
+  /// Formats a state as its variables with their values, such as `x = 1, y = {}`.
+  static String variables(Value state) {
+    if (!(state instanceof Fn record) || !record.isRecord()) {
+      return state.toString();
+    }
+    var variables = new ArrayList<String>();
+    for (int i = 0; i < record.size(); i++) {
+      variables.add(((Str) record.keys().get(i)).text() + " = " + record.values().get(i));
+    }
+    return String.join(", ", variables);
+  }
+
+  private void beginning(Mismatch.Beginning it) {
+    boolean both = !it.differences().isEmpty();
+    if (both && it.spec().size() == 1) {
+      lines.add("The spec and the %s have different initial states:".formatted(java));
+      differences(it.differences());
+      return;
+    }
+    boolean shared = it.spec().contains(it.kernel());
+    if (both || shared) {
+      lines.add("Only the spec begins with " + variables(it.spec().getFirst()) + ".");
+    }
+    if (!shared) {
+      lines.add("Only the " + java + " begins with " + variables(it.kernel()) + ".");
+    }
+    if (it.spec().isEmpty()) {
+      lines.add("The spec has no initial state.");
+    }
+  }
+
+  private void violation(Mismatch.Violation violation) {
+    var properties = violation.properties();
+    lines.add(
+        switch (properties.size()) {
+          case 0 -> "The spec has a deadlock, and its .cfg file says CHECK_DEADLOCK TRUE.";
+          case 1 -> properties.getFirst() + " is violated in the spec.";
+          default -> "One of " + String.join(", ", properties) + " is violated in the spec.";
+        });
+    var steps = violation.behaviour().steps();
+    if (!steps.isEmpty()) {
+      start(steps.getFirst().state(), steps.size() == 1);
+    }
+    for (int i = 1; i < steps.size(); i++) {
+      step(i, steps.get(i).action());
+      for (var change : Diff.between(steps.get(i - 1).state(), steps.get(i).state())) {
+        lines.add(
+            "      • %s: %s → %s"
+                .formatted(change.path(), text(change.left()), text(change.right())));
+      }
+    }
+    var loop = violation.behaviour().loop();
+    if (loop != null && loop.action().equals(ActionCall.STUTTER)) {
+      lines.add("Then the spec stays in this state forever.");
+    } else if (loop != null) {
+      var target =
+          loop.backTo() == 0 ? "the initial state" : "the state after step " + loop.backTo();
+      lines.add(
+          "Then %s leads back to %s, and this repeats forever."
+              .formatted(names.apply(loop.action()), target));
+    }
+  }
+
+  private void path(@Nullable Value start, List<ActionCall> path) {
+    if (start != null) {
+      start(start, path.isEmpty());
+    } else if (path.isEmpty()) {
       lines.add("In the initial state:");
     }
     for (int i = 0; i < path.size(); i++) {
-      lines.add("%4d  %s".formatted(i + 1, names.apply(path.get(i))));
+      step(i + 1, path.get(i));
     }
+  }
+
+  private void start(Value state, boolean last) {
+    lines.add((last ? "In" : "From") + " the initial state " + variables(state) + ":");
+  }
+
+  private void step(int number, ActionCall action) {
+    lines.add("%4d  %s".formatted(number, names.apply(action)));
   }
 
   private void extra(ExtraStep extra) {

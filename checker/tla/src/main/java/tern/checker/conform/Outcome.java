@@ -6,7 +6,7 @@ public sealed interface Outcome {
   /// The two graphs are equal.
   record Equal(Certificate certificate) implements Outcome {}
 
-  /// The state graphs of the spec and the kernel differ.
+  /// The state graphs of the spec and the kernel differ, or the spec has an error.
   ///
   /// @param states the number of states that were compared and found equal before the mismatch
   record Different(Mismatch mismatch, int states) implements Outcome {}

@@ -1,0 +1,72 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.ActionCall;
+import tern.checker.value.Value;
+
+/// The result of a [SpecComparison].
+///
+/// Internal: this record may change with any release.
+///
+/// @param graphs the outcome of comparing the state graphs
+/// @param start the initial state from which the steps to a mismatch begin; null if there is only
+///   one initial state, or no such steps
+/// @param violation the spec's violation of a property in its configuration; null if TLC found none
+public record ComparisonResult(
+    Outcome graphs,
+    @Nullable Value start,
+    Mismatch.@Nullable Violation violation,
+    ComparisonScope scope) {
+
+  /// Returns the outcome of comparing the graphs, or the violation if the graphs show no
+  /// difference.
+  public Outcome outcome() {
+    return violation == null || graphs instanceof Outcome.Different
+        ? graphs
+        : new Outcome.Different(violation, Math.toIntExact(states()));
+  }
+
+  /// Returns the number of states that were compared and found equal.
+  public long states() {
+    return switch (graphs) {
+      case Outcome.Equal(var certificate) -> certificate.states();
+      case Outcome.Different(_, int states) -> states;
+      case Outcome.Unfinished(int states) -> states;
+      case Outcome.Alone _ -> 0;
+    };
+  }
+
+  /// Returns the lines that describe the first difference; empty if none was found.
+  public List<String> difference() {
+    return graphs instanceof Outcome.Different(var mismatch, _) ? story(mismatch) : List.of();
+  }
+
+  /// Returns the lines that describe the spec's violation; empty if none was found.
+  public List<String> counterexample() {
+    return violation == null ? List.of() : story(violation);
+  }
+
+  private List<String> story(Mismatch mismatch) {
+    return MismatchStory.tell(mismatch, start, "class", ActionCall::toString);
+  }
+
+  /// Returns the whole result as text, without a final line break.
+  ///
+  /// @param sides the names of the class and the module, joined by "and"
+  public String text(String sides) {
+    var lines = new ArrayList<String>();
+    if (graphs instanceof Outcome.Equal(var certificate)) {
+      lines.add(sides + " have " + certificate.summary());
+      lines.addAll(certificate.details());
+    } else {
+      var verdict = graphs instanceof Outcome.Different ? "differ" : "reached a limit";
+      lines.add("%s %s, after %,d equal states".formatted(sides, verdict, states()));
+      lines.addAll(difference());
+      lines.addAll(scope.caveats());
+    }
+    lines.addAll(counterexample());
+    return String.join("\n", lines);
+  }
+}

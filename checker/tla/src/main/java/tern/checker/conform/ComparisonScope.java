@@ -1,0 +1,83 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.tlc.TlcWarning;
+import tern.harness.Plain;
+
+/// What a comparison covered beyond states and steps, what it left out, and which TLC evaluated the
+/// spec. No comparison covers fairness or temporal properties.
+///
+/// @param tlcVersion the version of TLC; empty if the caller of [Conformance] ran TLC itself
+/// @param compared the properties that were compared in every state
+/// @param javaOnly the properties for which the spec has no state predicate, apart from `temporal`
+/// @param specOnly the properties that only the spec has: those that its configuration names, and
+///   the parameterless state or temporal formulas that nothing uses
+/// @param temporal the properties that both sides have, but whose formula in the spec is about
+///   steps or behaviours
+/// @param checkedByTlc the properties of the configuration that TLC found to hold in the spec
+/// @param notes one line for each entry of the configuration that was ignored, or that changes the
+///   spec, and one if only the Java side assumes fairness
+/// @param warnings the constructs of the spec that this TLC is known to evaluate wrongly
+public record ComparisonScope(
+    String tlcVersion,
+    List<String> compared,
+    List<String> javaOnly,
+    List<String> specOnly,
+    List<String> temporal,
+    List<String> checkedByTlc,
+    List<String> notes,
+    List<TlcWarning> warnings) {
+
+  public ComparisonScope {
+    compared = List.copyOf(compared);
+    javaOnly = List.copyOf(javaOnly);
+    specOnly = List.copyOf(specOnly);
+    temporal = List.copyOf(temporal);
+    checkedByTlc = List.copyOf(checkedByTlc);
+    notes = List.copyOf(notes);
+    warnings = List.copyOf(warnings);
+  }
+
+  /// Returns a scope of which only the compared properties are known.
+  static ComparisonScope of(List<String> compared) {
+    return new ComparisonScope(
+        "", compared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+  }
+
+  /// Returns the lines that accompany equal graphs.
+  ///
+  /// @param java the name for the Java side in the text, such as `kernel`
+  public List<String> lines(String java) {
+    var lines = new ArrayList<String>();
+    if (compared.isEmpty()) {
+      lines.add("No property was compared");
+    }
+    list(lines, "In every state they agree on ", compared.stream().sorted().toList());
+    list(lines, "Not compared, only in the " + java + ": ", javaOnly);
+    list(lines, "Not compared, only in the spec: ", specOnly);
+    lines.add(
+        "Not compared: fairness and temporal properties"
+            + (temporal.isEmpty() ? "" : " (" + Plain.of(String.join(", ", temporal)) + ")"));
+    list(lines, "TLC checked in the spec: ", checkedByTlc);
+    lines.addAll(caveats());
+    return lines;
+  }
+
+  /// Returns the lines that accompany any result: the notes, TLC's version, and the warnings.
+  public List<String> caveats() {
+    var lines = new ArrayList<String>();
+    notes.forEach(note -> lines.add("note: " + Plain.of(note)));
+    if (!tlcVersion.isEmpty()) {
+      lines.add("TLC " + tlcVersion);
+    }
+    warnings.forEach(warning -> lines.add("warning: " + warning));
+    return lines;
+  }
+
+  private static void list(List<String> lines, String heading, List<String> names) {
+    if (!names.isEmpty()) {
+      lines.add(heading + Plain.of(String.join(", ", names)));
+    }
+  }
+}

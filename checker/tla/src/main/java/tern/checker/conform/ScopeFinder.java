@@ -1,0 +1,129 @@
+package tern.checker.conform;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import tern.checker.tlc.SpecOutline;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcResult;
+import tern.checker.tlc.Verdict;
+import tern.harness.Property;
+import tern.harness.Property.Kind;
+
+/// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.
+record ScopeFinder(Path module, ConfigFile config, SpecOutline outline) {
+  // The levels of TLA+ formulas. Level 0 is a constant, and level 2 an action.
+  private static final int STATE = 1;
+  private static final int TEMPORAL = 3;
+
+  /// Matches a name, also as the subscript of an action or of a fairness condition.
+  private static final Pattern NAME = Pattern.compile("(?:[WS]F_|_)?(\\w+)");
+
+  /// Matches the text that uses no definition in a check: a theorem, and all after the module's
+  /// end.
+  private static final Pattern UNCHECKED = Pattern.compile("\\b(?:THEOREM|LEMMA)\\b.*|====(?s:.*)");
+
+  /// Whether the spec defines `name` as a formula that can be evaluated in one state.
+  static boolean isPredicate(SpecOutline outline, String name) {
+    var operator = outline.operators().get(name);
+    return operator != null && operator.arity() == 0 && operator.level() <= STATE;
+  }
+
+  /// Returns the scope of a comparison.
+  ///
+  /// @param properties the protocol's properties
+  /// @param equal whether the graphs are equal
+  /// @param run the run of TLC that checked the properties of the configuration
+  ComparisonScope scope(
+      List<? extends Property<?>> properties, boolean equal, TlcJar tlc, TlcResult run) {
+    var names = properties.stream().map(Property::name).distinct().toList();
+    var compared = new ArrayList<String>();
+    var temporal = new ArrayList<String>();
+    var javaOnly = new ArrayList<String>();
+    for (var name : names) {
+      (isPredicate(outline, name) ? compared : has(name, TEMPORAL) ? temporal : javaOnly).add(name);
+    }
+    var specOnly = new TreeSet<>(config.names(ConfigFile.CHECKS));
+    specOnly.addAll(unusedFormulas());
+    names.forEach(specOnly::remove);
+    var notes = new ArrayList<>(notes());
+    if (equal
+        && !outline.fairness()
+        && properties.stream().anyMatch(it -> it.kind() == Kind.EVENTUALLY)) {
+      notes.add(
+          "the class's liveness properties assume weak fairness, but the spec has no fairness");
+    }
+    return new ComparisonScope(
+        tlc.version(),
+        compared,
+        javaOnly,
+        List.copyOf(specOnly),
+        temporal,
+        run.verdict() instanceof Verdict.Holds ? checks() : List.of(),
+        notes,
+        run.warnings());
+  }
+
+  private boolean has(String name, int level) {
+    var operator = outline.operators().get(name);
+    return operator != null && operator.arity() == 0 && operator.level() == level;
+  }
+
+  private List<String> checks() {
+    var checks = new ArrayList<>(config.names(ConfigFile.CHECKS));
+    if (config.checksDeadlock()) {
+      checks.add("no deadlock");
+    }
+    return checks;
+  }
+
+  /// Returns the state and temporal formulas that neither the spec nor its configuration uses. TLA+
+  /// does not mark properties, but such a formula has no other purpose.
+  private List<String> unusedFormulas() {
+    var uses = new HashMap<String, Integer>();
+    outline.operators().values().stream()
+        .map(operator -> module.resolveSibling(operator.spot().module() + ".tla"))
+        .distinct()
+        .filter(Files::isRegularFile)
+        .forEach(file -> countNames(file, uses));
+    return outline.operators().keySet().stream()
+        .filter(name -> has(name, STATE) || has(name, TEMPORAL))
+        .filter(name -> uses.getOrDefault(name, 0) == 1 && !config.mentions(name))
+        .toList();
+  }
+
+  private static void countNames(Path file, Map<String, Integer> uses) {
+    var code = UNCHECKED.matcher(TlaText.code(TlaText.read(file))).replaceAll("");
+    NAME.matcher(code).results().forEach(name -> uses.merge(name.group(1), 1, Integer::sum));
+  }
+
+  /// Returns the notes on the configuration, in the order of its lines.
+  private List<String> notes() {
+    var notes = new TreeMap<Integer, String>();
+    for (var entry : config.entries(ConfigFile.IGNORED)) {
+      notes.put(entry.start(), entry + " was ignored");
+    }
+    for (var entry : config.entries(ConfigFile.CONSTRAINTS)) {
+      notes.put(entry.start(), "the spec's steps that " + entry + " excludes were not compared");
+    }
+    for (var it : config.assignments()) {
+      if (outline.operators().containsKey(it.name())) {
+        notes.put(
+            it.start(),
+            "the spec was compared with its definition of %s replaced".formatted(it.name()));
+      } else if (it.substitution()) {
+        notes.put(
+            it.start(), "the value of %s was not compared with the class's".formatted(it.name()));
+      }
+    }
+    return notes.entrySet().stream()
+        .map(note -> config.place(note.getKey()) + ": " + note.getValue())
+        .toList();
+  }
+}

@@ -1,0 +1,361 @@
+package tern.checker.conform;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.harness.Property.always;
+import static tern.harness.Property.eventually;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Step;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TlcJar;
+import tern.checker.value.Value;
+import tern.harness.Property;
+import tern.harness.StateMachine;
+import tern.tla.UserError;
+
+/// Tests what a comparison of a class with its spec covers, and how it fails.
+@Isolated // replaces standard error
+final class SpecComparisonTest {
+  private static final String UP_TO_THREE =
+      """
+      Inc == x < 3 /\\ x' = x + 1
+      Spec == x = 0 /\\ [][Inc]_x
+      """;
+  private static final String ENDLESS = UP_TO_THREE.replace("x < 3", "TRUE");
+  private static final String VERSION = "TLC " + TlcJar.bundled().version();
+
+  @TempDir private Path directory;
+
+  record State(int x) {}
+
+  record Inc() {}
+
+  record Add(int n) {}
+
+  /// Counts up to `most` from each of `firsts`.
+  record Count(Record event, List<Integer> firsts, int most, List<Property<State>> properties)
+      implements StateMachine<State, Record> {
+    @Override
+    public State initial() {
+      return initialStates().getFirst();
+    }
+
+    @Override
+    public List<State> initialStates() {
+      return firsts.stream().map(State::new).toList();
+    }
+
+    @Override
+    public List<Step<State, Record>> steps(State now) {
+      return now.x() < most ? List.of(new Step<>(event, new State(now.x() + 1))) : List.of();
+    }
+  }
+
+  private static Count count(int most, List<Property<State>> properties) {
+    return new Count(new Inc(), List.of(0), most, properties);
+  }
+
+  private static Count count(int most) {
+    return count(most, List.of());
+  }
+
+  /// Writes a module whose `definitions` begin on line 4, and a configuration whose `entries` begin
+  /// on line 2.
+  private Path spec(String definitions, String entries) throws IOException {
+    Files.writeString(directory.resolve("Count.cfg"), "SPECIFICATION Spec\n" + entries);
+    return Files.writeString(
+        directory.resolve("Count.tla"),
+        "---- MODULE Count ----\nEXTENDS Naturals, Sequences\nVARIABLE x\n%s\n====\n"
+            .formatted(definitions));
+  }
+
+  /// Returns the message of the failed assertion, without the line that names TLC.
+  private static String failure(Count count, Path module) {
+    var error = assertThrows(AssertionError.class, () -> SameGraph.require(count, module));
+    var message = error.getMessage() + "\n";
+    assertTrue(message.contains(VERSION + "\n"), message);
+    return message.replace(VERSION + "\n", "");
+  }
+
+  private static String refusal(Count count, Path module) {
+    var error = assertThrows(UserError.class, () -> SameGraph.require(count, module));
+    return String.valueOf(error.getMessage());
+  }
+
+  @Test
+  void everyPropertyOfTheClassIsComparedThoughAnotherHasItsName() throws IOException {
+    var module = spec(UP_TO_THREE + "Small == x < 3", "");
+    Property<State> right = always("Small", state -> state.x() < 3);
+    var weak = count(3, List.of(always("Small", _ -> true)));
+    var outcome = SameGraph.of(weak, module, new ByName<>(), List.of(right));
+    assertEquals(
+        List.of(
+            "   1  Inc",
+            "   2  Inc",
+            "   3  Inc",
+            "Small is false in the spec and true in the kernel."),
+        MismatchStory.tell(assertInstanceOf(Outcome.Different.class, outcome).mismatch()));
+  }
+
+  @Test
+  void aCertificateSaysWhatWasAndWasNotCompared() throws IOException {
+    var definitions =
+        """
+        Small == FALSE  Tiny == x < 3  Done == x = 3
+        \\* Hidden == TRUE
+        Recovers == []<>(x = 0)
+        Low == x < 9
+        Forgotten == x < 2
+        Parity == x % 2
+        """;
+    var entries = "INVARIANT Low\nVIEW Parity\nALIAS Parity \\* VIEW\nCONSTANT Small <- Tiny\n";
+    var count =
+        count(
+            3,
+            List.of(
+                always("Small", state -> state.x() < 3),
+                always("Hidden", state -> 1 / state.x() > 0),
+                eventually("Done", state -> state.x() == 3),
+                eventually("Recovers", state -> state.x() == 0)));
+    var it = SameGraph.require(count, spec(UP_TO_THREE + definitions, entries));
+    assertEquals(
+        """
+        Certificate of the same state graph: 4 states, 3 steps
+        In every state they agree on Done, Small
+        Not compared, only in the class: Hidden
+        Not compared, only in the spec: Forgotten, Low
+        Not compared: fairness and temporal properties (Recovers)
+        TLC checked in the spec: Low
+        note: Count.cfg:3: VIEW Parity was ignored
+        note: Count.cfg:4: ALIAS Parity was ignored
+        note: Count.cfg:5: the spec was compared with its definition of Small replaced
+        note: the class's liveness properties assume weak fairness, but the spec has no fairness
+        %s
+        graph hash %s\
+        """
+            .formatted(VERSION, it.graphHash()),
+        it.toString());
+    var plain = new Certificate(4, 3, 0, it.specActions(), it.kernelActions(), it.graphHash());
+    assertEquals(plain, it);
+    assertEquals(plain.hashCode(), it.hashCode());
+  }
+
+  @Test
+  void aGivenPropertyThatTheSpecLacksIsAnError() throws IOException {
+    var module = spec(UP_TO_THREE, "");
+    assertEquals(
+        "the spec defines no state predicate Small",
+        assertThrows(
+                TlcException.class,
+                () -> SameGraph.require(count(3), module, always("Small", _ -> true)))
+            .getMessage());
+  }
+
+  @Test
+  void aConstructThatTlcGetsWrongIsWarnedOfThoughTheTestPasses() throws IOException {
+    var module =
+        spec(
+            """
+            Inc == x = 0 /\\ x' = SubSeq([[n \\in 1..3 |-> 1] EXCEPT ![1] = 2], 1, 2)[1]
+            Spec == x = 0 /\\ [][Inc]_x
+            """,
+            "");
+    var printed = new ByteArrayOutputStream();
+    var err = System.err;
+    System.setErr(new PrintStream(printed, true, UTF_8));
+    Certificate certificate;
+    try {
+      certificate = SameGraph.require(count(1), module, TlcJar.at(TlcJar.bundled().path()));
+    } finally {
+      System.setErr(err);
+    }
+    var warning = "warning: Count.tla:4: this TLC can be wrong about ";
+    assertTrue(certificate.toString().contains("TLC 2.18 of 20 March 2023\n" + warning));
+    assertTrue(printed.toString(UTF_8).startsWith("tern: " + warning));
+  }
+
+  @Test
+  void aViolatedInvariantOfTheSpecIsShownBesideALaterDifference() throws IOException {
+    assertEquals(
+        """
+        Count and Count.tla differ, after 3 equal states
+           1  Inc
+           2  Inc
+           3  Inc
+        Then only the class allows Inc.
+          The spec does not allow this action in this state.
+        Low is violated in the spec.
+        From the initial state x = 0:
+           1  Inc
+              • x: 0 → 1
+           2  Inc
+              • x: 1 → 2
+        """,
+        failure(count(4), spec(UP_TO_THREE + "Low == x < 2", "INVARIANT Low")));
+  }
+
+  @Test
+  void aViolatedTemporalPropertyOfTheSpecFailsThoughTheGraphsAreEqual() throws IOException {
+    var message = failure(count(3), spec(UP_TO_THREE + "Moves == <>(x = 1)", "PROPERTY Moves"));
+    assertTrue(message.startsWith("Count and Count.tla have the same state graph: 4 "), message);
+    assertEquals(
+        """
+        Moves is violated in the spec.
+        In the initial state x = 0:
+        Then the spec stays in this state forever.
+        """,
+        message.substring(message.indexOf("Moves is")));
+  }
+
+  @Test
+  void aDeadlockFailsIfTheConfigurationAsksForThat() throws IOException {
+    var message = failure(count(3), spec(UP_TO_THREE, "CHECK_DEADLOCK TRUE"));
+    assertTrue(message.contains("The spec has a deadlock"), message);
+    assertTrue(message.endsWith("• x: 2 → 3\n"), message);
+  }
+
+  @Test
+  void anEndlessClassShowsItsFirstDifference() throws IOException {
+    var message = failure(count(Integer.MAX_VALUE), spec(UP_TO_THREE.replace("3", "1500"), ""));
+    assertTrue(message.startsWith("Count and Count.tla differ, after 1,500 equal states"));
+    assertTrue(message.contains("1500  Inc\nThen only the class allows Inc.\n"));
+  }
+
+  @Test
+  void twoEndlessSidesEndAtTheLimitWithoutACertificate() throws IOException {
+    var result =
+        new SpecComparison<>(count(Integer.MAX_VALUE), spec(ENDLESS, ""), new ByName<>(), List.of())
+            .run(TlcJar.bundled(), new Limits(600, Duration.ofDays(1)), ConformProgress.NONE);
+    assertEquals(new Outcome.Unfinished(600), result.outcome());
+  }
+
+  @Test
+  void theInitialStateOfADifferenceIsNamed() throws IOException {
+    var module = spec(UP_TO_THREE.replace("x = 0", "x \\in {0, 2, 7}"), "");
+    assertEquals(
+        """
+        Count and Count.tla differ, after 0 equal states
+        Only the spec begins with x = 7.
+        """,
+        failure(new Count(new Inc(), List.of(0, 2), 3, List.of()), module));
+    assertEquals(
+        """
+        Count and Count.tla differ, after 4 equal states
+        From the initial state x = 2:
+           1  Inc
+        Then only the class allows Inc.
+          The spec does not allow this action in this state.
+        """,
+        failure(new Count(new Inc(), List.of(0, 2, 7), 4, List.of()), module));
+  }
+
+  @Test
+  void aSpecWithoutAnInitialStateDiffers() throws IOException {
+    assertEquals(
+        """
+        Count and Count.tla differ, after 0 equal states
+        Only the class begins with x = 0.
+        The spec has no initial state.
+        """,
+        failure(count(3), spec(UP_TO_THREE.replace("x = 0", "x \\in {}"), "")));
+  }
+
+  @Test
+  void aConstraintIsNotedAndMustAlsoBindTheClass() throws IOException {
+    var module = spec(ENDLESS + "Bound == x <= 3", "CONSTRAINT Bound");
+    assertEquals(
+        List.of("Count.cfg:2: the spec's steps that CONSTRAINT Bound excludes were not compared"),
+        SameGraph.require(count(3), module).scope().notes());
+    assertEquals(
+        "Count.cfg:2: Tern does not support CONSTRAINT for a class, and only the class allows Inc to x = 4: give the class the same bound, or move the bound into the spec's actions",
+        refusal(count(9), module));
+  }
+
+  @Test
+  void anActionThatTernCannotNameIsRefusedWithAdvice() throws IOException {
+    var count = new Count(new Add(1), List.of(0), 1, List.of());
+    var definitions =
+        """
+        Add(n) == x = 0 /\\ x' = x + n
+        Worker(n) == Add(n) \\/ (x = 9 /\\ x' = n)
+        Next == \\E n \\in %s
+        Spec == x = 0 /\\ [][Next]_x
+        """;
+    assertEquals(
+        "Count.tla:5: Tern does not support an action inside another action, such as a PlusCal label, and sees Add(1) as Worker(1): call Add directly in Next",
+        refusal(count, spec(definitions.formatted("{1} : Worker(n)"), "")));
+    assertEquals(
+        "Count.tla:6: Tern does not support an action under a condition, or with parameters that depend on the state, and sees Add(1) as Next: in Next, quantify over a constant set, and move the condition into Add",
+        refusal(count, spec(definitions.formatted("{x + 1} : Add(n)"), "")));
+  }
+
+  @Test
+  void aLibraryModuleIsRefusedWithAdvice() throws IOException {
+    var module = spec("INSTANCE TLAPS\n" + UP_TO_THREE, "");
+    assertEquals(
+        "cannot find the module TLAPS: Tern does not support module libraries, so put TLAPS.tla beside the spec",
+        assertThrows(TlcException.class, () -> SameGraph.require(count(3), module))
+            .fault()
+            .message());
+  }
+
+  @Test
+  void aTranslationMustKeepStatesApart() throws IOException {
+    var module = spec("Inc == x' = 1 - x\nSpec == x = 0 /\\ [][Inc]_x", "");
+    Files.writeString(module, Files.readString(module).replace("\n", "\r\n"), UTF_16);
+    var parity =
+        new Translation<State, Record>() {
+          @Override
+          public Value state(State state) {
+            return Value.record(Map.of("x", Value.of(state.x() % 2)));
+          }
+
+          @Override
+          public ActionCall action(Record event) {
+            return new ActionCall("Inc", List.of());
+          }
+        };
+    assertEquals(
+        "the states State[x=0] and State[x=2] are both translated to [x |-> 0]: each state needs a value of its own",
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> SameGraph.of(count(3), module, parity, List.of()))
+            .getMessage());
+  }
+
+  @Test
+  void aConstantIsComparedWhateverElseTheConfigurationHolds() throws IOException {
+    record Holder(int most) {}
+    var module = spec("", "CONSTANTS other <- Op (* most = 3 *) none = none most = 2\nVIEW V");
+    assertEquals(
+        directory.resolve("Count.cfg")
+            + ": most is 2 in this file but 3 in Holder: give both the same value",
+        assertThrows(UserError.class, () -> Constants.config(module, new Holder(3))).getMessage());
+  }
+
+  @Test
+  void aConfigurationMustNameABehaviour() throws IOException {
+    var module = spec(UP_TO_THREE, "");
+    var config = Files.writeString(directory.resolve("Count.cfg"), "\\* SPECIFICATION Spec\n");
+    assertEquals(
+        config + " names no behaviour: add SPECIFICATION, or INIT and NEXT",
+        refusal(count(3), module));
+  }
+}
