@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import tern.checker.engine.Sync;
 
 /// The new contents of a file, held in a temporary file in the same directory until [#publish]
 /// replaces the original atomically. Until then the original is unchanged. The temporary file is
@@ -50,13 +51,21 @@ public record Draft(Path file, Path draft) implements AutoCloseable {
     }
   }
 
-  /// Replaces each file with its draft. A signal cannot end the process between two replacements.
+  /// Replaces each file with its draft, and syncs its directory. A signal cannot end the process
+  /// between two replacements.
   public static void publish(List<Draft> drafts) throws IOException {
+    publish(drafts, Sync.DISK);
+  }
+
+  static void publish(List<Draft> drafts, Sync sync) throws IOException {
     Cleanup.uninterrupted(() -> {
       for (var it : drafts) {
         Files.move(it.draft, it.file, StandardCopyOption.ATOMIC_MOVE);
       }
     });
+    for (var it : drafts) {
+      sync.forceName(it.file);
+    }
   }
 
   @Override

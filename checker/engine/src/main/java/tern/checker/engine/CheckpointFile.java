@@ -69,10 +69,15 @@ public final class CheckpointFile implements AutoCloseable {
   ///   resuming, the caller must compare them with those of the new run.
   /// @throws CheckpointException if the file already exists or cannot be written
   public static CheckpointFile create(Path path, SortedMap<String, String> identity) {
+    return create(path, identity, Sync.DISK);
+  }
+
+  static CheckpointFile create(Path path, SortedMap<String, String> identity, Sync sync) {
     var channel = open(path, "write", CREATE_NEW, READ, WRITE);
     try {
       var head = ByteBuffer.allocate(DATA).putLong(MAGIC).putInt(FORMAT).rewind();
       channel.write(head, 0);
+      sync.forceName(path);
       return new CheckpointFile(path, channel, identity);
     } catch (IOException e) {
       delete(path, channel);

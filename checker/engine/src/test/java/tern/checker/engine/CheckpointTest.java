@@ -90,6 +90,15 @@ class CheckpointTest {
   }
 
   @Test
+  void theNameOfANewFileIsSynced() {
+    var file = directory.resolve("new");
+    var synced = new ArrayList<List<Object>>();
+    CheckpointFile.create(file, new TreeMap<>(), it -> synced.add(List.of(it, Files.exists(file))))
+        .close();
+    assertEquals(List.of(List.of(directory, true)), synced);
+  }
+
+  @Test
   void aCheckpointAfterEachChunkChangesNothing() {
     var graph =
         explore(CheckpointFile.create(file(), IDENTITY), 2, Integer.MAX_VALUE, Duration.ZERO);
