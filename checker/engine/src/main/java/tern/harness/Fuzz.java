@@ -9,12 +9,15 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
+import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
@@ -36,11 +39,11 @@ import tern.harness.Property.Kind;
 public final class Fuzz<S, E> {
   private static final long EVENTS = 100_000;
 
-  /// A factory that takes a list of invariants, and returns a sampler that checks them on the
+  /// A factory that takes a list of invariants, and returns a replayer that checks them on the
   /// protocol.
-  private final Function<List<Property<S>>, Sampler<S, E>> protocol;
+  private final Function<List<Property<S>>, Replayer<S, E>> protocol;
 
-  private final List<Property<S>> properties;
+  private List<Property<S>> properties;
   private @Nullable Duration time;
   private @Nullable Long events;
   private @Nullable Path corpus;
@@ -51,9 +54,9 @@ public final class Fuzz<S, E> {
   private boolean untilFirst;
   private LongConsumer progress = _ -> {};
 
-  private Fuzz(Function<List<Property<S>>, Sampler<S, E>> protocol, List<Property<S>> properties) {
+  private Fuzz(Function<List<Property<S>>, Replayer<S, E>> protocol, List<Property<S>> properties) {
     this.protocol = protocol;
-    this.properties = new ArrayList<>(properties);
+    this.properties = properties;
   }
 
   /// Creates a fuzzer for a [StateMachine] or a [NodeSystem], with the properties that it declares
@@ -64,13 +67,13 @@ public final class Fuzz<S, E> {
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
     Purity.require(protocol);
     return new Fuzz<>(
-        invariants -> Sampler.of(protocol, invariants), Check.all(protocol, List.of()));
+        invariants -> Replayer.of(protocol, invariants), Check.all(protocol, List.of()));
   }
 
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
   /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
-    return new Fuzz<>(invariants -> Sampler.of(start, invariants), List.of());
+    return new Fuzz<>(invariants -> Replayer.of(start, invariants), List.of());
   }
 
   /// Adds properties to check.
@@ -81,8 +84,10 @@ public final class Fuzz<S, E> {
   }
 
   /// Adds a list of properties to check.
+  ///
+  /// @throws IllegalArgumentException if two properties have the same name
   public Fuzz<S, E> check(List<Property<S>> more) {
-    properties.addAll(more);
+    properties = Check.all(properties, more);
     return this;
   }
 
@@ -142,7 +147,9 @@ public final class Fuzz<S, E> {
     return this;
   }
 
-  /// Runs the fuzzer, and returns one shrunk schedule for each violated invariant and each failure.
+  /// Runs the fuzzer, and returns one shrunk schedule for each violated invariant, each failure and
+  /// each place that throws. If memory runs out after a violation was found, the run ends early,
+  /// and the result says so.
   public FuzzResult<S, E> run() {
     var plan =
         new Plan(
@@ -152,34 +159,55 @@ public final class Fuzz<S, E> {
             threads,
             steps,
             strategy);
-    // The fuzzer only detects violations. So it checks the negation of each `sometimes` property: a
-    // violation of the negation shows that the property was reached.
-    var negated = ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), it.test().negate()));
-    var subject = protocol.apply(Stream.concat(ofKind(Kind.ALWAYS), negated).toList()).subject();
+    var subject = subject();
     var goals = ofKind(Kind.SOMETIMES).map(Property::name).toList();
     var unreached = new ArrayList<>(goals);
     var directory = corpus == null ? null : new CorpusDirectory(corpus);
     var campaign = new Campaign(subject, plan, directory);
     var triage = new Triage(subject, Causes.NONE, Shrinker.STATES);
     BooleanSupplier done = () -> untilFirst && !triage.found().isEmpty();
-    campaign.run(hits -> {
-      for (var hit : hits) {
-        unreached.remove(hit.name());
-        if (!goals.contains(hit.name()) && !done.getAsBoolean()) {
-          triage.add(hit).ifPresent(campaign::keep);
+    var notes = new ArrayList<String>();
+    try {
+      campaign.run(hits -> {
+        for (var hit : hits) {
+          unreached.remove(hit.name());
+          if (!goals.contains(hit.name()) && !done.getAsBoolean()) {
+            triage.add(hit).ifPresent(campaign::keep);
+          }
         }
+        progress.accept(campaign.events());
+        return done.getAsBoolean();
+      });
+      replayer().difference(campaign.longest()).ifPresent(notes::add);
+    } catch (OutOfMemoryError e) {
+      if (triage.found().isEmpty()) {
+        e.addSuppressed(
+            new Error("after %,d events, random seed %d".formatted(campaign.events(), seed)));
+        throw e;
       }
-      progress.accept(campaign.events());
-      return done.getAsBoolean();
-    });
+      notes.add("The run ended early: " + e);
+    }
+    notes.addAll(0, campaign.notes());
     var violations = new TreeMap<String, Schedule<S, E>>();
-    triage.found().forEach(found -> violations.put(found.name(), replay(found.schedule())));
+    for (var found : triage.found()) {
+      violations.put(found.name(), replayer().confirm(found.schedule(), List.of(found.hit())));
+    }
     return new FuzzResult<>(
         seed,
         campaign.events(),
         violations,
         unreached,
-        ofKind(Kind.EVENTUALLY).map(Property::name).toList());
+        ofKind(Kind.EVENTUALLY).map(Property::name).toList(),
+        notes);
+  }
+
+  /// Returns the adapter through which a campaign runs the protocol. The fuzzer only detects
+  /// violations, so the adapter checks the negation of each `sometimes` property: a violation under
+  /// that property's name shows that it was reached.
+  ///
+  /// Internal: this method may change with any release.
+  public Subject subject() {
+    return replayer(Predicate::negate).subject;
   }
 
   private Stream<Property<S>> ofKind(Kind kind) {
@@ -198,12 +226,24 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
-    return sampler().replay(steps);
+    return replayer().replay(steps);
   }
 
   /// Returns a sampler that generates random schedules of the protocol one at a time, and checks
   /// this fuzzer's `always` properties on each.
   public Sampler<S, E> sampler() {
-    return protocol.apply(ofKind(Kind.ALWAYS).toList());
+    return new Sampler<>(replayer());
+  }
+
+  private Replayer<S, E> replayer() {
+    return replayer(goal -> goal.or(_ -> true)); // a goal is violated only if it throws
+  }
+
+  /// Returns a replayer that checks the `always` properties, and for each `sometimes` property the
+  /// invariant that `ofGoal` derives from its test.
+  private Replayer<S, E> replayer(UnaryOperator<Predicate<S>> ofGoal) {
+    var goals =
+        ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), ofGoal.apply(it.test())));
+    return protocol.apply(Stream.concat(ofKind(Kind.ALWAYS), goals).toList());
   }
 }

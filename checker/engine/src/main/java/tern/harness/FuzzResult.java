@@ -13,16 +13,30 @@ import java.util.stream.Collectors;
 /// @param violations a shrunk schedule for each violated invariant and each failure, by name
 /// @param unreached the `sometimes` properties that no walk satisfied; they may still be reachable
 /// @param unchecked the `eventually` properties, which only [Check] can decide
+/// @param notes a sentence for each thing that limited the run, such as stale corpus entries or a
+///   simulation that is not deterministic
 public record FuzzResult<S, E>(
     long seed,
     long events,
     SortedMap<String, Schedule<S, E>> violations,
     List<String> unreached,
-    List<String> unchecked) {
+    List<String> unchecked,
+    List<String> notes) {
   public FuzzResult {
     violations = Collections.unmodifiableSortedMap(new TreeMap<>(violations));
     unreached = List.copyOf(unreached);
     unchecked = List.copyOf(unchecked);
+    notes = List.copyOf(notes);
+  }
+
+  /// Creates a result without notes.
+  public FuzzResult(
+      long seed,
+      long events,
+      SortedMap<String, Schedule<S, E>> violations,
+      List<String> unreached,
+      List<String> unchecked) {
+    this(seed, events, violations, unreached, unchecked, List.of());
   }
 
   /// Whether the run found no violation.
@@ -43,9 +57,12 @@ public record FuzzResult<S, E>(
   @Override
   public String toString() {
     return violations.values().stream().map(it -> it + "\n").collect(Collectors.joining())
+        + notes.stream().map(it -> Plain.of(it) + "\n").collect(Collectors.joining())
         + "%,d events, random seed %d: %s"
             .formatted(events, seed, holds() ? "nothing found" : violations.size() + " violated")
-        + (unreached.isEmpty() ? "" : "; not reached: " + String.join(", ", unreached))
-        + (unchecked.isEmpty() ? "" : "; liveness is not checked: " + String.join(", ", unchecked));
+        + (unreached.isEmpty() ? "" : "; not reached: " + Plain.of(String.join(", ", unreached)))
+        + (unchecked.isEmpty()
+            ? ""
+            : "; liveness is not checked: " + Plain.of(String.join(", ", unchecked)));
   }
 }

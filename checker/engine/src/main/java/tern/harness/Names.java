@@ -44,7 +44,7 @@ final class Names {
     return format(value, Names::stored);
   }
 
-  private static String format(@Nullable Object value, Function<@Nullable Object, String> part) {
+  static String format(@Nullable Object value, Function<@Nullable Object, String> part) {
     return switch (value) {
       case null -> "nothing";
       case Containers.Single(var type, var element) -> type + "(" + part.apply(element) + ")";
@@ -85,7 +85,7 @@ final class Names {
         : text(value);
   }
 
-  private static String call(Record record, Function<@Nullable Object, String> part) {
+  static String call(Record record, Function<@Nullable Object, String> part) {
     var components = record.getClass().getRecordComponents();
     var name = record.getClass().getSimpleName();
     return components.length == 0

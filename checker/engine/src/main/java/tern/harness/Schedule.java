@@ -3,9 +3,9 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Origin;
 
 /// A sequence of protocol steps from the initial state, as the fuzzer produces it. It prints as a
 /// diagram. Two schedules are equal if their step names are.
@@ -13,23 +13,24 @@ import org.jspecify.annotations.Nullable;
 /// @param <S> a state
 /// @param <E> an event
 public final class Schedule<S, E> {
-  private final List<String> steps;
-  private final List<E> events;
-  private final List<S> states;
-  private final List<String> violated;
-  private final Supplier<String> diagram;
+  /// The number of characters that a Java string literal is sure to hold.
+  private static final int LITERAL = 20_000;
 
-  Schedule(
-      List<String> steps,
-      List<E> events,
-      List<S> states,
-      List<String> violated,
-      Supplier<String> diagram) {
+  private final List<String> steps;
+  private final Replayer.Run<S, E> run;
+  private final String remarks;
+
+  /// The violations under the fuzzer's own names, in which each exception has its [Origin].
+  final List<String> violations;
+
+  /// Creates a schedule.
+  ///
+  /// @param remarks the lines between the diagram and the violations, such as exceptions
+  Schedule(List<String> steps, Replayer.Run<S, E> run, List<String> violations, String remarks) {
     this.steps = List.copyOf(steps);
-    this.events = List.copyOf(events);
-    this.states = List.copyOf(states);
-    this.violated = List.copyOf(violated);
-    this.diagram = diagram;
+    this.run = run;
+    this.violations = List.copyOf(violations);
+    this.remarks = remarks;
   }
 
   /// Returns the step names, in the form that [Fuzz#replay] takes.
@@ -39,24 +40,25 @@ public final class Schedule<S, E> {
 
   /// Returns the event of each step.
   public List<E> events() {
-    return events;
+    return run.events();
   }
 
   /// Returns the initial state and the state after each event. For a [Simulation], returns only the
-  /// last state.
+  /// last state, which is already closed if it is [AutoCloseable]. Empty if the simulation could
+  /// not be created, or did not repeat a violation.
   public List<S> states() {
-    return states;
+    return run.states();
   }
 
   /// Returns the names of the invariants that the last state violates, and of its fatal failure if
   /// it has one.
   public List<String> violated() {
-    return violated;
+    return violations.stream().map(Origin::without).toList();
   }
 
   /// Whether the last state has no violation and no failure.
   public boolean holds() {
-    return violated.isEmpty();
+    return violations.isEmpty();
   }
 
   /// Checks that the last state has no violation. Intended for tests.
@@ -68,28 +70,46 @@ public final class Schedule<S, E> {
     }
   }
 
-  /// Formats an exception from the protocol as one line, with its innermost stack frame outside the
-  /// JDK.
-  static String line(Throwable e) {
-    return e
-        + Stream.of(e.getStackTrace())
-            .filter(it -> !it.getClassName().matches("(java|jdk)\\..*"))
-            .findFirst()
-            .map(it -> " at " + it)
-            .orElse("")
-        + "\n";
+  /// Returns a numbered line for each step.
+  static String numbered(List<String> steps) {
+    return IntStream.range(0, steps.size())
+        .mapToObj(i -> "%3d  %s\n".formatted(i + 1, Plain.of(steps.get(i))))
+        .collect(joining());
   }
 
   /// Returns the diagram, the violations, and a Java call that replays the schedule.
   @Override
   public String toString() {
-    return diagram.get()
-        + violated.stream()
-            .map(name -> "✗ %s, after %s\n".formatted(name, Check.steps(events.size())))
+    return run.diagram().get()
+        + Plain.of(remarks, "\n\t")
+        + violated().stream()
+            .map(name -> "✗ %s, after %s\n".formatted(Plain.of(name), Check.steps(run.length())))
             .collect(joining())
-        + steps.stream()
-            .map(step -> '"' + step.replaceAll("[\"\\\\]", "\\\\$0") + '"')
-            .collect(joining(", ", "Again: .replay(", ")\n"));
+        + steps.stream().map(Schedule::literal).collect(joining(", ", "Again: .replay(", ")\n"));
+  }
+
+  /// Returns a Java expression for `text`, in visible characters.
+  private static String literal(String text) {
+    if (text.length() > LITERAL) {
+      return literal(text.substring(0, LITERAL))
+          + ".concat("
+          + literal(text.substring(LITERAL))
+          + ")";
+    }
+    return text.codePoints().mapToObj(Schedule::escaped).collect(joining("", "\"", "\""));
+  }
+
+  private static String escaped(int codePoint) {
+    var text = Character.toString(codePoint);
+    return switch (codePoint) {
+      case '"', '\\' -> "\\" + text;
+      case '\n' -> "\\n"; // the compiler would read a Unicode escape as the end of the line
+      case '\r' -> "\\r";
+      default ->
+          Plain.of(text).equals(text)
+              ? text
+              : text.chars().mapToObj("\\u%04x"::formatted).collect(joining());
+    };
   }
 
   @Override

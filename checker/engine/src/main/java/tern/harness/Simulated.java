@@ -1,41 +1,78 @@
 package tern.harness;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Violated;
 
-/// Adapts a [Simulation] to the fuzzer's [Subject] interface.
+/// Adapts a [Simulation] to the fuzzer's [Subject] interface. It has no steps until it is reset.
 final class Simulated<S extends Simulation> implements Subject {
   private final Supplier<S> start;
   private final List<Property<S>> invariants;
   private final Map<String, Choice> choices = new HashMap<>();
-  private S simulation;
+  private final Violated violated = new Violated();
+
+  /// The instance of the current walk, or null if the walk has ended or could not begin.
+  private @Nullable S simulation;
+
   private List<String> enabled = List.of();
-  private List<String> violated = List.of();
-  private @Nullable Throwable thrown;
+  private int outline;
+  private boolean failed;
 
   Simulated(Supplier<S> start, List<Property<S>> invariants) {
     this.start = start;
     this.invariants = invariants;
-    this.simulation = start.get();
-    look();
   }
 
   @Override
   public void reset() {
-    simulation = start.get();
-    thrown = null;
-    look();
+    end();
+    advance(() -> simulation = Objects.requireNonNull(start.get(), "the factory returned null"));
   }
 
-  private void look() {
-    enabled = List.copyOf(simulation.enabled());
-    violated =
-        invariants.stream().filter(it -> !it.test().test(simulation)).map(Property::name).toList();
+  @Override
+  public void take(int step) {
+    var name = enabled.get(step);
+    advance(() -> Objects.requireNonNull(simulation).take(name));
+  }
+
+  private void advance(Runnable change) {
+    violated.clear();
+    failed = false;
+    try {
+      change.run();
+      var now = Objects.requireNonNull(simulation);
+      invariants.forEach(it -> violated.test(it.name(), it.test(), now));
+      var names = new ArrayList<>(now.enabled());
+      names.sort(null); // the simulation's own order may come from a hash table
+      enabled = names;
+      outline = now.outline().hashCode();
+    } catch (Throwable e) {
+      violated.add("", e);
+      failed = true;
+      enabled = List.of();
+      outline = 0;
+    }
+  }
+
+  @Override
+  public void end() {
+    var last = simulation;
+    simulation = null;
+    enabled = List.of();
+    try {
+      if (last instanceof AutoCloseable closeable) {
+        closeable.close();
+      }
+    } catch (Throwable e) {
+      violated.add(CLOSE, e);
+    }
   }
 
   @Override
@@ -52,30 +89,23 @@ final class Simulated<S extends Simulation> implements Subject {
   }
 
   @Override
-  public void take(int step) {
-    try {
-      simulation.take(enabled.get(step));
-      look();
-    } catch (RuntimeException | AssertionError e) {
-      thrown = e;
-      enabled = List.of();
-      violated = List.of(Subject.thrown(e));
-    }
+  public List<String> violated() {
+    return violated.names();
   }
 
   @Override
-  public List<String> violated() {
-    return violated;
+  public @Nullable Throwable exception(String violation) {
+    return violated.exception(violation);
   }
 
   @Override
   public boolean hasFailed() {
-    return thrown != null;
+    return failed;
   }
 
   @Override
   public long outline() {
-    return hasFailed() ? 0 : simulation.outline().hashCode();
+    return outline;
   }
 
   @Override
@@ -93,15 +123,16 @@ final class Simulated<S extends Simulation> implements Subject {
     return new Simulated<>(start, invariants);
   }
 
-  /// Replays the named steps on a fresh simulation, and returns the schedule.
-  Schedule<S, String> schedule(List<String> steps) {
+  /// Replays the named steps on a fresh simulation.
+  Replayer.Run<S, String> run(List<String> steps) {
     reset();
-    var text = new StringBuilder();
     for (int i = 0; i < steps.size(); i++) {
       take(require(steps, i));
-      text.append("%3d  %s\n".formatted(i + 1, steps.get(i)));
     }
-    text.append(thrown == null ? "" : Schedule.line(thrown));
-    return new Schedule<>(steps, steps, List.of(simulation), violated, text::toString);
+    return new Replayer.Run<>(
+        steps.size(),
+        steps,
+        simulation == null ? List.of() : List.of(simulation),
+        () -> Schedule.numbered(steps));
   }
 }

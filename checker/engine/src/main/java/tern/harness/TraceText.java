@@ -41,10 +41,11 @@ final class TraceText {
   }
 
   private void write(String beginning, List<Happening> happenings, int repeated) {
-    var names = IntStream.range(0, system.nodes().size()).mapToObj(system::name).toList();
+    var names =
+        IntStream.range(0, system.nodes().size()).mapToObj(system::name).map(Plain::of).toList();
     int label =
         happenings.stream()
-            .mapToInt(it -> it.received() == null ? 0 : it.received().message().length())
+            .mapToInt(it -> it.received() == null ? 0 : Plain.of(it.received().message()).length())
             .max()
             .orElse(0);
     var lanes = new Lanes(names, label, paper.width());
@@ -88,7 +89,11 @@ final class TraceText {
     return received == null
         ? lanes.row(number, happening.node(), happening.node(), "", Lanes.Line.SOLID)
         : lanes.row(
-            number, happening.node(), received.from(), received.message(), Lanes.Line.SOLID);
+            number,
+            happening.node(),
+            received.from(),
+            Plain.of(received.message()),
+            Lanes.Line.SOLID);
   }
 
   private List<Line> lines(Happening happening, int width) {

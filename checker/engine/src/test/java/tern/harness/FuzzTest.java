@@ -8,7 +8,6 @@ import static tern.harness.Property.always;
 import static tern.harness.Property.sometimes;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -124,7 +123,7 @@ class FuzzTest {
   }
 
   @Test
-  void corporaMergeByCopyingAndADamagedFileIsNamed() throws IOException {
+  void corporaMergeByCopying() throws IOException {
     var one = directory.resolve("one");
     var other = directory.resolve("other");
     assertFalse(pipe(2).corpus(one).run().holds());
@@ -137,9 +136,5 @@ class FuzzTest {
       }
     }
     assertFalse(pipe(2).corpus(other).events(1).run().holds());
-    var damaged = Files.writeString(other.resolve("x.corpus"), "tern corpus 1\n7 - Send\n");
-    assertEquals(
-        damaged + ":2",
-        assertThrows(UncheckedIOException.class, pipe(2).corpus(other)::run).getMessage());
   }
 }

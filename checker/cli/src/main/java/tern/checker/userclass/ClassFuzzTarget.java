@@ -55,17 +55,13 @@ final class ClassFuzzTarget implements FuzzTarget {
             (NodeSystem<Object, Object, Object, Object>) system);
     this.goals = plain.properties(Kind.SOMETIMES).map(Property::name).toList();
     this.unreached = new LinkedHashSet<>(goals);
-    // The fuzzer checks only invariants. So each reachability goal, and the user's search
-    // predicate, is negated and checked as an invariant. A violation then means that it was
-    // reached.
+    // The fuzzer checks only invariants. So the user's search predicate is negated and checked as
+    // an invariant. A violation then means that it was reached.
     var fuzz = Fuzz.of(system);
-    plain
-        .properties(Kind.SOMETIMES)
-        .forEach(it -> fuzz.check(Property.always(it.name(), it.test().negate())));
     if (!situation.isEmpty()) {
       fuzz.check(Property.always(situation, plain.situation(situation).negate()));
     }
-    this.subject = fuzz.sampler().subject();
+    this.subject = fuzz.subject();
   }
 
   @Override

@@ -37,18 +37,23 @@ public final class Origin {
   private static final Pattern SUFFIX =
       Pattern.compile("(throws \\S*) at \\S+:-?\\d+(, from .*)?$");
   private static final int MAX_CAUSES = 10;
+  private static final int MAX_FRAMES = 4;
 
   private Origin() {}
 
   /// Returns an exception's origin as the end of a violation's name, such as ` at Server.java:25`.
-  /// Returns an empty string if the origin is unknown.
+  /// Returns an empty string if the origin is unknown, or differs between the first failure and
+  /// later ones, as it does for a class that cannot be initialised.
   public static String of(Throwable e) {
     var root =
         Stream.iterate(e, it -> it != null, Throwable::getCause)
             .limit(MAX_CAUSES)
             .toList()
             .getLast();
-    var frames = IMPLICIT.contains(root.getClass()) ? List.<StackTraceElement>of() : frames(root);
+    var frames =
+        IMPLICIT.contains(root.getClass()) || e instanceof LinkageError
+            ? List.<StackTraceElement>of()
+            : frames(root);
     return frames.isEmpty()
         ? ""
         : frames.stream().map(Origin::place).collect(joining(", from ", " at ", ""));
@@ -63,21 +68,26 @@ public final class Origin {
   /// is an assertion helper. For a stack overflow, which can strike in any frame of a recursion,
   /// returns the repeated frame that sorts first.
   public static List<StackTraceElement> frames(Throwable e) {
-    var own =
-        Stream.of(e.getStackTrace()).filter(it -> !LIBRARY.matcher(it.getClassName()).matches());
+    var stack = Stream.of(e.getStackTrace());
     if (e instanceof StackOverflowError) {
       var seen = new HashSet<StackTraceElement>();
-      return own.filter(it -> !seen.add(it)).min(Comparator.comparing(Origin::place)).stream()
+      return own(stack.filter(it -> !seen.add(it)))
+          .sorted(Comparator.comparing(Origin::place))
+          .limit(1)
           .toList();
     }
     var frames = new ArrayList<StackTraceElement>();
-    for (var frame : own.distinct().toList()) {
+    for (var frame : own(stack).limit(MAX_FRAMES).toList()) {
       frames.add(frame);
       if (!HELPER.matcher(frame.getMethodName()).matches()) {
         break;
       }
     }
     return frames;
+  }
+
+  private static Stream<StackTraceElement> own(Stream<StackTraceElement> stack) {
+    return stack.distinct().filter(it -> !LIBRARY.matcher(it.getClassName()).matches());
   }
 
   private static String place(StackTraceElement frame) {

@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Internal: this interface may change with any release.
 public interface Subject {
+  /// The beginning of the name of a violation that [#end] finds.
+  String CLOSE = "close()";
+
   /// Returns to the initial state.
   void reset();
 
@@ -30,6 +34,15 @@ public interface Subject {
   /// Returns the names of the properties that the current state or the last step violates. If a
   /// node has failed fatally, the list also has the failure's name.
   List<String> violated();
+
+  /// Returns the exception behind a violation of the step just taken, or null if there is none.
+  default @Nullable Throwable exception(String violation) {
+    return null;
+  }
+
+  /// Ends the current walk and releases its resources. If that fails, [#violated] gains a name that
+  /// begins with [#CLOSE]. Does nothing if the walk has ended already.
+  default void end() {}
 
   /// Whether a node has failed fatally, so that no step is enabled.
   boolean hasFailed();
@@ -58,6 +71,9 @@ public interface Subject {
   /// use during the call, and each must be reset or restored afterwards.
   default void tidy() {}
 
+  /// Throws an [InvalidProtocolException] if any state seen so far has been changed in place.
+  default void requireUnchanged() {}
+
   /// Returns the index of the enabled step with the given name, or -1.
   default int find(String name) {
     for (int step = 0; step < steps(); step++) {
@@ -68,18 +84,57 @@ public interface Subject {
     return -1;
   }
 
+  /// Returns the index of the enabled step that a stored name stands for, or -1. Unlike [#find], it
+  /// also accepts the names that earlier releases gave, and a name as [#written] in a file.
+  default int resolve(String stored) {
+    int found = find(stored);
+    for (int step = 0; found < 0 && step < steps(); step++) {
+      found = written(choice(step).name()).equals(stored) ? step : -1;
+    }
+    return found;
+  }
+
+  /// Replays stored steps from the start, skipping those that are not enabled. Returns the current
+  /// names of the steps that were taken.
+  default List<String> replay(List<String> stored) {
+    reset();
+    var taken = new ArrayList<String>();
+    for (var name : stored) {
+      int step = resolve(name);
+      if (step >= 0) {
+        taken.add(choice(step).name());
+        take(step);
+      }
+    }
+    return taken;
+  }
+
+  /// Returns a step's name as it is written to a file or a terminal: on one line, with a Unicode
+  /// escape for each invisible character.
+  static String written(String name) {
+    var line = new StringBuilder();
+    for (int it : name.codePoints().toArray()) {
+      switch (Character.getType(it)) {
+        case Character.CONTROL, Character.FORMAT, Character.SURROGATE ->
+            line.append("\\u%04x".formatted(it));
+        default -> line.appendCodePoint(it);
+      }
+    }
+    return line.toString();
+  }
+
   /// Returns the index of the enabled step whose name is `schedule.get(index)`.
   ///
   /// @throws IllegalArgumentException if that step is not enabled
   default int require(List<String> schedule, int index) {
-    int step = find(schedule.get(index));
+    int step = resolve(schedule.get(index));
     if (step < 0) {
       throw new IllegalArgumentException(
           "step %d: %s is not enabled; enabled: %s"
               .formatted(
                   index + 1,
-                  schedule.get(index),
-                  IntStream.range(0, steps()).mapToObj(it -> choice(it).name()).toList()));
+                  written(schedule.get(index)),
+                  IntStream.range(0, steps()).mapToObj(it -> written(choice(it).name())).toList()));
     }
     return step;
   }

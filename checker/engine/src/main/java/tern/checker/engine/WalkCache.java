@@ -2,17 +2,28 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice;
 
 /// The caches that all [Walker]s of a system share. They are replaced when the heap fills up.
 /// Thread-safe.
 final class WalkCache<S, N, M, E> {
+  /// The flag that marks a step's number among its namesakes as that of a sorted outcome.
+  private static final int OUTCOME = 1 << 30;
+
   final TransitionCache<S, N, M, E> cache;
   final PropertyEvaluator<S, N> evaluator;
 
   /// A token that identifies this cache. A saved state holds the token rather than the cache, so
   /// that a replaced cache can be garbage-collected.
   final Object stamp = new Object();
+
+  /// The order of the enabled steps, or null if they stay in the system's own order.
+  final @Nullable StepOrder<E> order;
+
+  /// The indices of the initial states, in the order in which the first step offers them.
+  final int[] starts;
 
   private final Outline<N, M, E> outline;
   private final PairTable together = new PairTable();
@@ -24,14 +35,19 @@ final class WalkCache<S, N, M, E> {
   private final PagedArray<Choice> choices = new PagedArray<>();
 
   WalkCache(
-      NodeSystem<S, N, M, E> system, List<Question<S, N>> questions, Outline<N, M, E> outline) {
-    this.cache = new TransitionCache<>(system);
+      NodeSystem<S, N, M, E> system,
+      List<Question<S, N>> questions,
+      Outline<N, M, E> outline,
+      @Nullable StepTexts<E> texts) {
+    this.cache = new TransitionCache<>(system, texts != null);
     this.evaluator = new PropertyEvaluator<>(questions, cache);
     this.outline = outline;
     for (int place = 0; place <= cache.nodeCount(); place++) {
       details.add(new PagedArray<>());
       outlines.add(new PagedArray<>()); // the last array serves all channels
     }
+    this.order = texts == null ? null : new StepOrder<>(texts, this);
+    this.starts = order == null ? IntStream.range(0, cache.starts()).toArray() : order.starts();
   }
 
   /// Returns an id for the combination of all node values in a state vector.
@@ -86,6 +102,22 @@ final class WalkCache<S, N, M, E> {
     return nameOfEvent.get(event) - 1;
   }
 
+  /// Returns the text of an event's name, given the id from [#name].
+  String text(int name) {
+    return names.value(name);
+  }
+
+  /// Returns the name of a step that has `twins` namesakes before it.
+  static String numbered(String name, int twins) {
+    return twins == 0 ? name : name + " #" + (twins + 1);
+  }
+
+  /// Returns the `Choice` for a step as the outcome with the given index; see [StepOrder].
+  Choice outcome(Candidate step, int index) {
+    var it = step.choice();
+    return choice(it.node(), step.link(), step.event(), OUTCOME + index, it.cost(), it.owed());
+  }
+
   /// Returns the `Choice` that describes an enabled step to the fuzzer's scheduler.
   ///
   /// @param twins the number of earlier steps, in the list of enabled steps, that have the same
@@ -94,12 +126,16 @@ final class WalkCache<S, N, M, E> {
   Choice choice(int node, int link, int event, int twins, int cost, boolean owed) {
     int source = link == Trigger.NO_LINK ? node : cache.nodeCount() + link;
     int named = twins == 0 ? event : -keys.number(event, -twins);
-    int key = keys.number(named, (source << 8) | ((cost + 1) << 1) | (owed ? 1 : 0));
+    // The lowest keys belong to the choices of an initial state.
+    int key =
+        starts.length + keys.number(named, (source << 8) | ((cost + 1) << 1) | (owed ? 1 : 0));
     var known = choices.get(key);
     if (known == null) {
-      var name = names.value(name(event)) + (twins == 0 ? "" : " #" + (twins + 1));
+      var text = text(name(event));
+      var name = twins < OUTCOME ? numbered(text, twins) : StepOrder.outcome(text, twins - OUTCOME);
+      var action = order == null ? cache.action(event) : order.texts.action(cache.event(event));
       int strand = link == Trigger.NO_LINK || cache.skips(link) ? cache.links().size() + key : link;
-      known = new Choice(name, cache.action(event), key, strand, node, cost, owed);
+      known = new Choice(name, action, key, strand, node, cost, owed);
       choices.set(key, known);
     }
     return known;

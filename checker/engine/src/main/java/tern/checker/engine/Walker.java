@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
@@ -13,11 +15,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Internal: this class may change with any release.
 public final class Walker<S, N, M, E> implements Subject {
+  private static final String INIT = "Init";
+
   private final Shared<S, N, M, E> shared;
   private final List<Candidate> enabled = new ArrayList<>();
   private final BitSet falses = new BitSet();
+  private final Violated violated = new Violated();
   private Saved at;
   private boolean owed;
+  private boolean failed;
   private @Nullable String failure;
 
   /// The data that a walker shares with its forks.
@@ -39,16 +45,6 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// An enabled step. `packed` and `offset` locate its move in a [PackedMoves] array. If the step
-  /// receives a message, `link` is the channel, and `rest` is the id of the messages that remain in
-  /// it.
-  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-  private record Candidate(Choice choice, int name, int[] packed, int offset, int link, int rest) {
-    int event() {
-      return packed[offset + PackedMoves.EVENT];
-    }
-  }
-
   /// A snapshot of a walker: its state vector, and the names of the properties that are violated
   /// there. The vector is empty until an initial state is chosen.
   @SuppressWarnings("ArrayRecordComponent") // compared by content
@@ -64,7 +60,8 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// Creates a walker in the initial state.
+  /// Creates a walker in the initial state, for a system that lists its steps in the same order in
+  /// every JVM.
   ///
   /// @param questions the properties that must hold in every state or step
   /// @param census counts the distinct states and steps reached, or null
@@ -73,7 +70,19 @@ public final class Walker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       @Nullable Census census) {
-    this(new Shared<>(questions, () -> new WalkCache<>(system, questions, outline), census));
+    this(new Shared<>(questions, () -> new WalkCache<>(system, questions, outline, null), census));
+  }
+
+  /// Returns a walker in the initial state, for a user's system. It sorts the steps by `texts`, and
+  /// goes on with the other steps if one throws.
+  public static <S, N, M, E> Walker<S, N, M, E> sorting(
+      NodeSystem<S, N, M, E> system,
+      List<Question<S, N>> questions,
+      Outline<N, M, E> outline,
+      StepTexts<E> texts) {
+    return new Walker<>(
+        new Shared<>(
+            questions, () -> new WalkCache<>(Guard.of(system), questions, outline, texts), null));
   }
 
   private Walker(Shared<S, N, M, E> shared) {
@@ -96,10 +105,16 @@ public final class Walker<S, N, M, E> implements Subject {
 
   /// Discards all cached data. This does not change the course of any walk.
   void forget() {
+    requireUnchanged();
     shared.tables = shared.newTables.get();
     if (shared.census != null) {
       shared.census.close();
     }
+  }
+
+  @Override
+  public void requireUnchanged() {
+    shared.tables.cache.requireUnchanged();
   }
 
   @Override
@@ -129,9 +144,29 @@ public final class Walker<S, N, M, E> implements Subject {
 
   @Override
   public Choice choice(int step) {
-    return hasBegun()
-        ? enabled.get(step).choice
-        : new Choice("Init #" + (step + 1), "Init", step, step, 0, Move.FREE, true);
+    if (hasBegun()) {
+      return enabled.get(step).choice();
+    }
+    var name = shared.tables.order == null ? listedStart(step) : StepOrder.outcome(INIT, step);
+    return new Choice(name, INIT, step, step, 0, Move.FREE, true);
+  }
+
+  private String listedStart(int step) {
+    return INIT + " #" + (shared.tables.starts[step] + 1);
+  }
+
+  @Override
+  public int resolve(String stored) {
+    int step = Subject.super.resolve(stored);
+    var order = shared.tables.order;
+    if (step >= 0 || order == null) {
+      return step;
+    }
+    var former =
+        hasBegun()
+            ? order.formerNames(enabled)
+            : IntStream.range(0, steps()).mapToObj(this::listedStart).toList();
+    return former.indexOf(stored);
   }
 
   @Override
@@ -140,34 +175,19 @@ public final class Walker<S, N, M, E> implements Subject {
       return false;
     }
     var it = enabled.get(step);
-    return it.packed[it.offset + PackedMoves.NEXT] == at.cells[it.choice.node()]
-        && it.link == Trigger.NO_LINK
-        && it.choice.cost() == Move.FREE
-        && PackedMoves.effects(it.offset) == PackedMoves.end(it.packed, it.offset);
+    return it.packed()[it.offset() + PackedMoves.NEXT] == at.cells[it.choice().node()]
+        && it.link() == Trigger.NO_LINK
+        && it.choice().cost() == Move.FREE
+        && PackedMoves.effects(it.offset()) == PackedMoves.end(it.packed(), it.offset());
   }
 
   @Override
   public void take(int step) {
     if (!hasBegun()) {
-      begin(step);
+      begin(shared.tables.starts[step]);
       return;
     }
-    var cache = shared.tables.cache;
-    var taken = enabled.get(step);
-    int[] packed = taken.packed;
-    int[] next = at.cells.clone();
-    if (taken.choice.cost() != Move.FREE) {
-      next[next.length - 1] = cache.pay(next[next.length - 1], taken.choice.cost());
-    }
-    next[taken.choice.node()] = packed[taken.offset + PackedMoves.NEXT];
-    if (taken.link != Trigger.NO_LINK) {
-      next[cache.nodeCount() + taken.link] = taken.rest;
-    }
-    for (int effect = PackedMoves.effects(taken.offset);
-        effect < PackedMoves.end(packed, taken.offset);
-        effect += 2) {
-      next[packed[effect]] = cache.after(packed[effect], next[packed[effect]], packed[effect + 1]);
-    }
+    int[] next = enabled.get(step).next(shared.tables.cache, at.cells);
     if (shared.census != null) {
       shared.census.add(at.cells, step, next);
     }
@@ -178,41 +198,51 @@ public final class Walker<S, N, M, E> implements Subject {
     list(cells);
     var evaluator = shared.tables.evaluator;
     falses.clear();
-    evaluator.checkState(new Position(cells), owed, falses);
-    if (before == null) {
-      evaluator.checkStart(cells, falses);
-    } else {
-      evaluator.checkStep(before, cells, falses);
+    try {
+      evaluator.checkState(new Position(cells), owed, falses);
+      if (before == null) {
+        evaluator.checkStart(cells, falses);
+      } else {
+        evaluator.checkStep(before, cells, falses);
+      }
+    } catch (Throwable e) {
+      violated.add("", e);
     }
-    at = new Saved(shared.tables.stamp, cells, names());
+    for (int i = falses.nextSetBit(0); i >= 0; i = falses.nextSetBit(i + 1)) {
+      violated.add(shared.questions.get(i).name());
+    }
+    at = new Saved(shared.tables.stamp, cells, violated.names());
   }
 
-  private List<String> names() {
-    if (failure == null && falses.isEmpty()) {
-      return List.of();
+  /// Decodes a state vector. Empty if [NodeSystem#state] throws.
+  private Optional<S> stateOf(int[] cells) {
+    try {
+      return Optional.of(shared.tables.cache.state(cells));
+    } catch (Throwable e) {
+      Violated.requireViolation(e);
+      return Optional.empty();
     }
-    var names = new ArrayList<String>();
-    if (failure != null) {
-      names.add(failure);
-    }
-    falses.stream().forEach(place -> names.add(shared.questions.get(place).name()));
-    return names;
   }
 
   private void list(int[] cells) {
     enabled.clear();
+    violated.clear();
     owed = false;
     failure = null;
     try {
       if (cells.length > 0) {
         listMoves(cells);
       }
-    } catch (RuntimeException | AssertionError e) {
-      failure = Subject.thrown(e);
+      if (failure != null) {
+        violated.add(failure);
+      }
+    } catch (Throwable e) {
+      failure = violated.add("", e);
     }
     if (failure != null) {
       enabled.clear();
     }
+    failed = enabled.isEmpty() && !violated.names().isEmpty();
   }
 
   private void listMoves(int[] cells) {
@@ -222,7 +252,7 @@ public final class Walker<S, N, M, E> implements Subject {
     for (int node = 0; node < nodes && failure == null; node++) {
       var own = cache.moves(node, cells[node]);
       failure = own.failure();
-      add(own, node, Trigger.NO_LINK, 0, affordable);
+      add(own, node, Trigger.NO_LINK, 0, affordable, cells);
     }
     for (int link = 0; link < cache.links().size() && failure == null; link++) {
       if (!cache.isEmpty(cells[nodes + link])) {
@@ -234,15 +264,39 @@ public final class Walker<S, N, M, E> implements Subject {
               node,
               link,
               inbox.rests()[i],
-              affordable);
+              affordable,
+              cells);
         }
       }
     }
   }
 
-  private void add(PackedMoves packed, int node, int link, int rest, long affordable) {
+  private void add(PackedMoves packed, int node, int link, int rest, long affordable, int[] cells) {
+    if (packed.thrown() != null) {
+      violated.add(packed.thrown());
+    }
+    int first = enabled.size();
     add(packed.owed(), true, node, link, rest, affordable);
     add(packed.others(), false, node, link, rest, affordable);
+    var order = shared.tables.order;
+    if (order != null && enabled.size() > first) {
+      enabled.subList(first, enabled.size()).removeIf(step -> throwsInTold(step, cells));
+      order.sort(enabled, first, cells);
+    }
+  }
+
+  /// Whether [NodeSystem#told] throws for a step. The violation then belongs to the state before
+  /// the step, as it does if [NodeSystem#moves] throws.
+  private boolean throwsInTold(Candidate step, int[] cells) {
+    try {
+      if (step.tells(shared.tables.cache.nodeCount())) {
+        var _ = step.next(shared.tables.cache, cells);
+      }
+      return false;
+    } catch (Throwable e) {
+      violated.add("", e);
+      return true;
+    }
   }
 
   private void add(int[] packed, boolean fair, int node, int link, int rest, long affordable) {
@@ -253,12 +307,13 @@ public final class Walker<S, N, M, E> implements Subject {
         int name = shared.tables.name(event);
         int twins = 0;
         for (var other : enabled) {
-          twins += other.name == name ? 1 : 0;
+          twins += other.name() == name ? 1 : 0;
         }
         enabled.add(
             new Candidate(
                 shared.tables.choice(node, link, event, twins, cost, fair),
                 name,
+                enabled.size(),
                 packed,
                 offset,
                 link,
@@ -274,8 +329,13 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   @Override
+  public @Nullable Throwable exception(String violation) {
+    return violated.exception(violation);
+  }
+
+  @Override
   public boolean hasFailed() {
-    return failure != null;
+    return failed;
   }
 
   @Override
@@ -310,7 +370,8 @@ public final class Walker<S, N, M, E> implements Subject {
     return true;
   }
 
-  /// Replays a schedule of step names from the start, and returns the resulting path.
+  /// Replays a schedule of step names from the start, and returns the resulting path. The path ends
+  /// before the first state for which [NodeSystem#state] throws.
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Path<S, E> path(List<String> schedule) {
@@ -318,7 +379,7 @@ public final class Walker<S, N, M, E> implements Subject {
     var cache = shared.tables.cache;
     int first = hasBegun() ? 0 : 1;
     if (!hasBegun()) {
-      begin(schedule.isEmpty() ? 0 : require(schedule, 0));
+      begin(schedule.isEmpty() ? 0 : shared.tables.starts[require(schedule, 0)]);
     }
     var initial = cache.state(at.cells);
     var steps = new ArrayList<Step<S, E>>();
@@ -326,7 +387,9 @@ public final class Walker<S, N, M, E> implements Subject {
       int step = require(schedule, i);
       var event = cache.event(enabled.get(step).event());
       take(step);
-      steps.add(new Step<>(event, cache.state(at.cells)));
+      if (steps.size() == i - first) {
+        stateOf(at.cells).ifPresent(state -> steps.add(new Step<>(event, state)));
+      }
     }
     return new Path<>(initial, steps);
   }
@@ -356,6 +419,12 @@ public final class Walker<S, N, M, E> implements Subject {
     @Override
     public @Nullable String failure() {
       return failure;
+    }
+
+    @Override
+    public boolean recover(String property, Throwable e) {
+      violated.add(property, e);
+      return true;
     }
 
     @Override

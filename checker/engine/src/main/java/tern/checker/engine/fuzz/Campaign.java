@@ -27,6 +27,8 @@ public final class Campaign {
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
 
+  private final List<String> notes = new ArrayList<>();
+
   /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
 
@@ -48,27 +50,81 @@ public final class Campaign {
     }
   }
 
-  /// Fuzzes until the plan's event or time limit is reached.
+  /// Fuzzes until the plan's event or time limit is reached. If memory runs out, `enough` receives
+  /// the violations of the unfinished round before the error is rethrown.
   ///
-  /// @param enough receives the violations of each round, and returns true to stop early
+  /// @param enough receives the violations of each round, and returns true to stop early. Its first
+  ///   call comes before any walk, with the violations that the stored corpus reproduces.
   public void run(Predicate<List<Hit>> enough) {
-    var known = new ArrayList<>(hitsAlong(List.of()));
+    try {
+      fuzz(enough);
+      subject.requireUnchanged();
+    } catch (OutOfMemoryError e) {
+      fuzzers.forEach(fuzzer -> fuzzer.corpus.clear());
+      subject.tidy();
+      var _ = enough.test(takeHits());
+      throw e;
+    } finally {
+      subject.end();
+      if (directory != null) {
+        directory.flush();
+      }
+    }
+  }
+
+  private void fuzz(Predicate<List<Hit>> enough) {
+    subject.reset();
     boolean stuck = subject.steps() == 0;
+    addHits(List.of());
     if (directory != null) {
-      directory.read(this::share, schedule -> known.addAll(hitsAlong(schedule)));
+      load(directory);
     }
     var late = plan.clock();
     try (var pool = Executors.newFixedThreadPool(plan.threads())) {
-      boolean done = enough.test(known) || stuck;
+      boolean done = enough.test(takeHits()) || stuck;
       for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
         subject.tidy();
         round(pool, size, late);
-        done = enough.test(collect()) || events() >= plan.events() || late.getAsBoolean();
+        shareNovelStates();
+        done = enough.test(takeHits()) || events() >= plan.events() || late.getAsBoolean();
       }
     }
-    if (directory != null) {
-      directory.flush();
+  }
+
+  private void load(CorpusDirectory from) {
+    notes.addAll(from.notes);
+    var first = fuzzers.getFirst();
+    var replay = new CorpusReplay(subject, first.corpus, this::share);
+    for (var file : from.files()) {
+      var contents = CorpusFile.read(file);
+      contents.problem().ifPresent(notes::add);
+      contents.violations().forEach(schedule -> addHits(subject.replay(schedule)));
+      // An entry beyond the length of a walk would keep its coverage from states within reach.
+      replay.add(
+          contents.entries().stream().filter(it -> it.trail.length <= plan.steps()).toList());
     }
+    var stored = first.hits.stream().map(Hit::name).toList();
+    replay.hits().stream().filter(it -> !stored.contains(it.name())).forEach(first.hits::add);
+    long stale = replay.stale();
+    if (stale > 0) {
+      notes.add(
+          "Dropped %,d of %,d corpus entries, because their steps no longer lead to the same states."
+              .formatted(stale, stale + corpus()));
+    }
+  }
+
+  /// Ends the subject's walk, which has taken the steps `taken`, and records its violations.
+  private void addHits(List<String> taken) {
+    subject.end();
+    for (var name : subject.violated()) {
+      fuzzers.getFirst().hits.add(new Hit(name, taken, 0, subject.exception(name)));
+    }
+  }
+
+  /// Returns a sentence for each part of the stored corpus that the campaign could not use. The
+  /// list is complete before the first walk.
+  public List<String> notes() {
+    return List.copyOf(notes);
   }
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached
@@ -77,11 +133,6 @@ public final class Campaign {
     var found = new ArrayList<Hit>();
     run(hits -> found.addAll(hits.stream().filter(wanted).limit(1).toList()));
     return found.stream().findFirst();
-  }
-
-  private List<Hit> hitsAlong(List<String> schedule) {
-    var taken = Shrinker.follow(subject, schedule, () -> false);
-    return subject.violated().stream().map(name -> new Hit(name, taken, 0)).toList();
   }
 
   private void round(ExecutorService pool, int size, BooleanSupplier late) {
@@ -101,16 +152,21 @@ public final class Campaign {
     }
   }
 
-  private List<Hit> collect() {
-    var hits = new ArrayList<Hit>();
+  private void shareNovelStates() {
     for (var fuzzer : fuzzers) {
       eventsAtLastNovelty = fuzzer.novel.isEmpty() ? eventsAtLastNovelty : events();
       fuzzer.novel.forEach(this::share);
       if (directory != null) {
         directory.add(fuzzer.novel);
       }
-      hits.addAll(fuzzer.hits);
       fuzzer.novel.clear();
+    }
+  }
+
+  private List<Hit> takeHits() {
+    var hits = new ArrayList<Hit>();
+    for (var fuzzer : fuzzers) {
+      hits.addAll(fuzzer.hits);
       fuzzer.hits.clear();
     }
     hits.sort(Comparator.comparingLong(Hit::events));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Subject;
 
 /// One thread's fuzzing corpus: the states that gave new coverage, each with the steps that first
 /// reached it.
@@ -42,10 +43,27 @@ final class Corpus {
       this.trail = trail;
       this.state = state;
     }
+
+    /// Returns the index of the list in `kinds` that holds this entry.
+    int kind() {
+      return (int) (feature & 1);
+    }
   }
 
   Corpus(SplittableRandom random) {
     this.random = random;
+  }
+
+  /// Returns the coverage hash of a subject that has just taken `step`, for the list in `kinds`
+  /// with the index `kind`.
+  static long feature(Subject subject, Subject.Choice step, int kind) {
+    long summary = kind == 0 ? subject.outline() : subject.detail(step.node());
+    return Subject.mix(summary, step.action().hashCode()) << 1 | kind;
+  }
+
+  void clear() {
+    features.clear();
+    kinds.forEach(List::clear);
   }
 
   int size() {
@@ -60,7 +78,7 @@ final class Corpus {
   void add(Entry entry) {
     if (features.add(entry.feature)) {
       var copy = new Entry(entry.feature, entry.trail, entry.state);
-      var entries = kinds.get((int) (entry.feature & 1));
+      var entries = kinds.get(entry.kind());
       if (entries.size() < MAX) {
         entries.add(copy);
       } else {

@@ -15,25 +15,23 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Sync;
 
-/// A fuzzing corpus on disk. Each file is written atomically, is immutable and self-contained, and
-/// is named by a hash of its content. So a killed run leaves a valid directory, and two directories
-/// can be merged by copying files.
-///
-/// A file has a header line, followed by one line for each step. A step's line has three fields:
-/// the line number of the preceding step (1 for none), a mark, and the step's name. If the step
-/// gave new coverage, its mark is the coverage hash. The mark is `!` if the step ends in a
-/// violation, and otherwise `-`.
+/// A fuzzing corpus on disk. Each [CorpusFile] is synced and then renamed into place, is immutable
+/// and self-contained, and is named by a hash of its content. So a killed run or a loss of power
+/// leaves a valid directory, and two directories can be merged by copying files.
 public final class CorpusDirectory {
-  private static final String HEAD = "tern corpus 1";
   private static final String SUFFIX = ".corpus";
-  private static final Pattern LINE = Pattern.compile("([1-9]\\d{0,8}) (-|!|[0-9a-f]{16}) (.*)");
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
+  /// What a campaign should say about this corpus before it reads the files.
+  final List<String> notes = new ArrayList<>();
+
   private final Path directory;
-  private final List<String> lines = new ArrayList<>(List.of(HEAD));
+  private final Sync sync;
+  private final List<String> lines = new ArrayList<>(List.of(CorpusFile.HEAD));
   private final Map<Trail, Integer> written = new HashMap<>();
   private long flushed = System.nanoTime();
 
@@ -41,52 +39,54 @@ public final class CorpusDirectory {
   /// throws an [UncheckedIOException] whose message names the file and whose cause gives the
   /// reason.
   public CorpusDirectory(Path directory) {
-    this.directory = directory;
+    this(directory, Sync.DISK);
     try {
       Files.createDirectories(directory);
+      // The caller may have created some of the directories, so sync the names of all.
+      for (var at = directory.toAbsolutePath(); at != null; at = at.getParent()) {
+        sync.forceName(at);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot create " + directory, e);
     }
   }
 
-  void read(Consumer<Corpus.Entry> novel, Consumer<List<String>> violation) {
-    try (var files = Files.list(directory)) {
-      for (var file : files.filter(CorpusDirectory::isPart).sorted().toList()) {
-        read(file, novel, violation);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + directory, e);
-    }
+  /// Opens a corpus in a directory that exists.
+  CorpusDirectory(Path directory, Sync sync) {
+    this.directory = directory;
+    this.sync = sync;
   }
 
-  private static void read(
-      Path file, Consumer<Corpus.Entry> novel, Consumer<List<String>> violation)
-      throws IOException {
-    var text =
-        new String(Files.readAllBytes(file), UTF_8)
-            .replace("\uFEFF", "")
-            .stripTrailing()
-            .lines()
+  /// Opens one of several corpora that lie side by side, each named `MODEL-HASH` after a hash of
+  /// its settings. A campaign mentions the other corpora of the same model, which it does not use.
+  public static CorpusDirectory ofSettings(Path directory) {
+    var corpus = new CorpusDirectory(directory);
+    var own = String.valueOf(directory.getFileName());
+    var sameModel = Pattern.quote(own.substring(0, own.lastIndexOf('-') + 1)) + "[0-9a-f]{8}";
+    var others =
+        list(directory.resolveSibling(".")).stream()
+            .filter(Files::isDirectory)
+            .map(it -> String.valueOf(it.getFileName()))
+            .filter(name -> name.matches(sameModel) && !name.equals(own))
             .toList();
-    if (text.isEmpty() || !text.getFirst().equals(HEAD)) {
-      throw damaged(file, 1);
+    if (!others.isEmpty()) {
+      corpus.notes.add(
+          "Not using %s, saved with other settings or by another release. To use such a corpus, copy its files to %s."
+              .formatted(String.join(", ", others), directory));
     }
-    var trails = new ArrayList<>(List.of(Trail.START));
-    for (var line : text.subList(1, text.size())) {
-      var parts = LINE.matcher(line);
-      if (!parts.matches() || Integer.parseInt(parts.group(1)) > trails.size()) {
-        throw damaged(file, trails.size() + 1);
-      }
-      var trail =
-          new Trail(trails.get(Integer.parseInt(parts.group(1)) - 1), parts.group(3).intern());
-      trails.add(trail);
-      switch (parts.group(2)) {
-        case "-" -> {}
-        case "!" -> violation.accept(trail.schedule());
-        default ->
-            novel.accept(
-                new Corpus.Entry(HexFormat.fromHexDigitsToLong(parts.group(2)), trail, null));
-      }
+    return corpus;
+  }
+
+  /// Returns the files of the corpus, in a fixed order.
+  List<Path> files() {
+    return list(directory).stream().filter(CorpusDirectory::isPart).toList();
+  }
+
+  private static List<Path> list(Path directory) {
+    try (var files = Files.list(directory)) {
+      return files.sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + directory, e);
     }
   }
 
@@ -95,13 +95,6 @@ public final class CorpusDirectory {
   private static boolean isPart(Path file) {
     var name = String.valueOf(file.getFileName());
     return name.endsWith(SUFFIX) && !name.startsWith(".");
-  }
-
-  private static UncheckedIOException damaged(Path file, int line) {
-    return new UncheckedIOException(
-        file + ":" + line,
-        new IOException(
-            "invalid line in a corpus file; delete this file, the others do not depend on it"));
   }
 
   /// Queues corpus entries for writing. Writes all queued entries to disk if the last write was
@@ -116,7 +109,7 @@ public final class CorpusDirectory {
   /// Writes a violation's schedule to a file of its own. The next run replays it first.
   void keep(List<String> schedule) {
     if (!schedule.isEmpty()) {
-      var single = new CorpusDirectory(directory);
+      var single = new CorpusDirectory(directory, sync);
       single.append(Trail.of(schedule), "!");
       single.flush();
     }
@@ -133,7 +126,7 @@ public final class CorpusDirectory {
               + " "
               + (at.length == trail.length ? mark : "-")
               + " "
-              + at.step);
+              + Subject.written(at.step));
       written.put(at, lines.size());
     }
   }
@@ -148,10 +141,12 @@ public final class CorpusDirectory {
     try {
       try {
         Files.write(draft, bytes);
+        sync.force(draft);
         Files.move(
             draft,
             directory.resolve(UUID.nameUUIDFromBytes(bytes) + SUFFIX),
             StandardCopyOption.ATOMIC_MOVE);
+        sync.force(directory);
       } finally {
         Files.deleteIfExists(draft);
       }

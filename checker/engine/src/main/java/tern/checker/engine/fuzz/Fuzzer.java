@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 
@@ -56,7 +57,15 @@ final class Fuzzer {
   void round(int more, BooleanSupplier late) {
     long until = Math.min(share, events + more);
     while (events < until && !late.getAsBoolean()) {
-      walk();
+      try {
+        walk();
+      } catch (InvalidProtocolException e) {
+        throw e.after(Subject.written(String.join(", ", trail.schedule())));
+      } finally {
+        var before = subject.violated();
+        subject.end();
+        report(before, 0);
+      }
     }
   }
 
@@ -82,6 +91,10 @@ final class Fuzzer {
   private void reset() {
     subject.reset();
     trail = Trail.START;
+    report(List.of(), 0);
+    if (subject.steps() == 0) {
+      events++; // a simulation that no longer starts must not keep the campaign from ending
+    }
   }
 
   /// Puts the system under test into the state of a corpus entry. Restores the entry's snapshot if
@@ -95,7 +108,7 @@ final class Fuzzer {
     subject.reset();
     for (var name : trail.schedule()) {
       int step = subject.find(name);
-      if (step < 0) { // the corpus comes from another version of the protocol
+      if (step < 0) { // the protocol is not deterministic
         reset();
         return;
       }
@@ -155,22 +168,28 @@ final class Fuzzer {
   private void take(int step) {
     var choice = subject.choice(step);
     var before = subject.violated();
+    trail = new Trail(trail, choice.name());
     subject.take(step);
     events++;
-    trail = new Trail(trail, choice.name());
     actions.add(choice.action());
     if (strategy == Strategy.UNIFORM && subject.violated().isEmpty()) {
       return;
     }
-    long feature = Subject.mix(subject.outline(), choice.action().hashCode());
+    long feature = Corpus.feature(subject, choice, 0);
+    report(before, feature);
+    if (strategy != Strategy.UNIFORM && subject.steps() > 0) {
+      remember(feature);
+      remember(Corpus.feature(subject, choice, 1));
+    }
+  }
+
+  /// Records the current violations that are not among those `before`.
+  private void report(List<String> before, long feature) {
     for (var name : subject.violated()) {
       if (!before.contains(name) && isNotable(name, feature)) {
-        hits.add(new Hit(name, trail.schedule(), Math.min(plan.events(), events * plan.threads())));
+        long total = Math.min(plan.events(), events * plan.threads());
+        hits.add(new Hit(name, trail.schedule(), total, subject.exception(name)));
       }
-    }
-    if (strategy != Strategy.UNIFORM && subject.steps() > 0) {
-      remember(feature << 1);
-      remember(Subject.mix(subject.detail(choice.node()), choice.action().hashCode()) << 1 | 1);
     }
   }
 

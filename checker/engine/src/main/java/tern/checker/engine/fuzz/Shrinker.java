@@ -100,6 +100,9 @@ public final class Shrinker {
   /// is enabled.
   private Optional<List<String>> violating(List<String> schedule, int most) {
     var taken = follow(subject, schedule, this::isViolated);
+    if (name.startsWith(Subject.CLOSE)) {
+      subject.end();
+    }
     for (int step = 0; step < subject.steps() && taken.size() < most && !isViolated(); step++) {
       if (subject.choice(step).owed()) {
         taken.add(subject.choice(step).name());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tern.checker.engine.Origin;
 import tern.checker.engine.Subject;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
@@ -44,8 +45,23 @@ public final class Triage {
   /// Examines a violation. Returns its shrunk form if no earlier violation had the same property
   /// and cause, or else empty.
   public Optional<Found> add(Hit hit) {
+    try {
+      return examine(hit);
+    } catch (OutOfMemoryError e) {
+      if (found.stream().anyMatch(it -> it.hit().name().equals(hit.name()))) {
+        throw e;
+      }
+      subject.tidy();
+      return keep(hit, Causes.UNKNOWN, hit.schedule(), false); // better unshrunk than lost
+    } finally {
+      subject.end();
+    }
+  }
+
+  private Optional<Found> examine(Hit hit) {
     var name = hit.name();
-    var known = found.stream().filter(it -> it.name().equals(name)).map(Found::cause).toList();
+    var known =
+        found.stream().filter(it -> it.hit().name().equals(name)).map(Found::cause).toList();
     if (!known.isEmpty() && (causes.equals(Causes.NONE) || !hasCredit(hit))) {
       return Optional.empty();
     }
@@ -70,10 +86,19 @@ public final class Triage {
     var shrinker = new Shrinker(subject, name, needed, other);
     boolean shortest = shrinker.shrink(states);
     var cause = causes.of(name, shrinker.schedule());
-    if (known.contains(cause)) {
-      return Optional.empty();
+    return known.contains(cause)
+        ? Optional.empty()
+        : keep(hit, cause, shrinker.schedule(), shortest);
+  }
+
+  private Optional<Found> keep(Hit hit, String cause, List<String> schedule, boolean shortest) {
+    var name = Origin.without(hit.name());
+    for (var other : found) {
+      if (other.name().equals(name) && !other.hit().name().equals(hit.name())) {
+        name = name.equals(hit.name()) ? name + " elsewhere" : hit.name();
+      }
     }
-    found.add(new Found(hit, cause, shrinker.schedule(), shortest));
+    found.add(new Found(name, hit, cause, schedule, shortest));
     return Optional.of(found.getLast());
   }
 

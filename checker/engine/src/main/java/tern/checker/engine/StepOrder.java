@@ -1,0 +1,106 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Sorts a system's enabled steps by name, and the outcomes of one event by the states that they
+/// lead to. Thread-safe.
+///
+/// Sorted outcomes are named `Elect [outcome 1]`, `Elect [outcome 2]` and so on. The names `Elect`
+/// and `Elect #2` count in the order in which the system lists its steps, because stored schedules
+/// use them in that sense.
+final class StepOrder<E> {
+  final StepTexts<E> texts;
+  private final WalkCache<?, ?, ?, E> tables;
+  private final TransitionCache<?, ?, ?, E> cache;
+  private final Comparator<Candidate> byName;
+
+  /// The text of each value that has been compared, by its index in the state vector and its id.
+  private final List<PagedArray<String>> contents = new ArrayList<>();
+
+  StepOrder(StepTexts<E> texts, WalkCache<?, ?, ?, E> tables) {
+    this.texts = texts;
+    this.tables = tables;
+    this.cache = tables.cache;
+    this.byName = Comparator.comparing(it -> tables.text(it.name()));
+    for (int place = 0; place < cache.tree.places; place++) {
+      contents.add(new PagedArray<>());
+    }
+  }
+
+  /// Returns the name of one of an event's outcomes. `index` counts from 0.
+  static String outcome(String event, int index) {
+    return event + " [outcome " + (index + 1) + "]";
+  }
+
+  /// Returns the indices of the initial states, sorted by those states.
+  int[] starts() {
+    var cells = new int[cache.starts()][cache.tree.places];
+    for (int start = 0; start < cells.length; start++) {
+      cache.initial(start, cells[start]);
+    }
+    return IntStream.range(0, cells.length)
+        .boxed()
+        .sorted((a, b) -> compare(cells[a], cells[b]))
+        .mapToInt(it -> it)
+        .toArray();
+  }
+
+  /// Sorts the steps from the index `first` on, which one call of the system has listed.
+  void sort(List<Candidate> enabled, int first, int[] cells) {
+    enabled.subList(first, enabled.size()).sort(byName);
+    int from = first;
+    for (int to = first + 1; to <= enabled.size(); to++) {
+      if (to == enabled.size() || enabled.get(to).name() != enabled.get(from).name()) {
+        if (to - from > 1) {
+          sortOutcomes(enabled.subList(from, to), enabled.subList(0, first), cells);
+        }
+        from = to;
+      }
+    }
+  }
+
+  private void sortOutcomes(List<Candidate> outcomes, List<Candidate> earlier, int[] cells) {
+    int name = outcomes.getFirst().name();
+    int index = (int) earlier.stream().filter(it -> it.name() == name).count();
+    var sorted = new ArrayList<Map.Entry<Candidate, int[]>>();
+    outcomes.forEach(it -> sorted.add(Map.entry(it, it.next(cache, cells))));
+    sorted.sort(
+        Map.Entry.<Candidate, int[]>comparingByValue(this::compare)
+            .thenComparing(it -> texts.contents(cache.event(it.getKey().event()))));
+    for (int i = 0; i < sorted.size(); i++) {
+      var step = sorted.get(i).getKey();
+      outcomes.set(i, step.with(tables.outcome(step, index + i)));
+    }
+  }
+
+  private int compare(int[] a, int[] b) {
+    int order = 0;
+    for (int place = 0; place < a.length && order == 0; place++) {
+      order = a[place] == b[place] ? 0 : text(place, a[place]).compareTo(text(place, b[place]));
+    }
+    return order;
+  }
+
+  private String text(int place, int number) {
+    return contents.get(place).get(number, () -> texts.contents(cache.valueAt(place, number)));
+  }
+
+  /// Returns the name that earlier releases gave each of the enabled steps.
+  List<String> formerNames(List<Candidate> enabled) {
+    var names = new String[enabled.size()];
+    var counts = new HashMap<String, Integer>();
+    IntStream.range(0, names.length)
+        .boxed()
+        .sorted(Comparator.comparingInt(step -> enabled.get(step).listed()))
+        .forEachOrdered(step -> {
+          var name = texts.formerName(cache.event(enabled.get(step).event()));
+          names[step] = WalkCache.numbered(name, counts.merge(name, 1, Integer::sum) - 1);
+        });
+    return List.of(names);
+  }
+}

@@ -1,0 +1,186 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Origin;
+import tern.checker.engine.Step;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Violated;
+import tern.checker.engine.Walker;
+import tern.checker.engine.fuzz.Hit;
+import tern.checker.engine.fuzz.Shrinker;
+
+/// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
+/// what was seen before. Not thread-safe.
+final class Replayer<S, E> {
+  /// The number of replays in which a violation must recur to count as deterministic.
+  private static final int REPEATS = 10;
+
+  final Subject subject;
+
+  /// Replays steps on `subject`, and leaves its walk open.
+  private final Function<List<String>, Run<S, E>> runner;
+
+  /// What a replay has shown.
+  ///
+  /// @param length the number of steps, apart from the choice of an initial state
+  record Run<S, E>(int length, List<E> events, List<S> states, Supplier<String> diagram) {
+    Run {
+      events = List.copyOf(events);
+      states = List.copyOf(states);
+    }
+  }
+
+  private Replayer(Subject subject, Function<List<String>, Run<S, E>> runner) {
+    this.subject = subject;
+    this.runner = runner;
+  }
+
+  static <S extends Simulation> Replayer<S, String> of(
+      Supplier<S> start, List<Property<S>> invariants) {
+    var simulated = new Simulated<>(start, invariants);
+    return new Replayer<>(simulated, simulated::run);
+  }
+
+  static <S, N, M, E> Replayer<S, E> of(
+      NodeSystem<S, N, M, E> system, List<Property<S>> invariants) {
+    var questions = invariants.stream().map(Check::<S, N>question).toList();
+    var walker = Walker.sorting(system, questions, StableText.outline(), new StableText<>(system));
+    int choices = system.starts().stream().distinct().count() > 1 ? 1 : 0;
+    return new Replayer<>(
+        walker,
+        steps -> {
+          var path = walker.path(steps);
+          var states =
+              Stream.concat(Stream.of(path.initial()), path.steps().stream().map(Step::next));
+          return new Run<>(
+              Math.max(0, steps.size() - choices),
+              path.steps().stream().map(Step::event).toList(),
+              states.toList(),
+              () -> Walk.along(system, path).diagram(-1, Paper.PLAIN));
+        });
+  }
+
+  /// Replays steps.
+  ///
+  /// @throws IllegalArgumentException if a step is not enabled
+  Schedule<S, E> replay(List<String> steps) {
+    return replay(steps, List.of());
+  }
+
+  private Schedule<S, E> replay(List<String> steps, List<Hit> seen) {
+    Run<S, E> run;
+    try {
+      run = runner.apply(steps);
+    } finally {
+      subject.end();
+    }
+    var lines = new StringBuilder();
+    for (var name : subject.violated()) {
+      var e = subject.exception(name);
+      if (e != null) {
+        // Compiled code may throw without message and stack trace, which the first exception had.
+        var first = seen.stream().filter(it -> it.name().equals(name)).map(Hit::exception);
+        lines.append(line(e.getStackTrace().length > 0 ? e : first.findFirst().orElse(e)));
+      }
+    }
+    return new Schedule<>(steps, run, subject.violated(), lines.toString());
+  }
+
+  /// Formats an exception with the stack frames that it comes from. Empty for null.
+  private static String line(@Nullable Throwable e) {
+    if (e == null) {
+      return "";
+    }
+    var frames = Origin.frames(e).stream().map(it -> " at " + it).collect(joining(","));
+    return e.toString().replace("\r\n", "\n") + frames + "\n";
+  }
+
+  /// Returns the schedule of steps that have been seen to end in the given violations. If replays
+  /// do not confirm that, the schedule has the violations as they were seen, and says so.
+  Schedule<S, E> confirm(List<String> steps, List<Hit> seen) {
+    var names = seen.stream().map(Hit::name).toList();
+    boolean repeats = true;
+    for (int i = 0; i < (seen.isEmpty() ? 0 : REPEATS) && repeats; i++) {
+      repeats = takes(steps) && subject.violated().containsAll(names);
+    }
+    try {
+      if (repeats) {
+        var schedule = replay(steps, seen);
+        if (schedule.violations.containsAll(names)) {
+          return schedule;
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      Violated.requireViolation(e); // otherwise a step was not enabled this time
+    }
+    return new Schedule<>(
+        steps,
+        new Run<>(steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps)),
+        names,
+        seen.stream().map(it -> line(it.exception())).collect(joining())
+            + "The same steps did not %s again: %s\n"
+                .formatted(seen.isEmpty() ? "apply" : "fail", notDeterministic()));
+  }
+
+  /// Takes steps as one whole walk, and returns whether all were enabled.
+  private boolean takes(List<String> steps) {
+    var taken = Shrinker.follow(subject, steps, () -> false);
+    subject.end();
+    return taken.size() == steps.size();
+  }
+
+  /// Replays steps twice, and returns a note if the replays differ in what the fuzzer can observe.
+  Optional<String> difference(List<String> steps) {
+    var one = observations(steps);
+    var other = observations(steps);
+    return IntStream.rangeClosed(0, steps.size())
+        .filter(i -> !one.get(i).equals(other.get(i)))
+        .mapToObj(i ->
+            "Two replays of the same steps differed %s: %s"
+                .formatted(i == 0 ? "at the start" : "after step " + i, notDeterministic()))
+        .findFirst();
+  }
+
+  private List<Object> observations(List<String> steps) {
+    var seen = new ArrayList<Object>();
+    subject.reset();
+    for (int i = 0; i <= steps.size(); i++) {
+      var enabled = IntStream.range(0, subject.steps()).mapToObj(it -> subject.choice(it).name());
+      seen.add(List.of(enabled.toList(), subject.outline(), subject.violated()));
+      int step = i < steps.size() ? subject.find(steps.get(i)) : -1;
+      if (step >= 0) {
+        subject.take(step);
+      }
+    }
+    subject.end();
+    return seen;
+  }
+
+  private String notDeterministic() {
+    return "the %s is not deterministic."
+        .formatted(subject.save() == null ? "simulation" : "protocol");
+  }
+
+  /// Runs a walk that returns its steps, ends it, and returns its schedule.
+  Schedule<S, E> observe(Supplier<List<String>> walk) {
+    try {
+      var steps = walk.get();
+      subject.end();
+      var seen =
+          subject.violated().stream().map(it -> new Hit(it, steps, 0, subject.exception(it)));
+      return confirm(steps, seen.toList());
+    } finally {
+      subject.end();
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Outline;
+import tern.checker.engine.StepTexts;
+
+/// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
+/// maps are sorted, and no hash code appears.
+final class StableText<E> implements StepTexts<E> {
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
+  private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+
+  /// The limit on nested objects whose fields are read. Unlike records, they may form a cycle.
+  private static final int DEPTH = 4;
+
+  private final NodeSystem<?, ?, ?, E> system;
+
+  StableText(NodeSystem<?, ?, ?, E> system) {
+    this.system = system;
+  }
+
+  static <N, M, E> Outline<N, M, E> outline() {
+    return new Outline<>(
+        StableText::words, _ -> "", StableText::words, event -> oneLine(name(event)));
+  }
+
+  /// Returns an event's name. It equals [Names#stored] wherever that cannot depend on the JVM.
+  static String name(Object event) {
+    var text = format(event, true, DEPTH);
+    return text.contains("{") || text.contains("[") ? text : withoutHashCodes(event);
+  }
+
+  /// Summarises a value for the fuzzer's coverage measurement. The summary is the sorted list of
+  /// the words in the value's text; numbers are omitted. Two values thus have the same summary if
+  /// they differ only in their counters, or in which of their parts is in which protocol phase.
+  private static String words(Object value) {
+    return WORD.matcher(withoutHashCodes(value))
+        .results()
+        .map(it -> it.group())
+        .sorted()
+        .toList()
+        .toString();
+  }
+
+  private static String withoutHashCodes(Object value) {
+    var stored = Names.stored(value);
+    return stored.contains("@") ? format(value, true, DEPTH) : stored;
+  }
+
+  @Override
+  public String contents(Object value) {
+    return format(value, false, DEPTH);
+  }
+
+  /// Returns the system's name for the action, unless that is a part of the event's `toString`
+  /// which [#name] has had to replace.
+  @Override
+  public String action(E event) {
+    var action = system.action(event);
+    var name = name(event);
+    return name.startsWith(action) || !event.toString().startsWith(action)
+        ? action
+        : Names.ofAction(name);
+  }
+
+  @Override
+  public String formerName(E event) {
+    return oneLine(Names.stored(event));
+  }
+
+  private static String oneLine(String name) {
+    return LINE_BREAK.matcher(name).replaceAll(" ");
+  }
+
+  /// Formats a value.
+  ///
+  /// @param own whether to use the `toString` of a user's class, which may omit fields
+  private static String format(@Nullable Object given, boolean own, int depth) {
+    if (given instanceof String || given instanceof Integer || given instanceof Boolean) {
+      return given.toString();
+    }
+    if (given instanceof Enum<?> constant) {
+      return own ? constant.toString() : constant.name();
+    }
+    Function<@Nullable Object, String> part = it -> format(it, own, depth);
+    var value = Containers.toJdk(given);
+    return switch (value) {
+      case Unreliable.OfProtocol<?>(var event, _) when own -> part.apply(event);
+      case Optional<?> optional -> optional.map(part).toString();
+      case Record record when !own -> Names.call(record, part);
+      case Record _, Collection<?> _, Map<?, ?> _ -> Names.format(value, part);
+      case null -> Names.format(null, part);
+      default -> object(value, own, depth);
+    };
+  }
+
+  private static String object(Object value, boolean own, int depth) {
+    var type = value.getClass();
+    if (type.isArray()) {
+      var elements = IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i));
+      return format(elements.toList(), own, depth - 1);
+    }
+    var text = value.toString();
+    boolean hasText = !text.startsWith(type.getName() + "@");
+    if (hasText && (own || !isOpen(type))) {
+      return text;
+    }
+    var name = type.isHidden() ? "lambda" : type.getSimpleName();
+    return depth <= 0
+        ? name
+        : fields(type)
+            .map(field -> format(get(field, value), own, depth - 1))
+            .collect(joining(", ", name + "(", ")"));
+  }
+
+  /// Returns the fields that hold an object's value: neither static nor a cache.
+  private static Stream<Field> fields(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, it -> it != null && isOpen(it), Class::getSuperclass)
+        .flatMap(
+            it -> Stream.of(it.getDeclaredFields()).sorted(Comparator.comparing(Field::getName)))
+        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+        .filter(it -> !it.isSynthetic() && !it.getName().matches("hash(Code)?"));
+  }
+
+  private static boolean isOpen(Class<?> type) {
+    return type.getModule().isOpen(type.getPackageName(), StableText.class.getModule());
+  }
+
+  private static @Nullable Object get(Field field, Object owner) {
+    try {
+      field.setAccessible(true);
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(field + " cannot be read", e);
+    }
+  }
+}
