@@ -41,6 +41,12 @@ final class ChildErrorsTest {
   }
 
   @Test
+  void aLivenessPropertyWithoutValueInTheInitialStateIsNoPass() throws IOException {
+    String error = error("Spec == x = 0 /\\ [][x' = x]_x\nOdd == <>(x[1] = 2)", "PROPERTY Odd", 0);
+    assertTrue(error.contains("was applied as a function"), error);
+  }
+
+  @Test
   void anErrorAfterWhichTlcExitsIsReported() throws IOException {
     // TLC cannot reconstruct a counterexample whose states depend on a counter.
     String definitions =

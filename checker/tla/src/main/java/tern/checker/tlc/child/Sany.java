@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +30,7 @@ import util.ToolIO;
 final class Sany {
   private final FilenameToStream resolver;
   private final SpecObj spec;
+  private final ByteArrayOutputStream log = new ByteArrayOutputStream();
 
   private Sany(String module, FilenameToStream resolver) {
     this.resolver = resolver;
@@ -40,7 +40,7 @@ final class Sany {
   static Fault faultOf(String module, FilenameToStream resolver) {
     Sany sany = new Sany(module, resolver);
     try {
-      SANY.frontEndMain(sany.spec, module, silent());
+      SANY.frontEndMain(sany.spec, module, new PrintStream(sany.log, true, StandardCharsets.UTF_8));
     } catch (FrontEndException failure) {
       return new Fault(Kind.PARSE, Faults.message(failure), List.of());
     }
@@ -77,9 +77,10 @@ final class Sany {
       // The parser stops just before the unexpected token.
       Token last = parser.token;
       Token at = last.next == null ? last : last.next;
+      // A current parser prints nothing on its own, but has already written to SANY's log.
       return new Fault(
           Kind.PARSE,
-          simplify(output.toString(StandardCharsets.UTF_8)),
+          simplify((output.size() > 0 ? output : log).toString(StandardCharsets.UTF_8)),
           List.of(new Spot(module, at.beginLine, at.beginColumn)));
     } catch (IOException _) {
       return null;
@@ -108,9 +109,9 @@ final class Sany {
 
   /// Returns the parser's output without its heading and its stack trace.
   private static String simplify(String output) {
-    int stack = output.indexOf("Residual stack trace");
-    return (stack < 0 ? output : output.substring(0, stack))
-        .replace("***Parse Error***", "")
+    return output
+        .replaceFirst("(?s)^.*?(\\*\\*\\*Parse Error\\*\\*\\*|(?=Lexical error))", "")
+        .replaceFirst("(?s)(Residual stack trace|Fatal errors while parsing).*", "")
         .strip();
   }
 
@@ -147,9 +148,5 @@ final class Sany {
     String text = end < 0 ? message : message.substring(end + 2);
     List<Spot> spots = Faults.spots(end < 0 ? "" : message.substring(0, end));
     return new Fault(Kind.PARSE, text.strip(), spots);
-  }
-
-  private static PrintStream silent() {
-    return new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
   }
 }
