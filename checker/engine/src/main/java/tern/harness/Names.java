@@ -37,9 +37,9 @@ final class Names {
     return format(Containers.toJdk(value), Names::text);
   }
 
-  /// Formats a value for use in a step's name. The result is that of [#text], except that
-  /// collections from outside the JDK keep their own `toString`. Step names are stored in fuzzing
-  /// corpora and in calls of [Fuzz#replay], so this format must never change.
+  /// Formats a value for use in a step's name; see also [StableText#name]. The result is that of
+  /// [#text], except that collections from outside the JDK keep their own `toString`. Step names
+  /// are stored in fuzzing corpora and in calls of [Fuzz#replay], so this format must never change.
   static String stored(@Nullable Object value) {
     return format(value, Names::stored);
   }

@@ -29,7 +29,8 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
     return List.of(present(initial(), "initial()"));
   }
 
-  /// Returns all steps that are enabled in a state, always in the same order.
+  /// Returns all steps that are enabled in a state. Their order may differ between JVMs, but not
+  /// between two calls.
   List<Step<S, E>> steps(S state);
 
   /// Returns the name of an event's action, as in the TLA+ spec. The default is a record's class

@@ -259,7 +259,7 @@ public final class Walk<S, N, M, E> {
       sent.add(take(effect, number));
     }
     return new Happening(
-        Names.stored(move.event()),
+        StableText.name(move.event()),
         option.node(),
         received,
         Differences.between(before, move.next()),

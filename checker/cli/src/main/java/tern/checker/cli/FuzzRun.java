@@ -70,13 +70,17 @@ final class FuzzRun {
   ///
   /// @param log the file for the longest walk, or null
   boolean run(Plan plan, @Nullable Path log) {
-    var corpus = options.corpus(binding.name(), target.corpusKeys()).map(CorpusDirectory::new);
+    var corpus =
+        options.corpus(binding.name(), target.corpusKeys()).map(CorpusDirectory::ofSettings);
     var campaign = new Campaign(target.subject(), plan, corpus.orElse(null));
     var triage = target.triage();
     var report = new FuzzReport(binding, plan, command, campaign::events);
     options.output().ifPresent(it -> checkTests(it.directory(), report));
     var outOfTime = plan.clock();
     campaign.run(hits -> {
+      if (campaign.events() == 0) {
+        campaign.notes().forEach(report::note);
+      }
       var wanted =
           hits.stream()
               .filter(hit -> !target.reachesGoal(hit.name()) && isWanted(hit.name(), outOfTime))
@@ -96,6 +100,7 @@ final class FuzzRun {
     report.stopClock();
     traces.keySet().stream().sorted(target.order()).forEach(found -> summarise(found, report));
     faults.stream().map(Fault::toString).forEach(report.json.putArray("network")::add);
+    campaign.notes().forEach(report.json.putArray("corpusNotes")::add);
     var notes = target.coverage(campaign, isDone(), report.json.put("corpus", campaign.corpus()));
     boolean found =
         report.finish(campaign.walks(), ", %,d novel states".formatted(campaign.corpus()), notes);
@@ -127,7 +132,7 @@ final class FuzzRun {
   }
 
   private boolean isKnown(String name) {
-    return traces.keySet().stream().anyMatch(it -> it.name().equals(name));
+    return traces.keySet().stream().anyMatch(it -> it.hit().name().equals(name));
   }
 
   private boolean isDone() {
@@ -146,7 +151,11 @@ final class FuzzRun {
             : steps(found.schedule());
     report
         .publish(
-            found.name(), words(found.name(), found.cause()), trace::diagram, text, trace::steps)
+            found.hit().name(),
+            words(found.name(), found.cause()),
+            trace::diagram,
+            text,
+            trace::steps)
         .ifPresent(file -> {
           files.put(found, file);
           var test = ViolationFiles.test(file);

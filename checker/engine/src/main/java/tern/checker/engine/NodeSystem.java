@@ -33,8 +33,9 @@ public interface NodeSystem<S, N, M, E> {
   /// [Move#cost] is an index into this list, which may have up to 63 counters.
   List<Integer> purse();
 
-  /// Returns the moves that a node can take without receiving a message, always in the same order.
-  /// Include moves regardless of the budget: the engine disables those whose counter is exhausted.
+  /// Returns the moves that a node can take without receiving a message. Their order may differ
+  /// between JVMs, but not between two calls. Include moves regardless of the budget: the engine
+  /// disables those whose counter is exhausted.
   List<Move<N, M, E>> moves(int node, N value);
 
   /// Returns the moves by which a channel's receiver can handle a message. Each move removes the
