@@ -13,8 +13,11 @@ import tern.tla.Cleanup;
 /// cannot tell, since the releases of TLC lack fixes that older nightly builds have.
 final class BugProbes {
   private static final Map<Question, Boolean> ANSWERS = new ConcurrentHashMap<>();
+
+  /// The bugs whose fix is to refuse the spec.
   private static final Set<KnownBug> REFUSED =
       Set.of(KnownBug.STRONG_FAIRNESS, KnownBug.ALWAYS_IN_SPEC);
+
   private static final String STILL = "Spec == x = 0 /\\ [][x' = x]_x\n";
 
   private record Question(TlcJar jar, KnownBug bug) {}
@@ -40,7 +43,7 @@ final class BugProbes {
     Path directory = Cleanup.temporaryDirectory();
     try (TlcRun run = TlcRun.start(jar, spec(bug, directory), TlcOptions.workers(1), _ -> {})) {
       Verdict verdict = run.awaitVerdict();
-      // The fix for some bugs is to refuse the spec. Any other failure does not show a fix.
+      // An unexpected failure does not show that TLC has the fix.
       return isWrong(bug, verdict) || (verdict instanceof Verdict.Failed && !REFUSED.contains(bug));
     } finally {
       Cleanup.delete(directory);

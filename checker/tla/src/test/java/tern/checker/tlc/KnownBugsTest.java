@@ -55,11 +55,19 @@ final class KnownBugsTest {
         Sum[n \\in 1..2] == IF n = 1 THEN x[1] ELSE Sum[n - 1] + n
         Zeros == [i \\in 1..2 |-> 0]
         LeadsTo(p, q) == p ~> q
+        ---- MODULE Inner ----
+        CONSTANT more
+        RECURSIVE Grow(_, _)
+        Grow(s, n) == IF n = 0 THEN s ELSE Grow(s \\o more, n - 1) \\* affected
+        ====
+        With(m) == INSTANCE Inner WITH more <- m
         Unused == Tail(Fill(2))[1]
         Next ==
           \\/ x' = <<Rest(Fill(2))[1]>>
           \\/ x' = <<Head([Sum EXCEPT ![1] = 3])>> \\* affected
           \\/ x' = x /\\ <<7, 0>> = Fill(2) \\* affected
+          \\/ x' = With(Fill(2))!Grow(x, 1)
+          \\/ x' = x /\\ Fill(2) \\in Seq(Nat) \\* affected
           \\/ x' = <<Fill(2)[1], Len(Fill(2))>>
           \\/ x' = Tail([[i \\in 1..2 |-> x[1]] EXCEPT ![2] = 1])
           \\/ x' = <<Tail([Zeros EXCEPT ![2] = 1])[1]>>
