@@ -1,6 +1,7 @@
 package tern.checker.conform;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,12 +92,18 @@ final class ClassSide<S, E> implements GraphListener {
   }
 
   private <N> Function<Limits, StateGraph<S, E>> stages(NodeSystem<S, N, ?, E> system) {
-    var questions =
-        shared.stream()
-            .map(properties::get)
-            .map(it -> Question.<S, N>ofState(it.name(), Question.Kind.INVARIANT, it.test()));
+    var questions = new ArrayList<Question<S, N>>();
+    var seen = new HashMap<String, Integer>();
+    for (int index : shared) {
+      var it = properties.get(index);
+      // A caller may pass its own version of a declared property, but questions need distinct
+      // names.
+      int count = seen.merge(it.name(), 1, Integer::sum);
+      var name = count == 1 ? it.name() : "%s (definition %s)".formatted(it.name(), count);
+      questions.add(Question.ofState(name, Question.Kind.INVARIANT, it.test()));
+    }
     int threads = Runtime.getRuntime().availableProcessors();
-    return new Explorer(threads).inStages(system, questions.toList());
+    return new Explorer(threads).inStages(system, questions);
   }
 
   /// Explores one more stage, unless a limit has been reached. Returns whether it did.

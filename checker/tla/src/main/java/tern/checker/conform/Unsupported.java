@@ -1,6 +1,7 @@
 package tern.checker.conform;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.SpecOutline;
@@ -54,14 +55,23 @@ final class Unsupported {
   }
 
   private static String hidden(ActionCall ours, ActionCall theirs, SpecOutline outline) {
-    var operator = outline.operators().get(theirs.name());
-    var place =
-        operator == null ? "" : operator.spot().module() + ".tla:" + operator.spot().line() + ": ";
-    var message =
-        theirs.parameters().isEmpty()
-            ? "Tern does not support an action under a condition, or with parameters that depend on the state, and sees %s as %s: in Next, quantify over a constant set, and move the condition into %s"
-            : "Tern does not support an action inside another action, such as a PlusCal label, and sees %s as %s: call %s directly in Next";
-    return place + message.formatted(ours, theirs, ours.name());
+    var inner = Objects.requireNonNull(outline.operators().get(ours.name()));
+    var outer = outline.operators().get(theirs.name());
+    var spot = outer == null ? inner.spot() : outer.spot();
+    String message;
+    if (outer != null && !ours.name().equals(theirs.name()) && spot.equals(inner.spot())) {
+      // All operators of an INSTANCE have the position of that statement.
+      message =
+          "the actions of an INSTANCE, and sees %s as %s: use EXTENDS for the module that defines %s";
+    } else if (theirs.parameters().isEmpty()) {
+      message =
+          "an action under a condition, or with parameters that depend on the state, and sees %s as %s: in Next, quantify over a constant set, and move the condition into %s";
+    } else {
+      message =
+          "an action inside another action, such as a PlusCal label, and sees %s as %s: call %s directly in Next";
+    }
+    return "%s.tla:%s: Tern does not support %s"
+        .formatted(spot.module(), spot.line(), message.formatted(ours, theirs, ours.name()));
   }
 
   /// Returns `failure`, or an exception that also says what to do if a module is missing.

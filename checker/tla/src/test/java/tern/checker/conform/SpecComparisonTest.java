@@ -102,6 +102,7 @@ final class SpecComparisonTest {
   @Test
   void everyPropertyOfTheClassIsComparedThoughAnotherHasItsName() throws IOException {
     var module = spec(UP_TO_THREE + "Small == x < 3", "");
+    Files.delete(directory.resolve("Count.cfg"));
     Property<State> right = always("Small", state -> state.x() < 3);
     var weak = count(3, List.of(always("Small", _ -> true)));
     var outcome = SameGraph.of(weak, module, new ByName<>(), List.of(right));
@@ -304,6 +305,17 @@ final class SpecComparisonTest {
     assertEquals(
         "Count.tla:6: Tern does not support an action under a condition, or with parameters that depend on the state, and sees Add(1) as Next: in Next, quantify over a constant set, and move the condition into Add",
         refusal(count, spec(definitions.formatted("{x + 1} : Add(n)"), "")));
+  }
+
+  @Test
+  void anInstantiatedNextStateRelationIsRefusedWithAdvice() throws IOException {
+    spec(UP_TO_THREE.replace("Spec ==", "Next == Inc\nSpec ==").replace("[Inc]", "[Next]"), "");
+    var module =
+        Files.writeString(
+            directory.resolve("Top.tla"), "---- MODULE Top ----\nVARIABLE x\nINSTANCE Count\n====");
+    assertEquals(
+        "Top.tla:3: Tern does not support the actions of an INSTANCE, and sees Inc as Next: use EXTENDS for the module that defines Inc",
+        refusal(count(3), module));
   }
 
   @Test
