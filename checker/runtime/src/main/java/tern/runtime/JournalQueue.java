@@ -37,8 +37,13 @@ final class JournalQueue {
 
   /// Restores a rank and its storage from the journal records of the previous process.
   static NodeState recover(Rules first, Rank rank, Vector<JournalRecord> records, Storage storage) {
-    if (!(records.head() instanceof Checkpoint start) || !start.rank().equals(rank)) {
+    if (!(records.head() instanceof Checkpoint start)) {
       throw new StopException("the journal does not begin with a checkpoint of " + Names.of(rank));
+    }
+    if (!start.rank().equals(rank)) {
+      throw new StopException(
+          "%s has the journal of %s; restore the right journal"
+              .formatted(Names.of(rank), Names.of(start.rank())));
     }
     long identity = storage.identity();
     if (start.lineage().storage() != 0 && start.lineage().storage() != identity) {

@@ -55,7 +55,7 @@ public record Lineage(
   Option<String> objection(Lineage known, int life) {
     if (journal != 0 && journal != known.journal) {
       return Option.some(
-          "has lost its journal, or the journal and the monitor's are from different clusters;"
+          "has lost its journal, or its journal and the monitor's belong to different clusters;"
               + " restore the right journal");
     }
     return Option.when(

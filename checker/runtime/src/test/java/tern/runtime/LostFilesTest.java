@@ -72,7 +72,7 @@ class LostFilesTest {
   @Test
   void aRankWithTheJournalOfAnotherRankDoesNotStart() {
     assertEquals(
-        "the journal does not begin with a checkpoint of r1",
+        "r1 has the journal of r0; restore the right journal",
         assertThrows(StopException.class, () -> cluster.start(R1, journal())).getMessage());
   }
 

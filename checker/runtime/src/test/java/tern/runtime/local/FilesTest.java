@@ -184,6 +184,17 @@ class FilesTest {
   }
 
   @Test
+  void theMonitorRefusesTheJournalOfARank(@TempDir Path home) {
+    var site = new Site(Fixtures.MODEL, home);
+    try (var file = new RecordFile<>(site.journal("monitor"), JournalRecord.class, Disk.PLAIN)) {
+      file.replace(
+          new Node(Fixtures.MODEL, R0, Vector.empty(), new FileStorage(home)).ready().records());
+    }
+    var line = assertThrows(StopException.class, () -> site.monitor(_ -> {}).close()).toString();
+    assertTrue(line.contains(site.journal("monitor").toString()), line);
+  }
+
+  @Test
   void aStoreIsBehindWhileItsDirtyFilesFillAnEighthOfItsCapacity(@TempDir Path home)
       throws IOException {
     FileStorage.create(home, Fixtures.MODEL.rules().tree());

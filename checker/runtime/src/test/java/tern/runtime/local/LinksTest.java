@@ -115,7 +115,7 @@ class LinksTest {
   }
 
   @Test
-  void aLinkThatBrokeWithoutLossContinuesAfterOneWarning() {
+  void aLinkThatBrokeWithoutLossContinuesAfterAWarning() {
     var r0 = start("r0");
     var r1 = start("r1");
     for (int i = 1; i <= 2; i++) {
