@@ -1,13 +1,8 @@
 package tern.harness;
 
-import static java.util.stream.Collectors.toSet;
-
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
@@ -15,12 +10,8 @@ import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.StateGraph.Caught;
-import tern.checker.engine.Step;
-import tern.checker.engine.liveness.Lasso;
 import tern.harness.Property.Kind;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
@@ -52,12 +43,6 @@ public final class Check<S, E> {
 
     Explored<S, N, M, E> withoutQuestions() {
       return new Explored<>(system, List.of());
-    }
-
-    String text(Path<S, E> path, List<Step<S, E>> cycle, int repeated, Paper paper) {
-      var walk = Walk.along(system, path);
-      cycle.forEach(walk::take);
-      return walk.diagram(repeated, paper);
     }
   }
 
@@ -177,117 +162,7 @@ public final class Check<S, E> {
   ///
   /// Internal: this method may change with any release.
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
-    var eventually = new Eventually<>(protocol.system(), properties, graph);
-    var caught = Stream.concat(graph.caught().stream(), eventually.caught().stream()).toList();
-    var violations = new ArrayList<Violation<S, E>>();
-    graph.failures().forEach((name, state) -> violations.add(failure(graph, name, state)));
-    caught.forEach(it -> violations.add(exception(graph, it, violations)));
-    var verdicts = new Verdicts(graph, caught, violations);
-    int question = 0;
-    for (var property : properties) {
-      if (property.kind() == Kind.EVENTUALLY) {
-        var name = property.name();
-        var violation = eventually.lasso(name).map(lasso -> violation(name, lasso));
-        verdicts.add(name, violation, !eventually.isFalseAtFailure(name));
-      } else {
-        verdicts.add(question++);
-      }
-    }
-    int checked = properties.size() + graph.questions().size() - question;
-    while (question < graph.questions().size()) {
-      verdicts.add(question++);
-    }
-    return new Result<>(graph, checked, violations, verdicts.undecided, eventually.fairness());
-  }
-
-  /// Sorts properties into those that are violated, those that hold, and those that are undecided.
-  private final class Verdicts {
-    private final StateGraph<S, E> graph;
-    private final Set<String> threw;
-    private final List<Violation<S, E>> violations;
-    private final List<String> undecided = new ArrayList<>();
-
-    Verdicts(StateGraph<S, E> graph, List<Caught> caught, List<Violation<S, E>> violations) {
-      this.graph = graph;
-      this.threw = caught.stream().map(it -> it.thrown().property()).collect(toSet());
-      this.violations = violations;
-    }
-
-    /// Whether the property was evaluated in every reachable state. A step that throws leaves its
-    /// successors unknown.
-    private boolean isExhaustive(String property) {
-      return graph.complete() && !threw.contains("") && !threw.contains(property);
-    }
-
-    void add(String property, Optional<Violation<S, E>> violation, boolean decidable) {
-      violation.ifPresent(violations::add);
-      if (violation.isEmpty() && !(decidable && isExhaustive(property))) {
-        undecided.add(property);
-      }
-    }
-
-    /// Adds the verdict of the graph's question with the given index.
-    void add(int question) {
-      var verdict = graph.verdicts().get(question);
-      var name = verdict.name();
-      if (verdict.kind() != Question.Kind.REACH) {
-        add(name, graph.witness(question).map(path -> violation(name, path)), true);
-      } else if (!verdict.holds()) {
-        add(
-            name,
-            isExhaustive(name) ? Optional.of(unreached(graph, name)) : Optional.empty(),
-            true);
-      }
-    }
-  }
-
-  /// Returns the violation for an exception. Its name includes the place in the code only if one of
-  /// the `earlier` violations has the plain name, as in [Fuzz].
-  private Violation<S, E> exception(
-      StateGraph<S, E> graph, Caught caught, List<Violation<S, E>> earlier) {
-    var thrown = caught.thrown();
-    var path = graph.path(caught.state());
-    var what =
-        "✗ %s throws after %s: %s"
-            .formatted(
-                thrown.property().isEmpty() ? "the protocol" : thrown.property(),
-                steps(path.length()),
-                thrown.description());
-    boolean taken = earlier.stream().anyMatch(it -> it.property().equals(thrown.name()));
-    return violation(taken ? thrown.key() : thrown.name(), what, path, List.of(), NONE_REPEATED);
-  }
-
-  private Violation<S, E> failure(StateGraph<S, E> graph, String name, int state) {
-    return violation(name, "✗ " + name, graph.path(state), List.of(), NONE_REPEATED);
-  }
-
-  private static final int NONE_REPEATED = -1;
-
-  private Violation<S, E> violation(String name, Path<S, E> path) {
-    var what = "✗ %s does not hold after %s".formatted(name, steps(path.length()));
-    return violation(name, what, path, List.of(), NONE_REPEATED);
-  }
-
-  private Violation<S, E> unreached(StateGraph<S, E> graph, String name) {
-    var what =
-        Plain.of("✗ %s is not reachable: %,d states, complete".formatted(name, graph.size()));
-    var nowhere = new Path<S, E>(graph.state(StateGraph.INITIAL), List.of());
-    return new Violation<>(name, what, nowhere, List.of(), what + "\n");
-  }
-
-  private Violation<S, E> violation(String name, Lasso<S, E> lasso) {
-    var cycle = lasso.cycle();
-    var what =
-        "✗ %s does not hold: %s it stays false forever"
-            .formatted(
-                name, cycle.isEmpty() ? "at the end" : "in a loop of " + steps(cycle.size()));
-    return violation(name, what, lasso.stem(), cycle, cycle.size());
-  }
-
-  private Violation<S, E> violation(
-      String name, String what, Path<S, E> path, List<Step<S, E>> cycle, int repeated) {
-    var text = protocol.text(path, cycle, repeated, paper) + Plain.of(what) + "\n";
-    return new Violation<>(name, Plain.of(what), path, cycle, text);
+    return Verdicts.of(protocol.system(), properties, graph, paper);
   }
 
   static String steps(int count) {

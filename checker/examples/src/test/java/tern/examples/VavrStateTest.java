@@ -1,6 +1,7 @@
 package tern.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vavr.Tuple;
 import io.vavr.collection.HashSet;
@@ -12,8 +13,11 @@ import io.vavr.control.Option;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Step;
+import tern.harness.Check;
 import tern.harness.Fuzz;
+import tern.harness.Property;
 import tern.harness.StateMachine;
 import tern.harness.Walk;
 
@@ -87,6 +91,14 @@ class VavrStateTest {
     var wide = Tree.of(1, Tree.of(2), Tree.of(3));
     var deep = Tree.of(1, Tree.of(2, Tree.of(3)));
     assertChanges(wide, deep, "x: " + wide + " → " + deep);
+  }
+
+  @Test
+  void aChangeInsideAVavrContainerIsRefused() {
+    var inner = new java.util.HashSet<Integer>();
+    var before = TreeMap.of(1, Option.some(Tuple.of(2, Vector.of(inner))));
+    var check = Check.of(new OneStep(before, 0), Property.always("Adds", _ -> inner.add(0)));
+    assertThrows(InvalidProtocolException.class, check::run);
   }
 
   /// Corpora and calls of `replay` store the names of steps, so these use vavr's own text.

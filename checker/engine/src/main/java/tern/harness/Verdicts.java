@@ -1,0 +1,130 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.StateGraph.Caught;
+import tern.checker.engine.Step;
+import tern.checker.engine.liveness.Lasso;
+
+/// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
+/// violated or undecided, and draws the counterexamples.
+final class Verdicts<S, E> {
+  private static final int NONE_REPEATED = -1;
+
+  private final NodeSystem<S, ?, ?, E> system;
+  private final StateGraph<S, E> graph;
+  private final Paper paper;
+  private final List<Violation<S, E>> violations = new ArrayList<>();
+  private final List<String> undecided = new ArrayList<>();
+
+  /// The names of the properties that have thrown, and an empty string if the protocol has.
+  private final Set<String> threw = new HashSet<>();
+
+  private Verdicts(NodeSystem<S, ?, ?, E> system, StateGraph<S, E> graph, Paper paper) {
+    this.system = system;
+    this.graph = graph;
+    this.paper = paper;
+  }
+
+  /// Returns the result for `properties`, and for the further questions of `graph`.
+  static <S, E> Result<S, E> of(
+      NodeSystem<S, ?, ?, E> system,
+      List<Property<S>> properties,
+      StateGraph<S, E> graph,
+      Paper paper) {
+    return new Verdicts<>(system, graph, paper).result(properties);
+  }
+
+  private Result<S, E> result(List<Property<S>> properties) {
+    var eventually = new Eventually<>(system, properties, graph);
+    graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
+    graph.caught().forEach(this::addException);
+    eventually.caught().forEach(this::addException);
+    int question = 0;
+    for (var property : properties) {
+      if (property.kind() == Property.Kind.EVENTUALLY) {
+        addLiveness(property.name(), eventually);
+      } else {
+        addQuestion(question++);
+      }
+    }
+    int checked = properties.size() + graph.questions().size() - question;
+    while (question < graph.questions().size()) {
+      addQuestion(question++);
+    }
+    return new Result<>(graph, checked, violations, undecided, eventually.fairness());
+  }
+
+  /// Adds the violation for an exception. Its name includes the place in the code only if an
+  /// earlier violation has the plain name, as in [Fuzz].
+  private void addException(Caught caught) {
+    var thrown = caught.thrown();
+    var path = graph.path(caught.state());
+    var who = thrown.property().isEmpty() ? "the protocol" : thrown.property();
+    boolean taken = violations.stream().anyMatch(it -> it.property().equals(thrown.name()));
+    threw.add(thrown.property());
+    violated(
+        taken ? thrown.key() : thrown.name(),
+        "%s throws after %s: %s".formatted(who, Check.steps(path.length()), thrown.description()),
+        path);
+  }
+
+  private void addQuestion(int question) {
+    var verdict = graph.verdicts().get(question);
+    var name = verdict.name();
+    if (verdict.witness().isEmpty() && !isExhaustive(name)) {
+      undecided.add(name);
+    } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {
+      var what = line("%s is not reachable: %,d states, complete".formatted(name, graph.size()));
+      var nowhere = new Path<S, E>(graph.state(StateGraph.INITIAL), List.of());
+      violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
+    } else if (!verdict.holds()) {
+      var path = graph.witness(question).orElseThrow();
+      violated(name, name + " does not hold after " + Check.steps(path.length()), path);
+    }
+  }
+
+  private void addLiveness(String name, Eventually<S, E> eventually) {
+    var lasso = eventually.lasso(name);
+    if (lasso.isPresent()) {
+      violated(name, lasso.get());
+    } else if (!isExhaustive(name) || eventually.isFalseAtFailure(name)) {
+      undecided.add(name);
+    }
+  }
+
+  /// Whether a property was evaluated in every reachable state. A step that throws leaves its
+  /// successors unknown.
+  private boolean isExhaustive(String property) {
+    return graph.complete() && !threw.contains("") && !threw.contains(property);
+  }
+
+  private void violated(String name, Lasso<S, E> lasso) {
+    var cycle = lasso.cycle();
+    var where = cycle.isEmpty() ? "at the end" : "in a loop of " + Check.steps(cycle.size());
+    var what = "%s does not hold: %s it stays false forever".formatted(name, where);
+    violated(name, what, lasso.stem(), cycle, cycle.size());
+  }
+
+  private void violated(String name, String what, Path<S, E> path) {
+    violated(name, what, path, List.of(), NONE_REPEATED);
+  }
+
+  private void violated(
+      String name, String what, Path<S, E> path, List<Step<S, E>> cycle, int repeated) {
+    var steps = new ArrayList<>(path.steps());
+    steps.addAll(cycle);
+    var diagram = Walk.along(system, new Path<>(path.initial(), steps)).diagram(repeated, paper);
+    violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));
+  }
+
+  private static String line(String what) {
+    return "✗ " + Plain.of(what);
+  }
+}
