@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.fuzz.EventLog;
 import tern.kernel.Event;
+import tern.runtime.daemon.Fault;
 import tern.tla.trace.TraceHead;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -51,28 +52,35 @@ public final class Outcome {
   private Optional<String> untested() {
     boolean disturbed =
         plan.monitorKills() + replay.treeChanges() > 0
-            || replay.events().stream()
-                .anyMatch(it ->
-                    it instanceof Event.ExportLoggedFinish
-                        || it instanceof Event.Halt
-                        || it instanceof Event.PublishStopping);
+            || occurred(Event.ExportLoggedFinish.class)
+            || occurred(Event.Halt.class)
+            || occurred(Event.PublishStopping.class);
     if (!disturbed || load.writes() == 0) {
       return Optional.of(
           "the run tested nothing: %s; raise --handovers or --kill"
               .formatted(disturbed ? "no write was acknowledged" : "nothing migrated or failed"));
     }
-    return plan.setup()
-        .fault()
-        .map(fault ->
-            "the fault %s had no effect that the checks could see; raise %s"
-                .formatted(
-                    fault,
-                    switch (fault) {
-                      case THAWED, EMPTY_EXPORT, LOSSY -> "--handovers";
-                      case EARLY_ACK, UNSYNCED -> "--kill and --slow-disk";
-                      case EMPTY_IMPORT, EMPTY_CHECKPOINT -> "--kill and --files";
-                    }))
-        .toJavaOptional();
+    return plan.setup().fault().toJavaOptional().flatMap(this::unexercised);
+  }
+
+  /// Returns the reason why a fault could not have shown in this run, if there is one.
+  private Optional<String> unexercised(Fault fault) {
+    boolean needsMigration =
+        fault == Fault.THAWED
+            || fault == Fault.EMPTY_EXPORT
+            || fault == Fault.LOSSY
+            || fault == Fault.EMPTY_IMPORT;
+    boolean needsFailure = !needsMigration || fault == Fault.EMPTY_IMPORT;
+    if (needsMigration && !occurred(Event.ExportLoggedFinish.class)) {
+      return Optional.of("the fault %s needs a migration; raise --handovers".formatted(fault));
+    }
+    return needsFailure && !occurred(Event.Halt.class)
+        ? Optional.of("the fault %s needs a rank to fail; raise --kill".formatted(fault))
+        : Optional.empty();
+  }
+
+  private boolean occurred(Class<? extends Event> action) {
+    return replay.events().stream().anyMatch(action::isInstance);
   }
 
   private boolean nothingFailed() {

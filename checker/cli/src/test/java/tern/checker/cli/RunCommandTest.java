@@ -80,7 +80,7 @@ class RunCommandTest {
     says(
         tern(2, "run --ranks 2 --clients 0 --files 1 --handovers 0 --kill 1 --fault lossy"),
         "The run is INCONCLUSIVE.",
-        "the fault lossy had no effect that the checks could see; raise --handovers");
+        "the fault lossy needs a migration; raise --handovers");
   }
 
   @Test

@@ -41,8 +41,6 @@ final class ChildProcess implements AutoCloseable {
     Path directory = Cleanup.temporaryDirectory();
     try {
       configure(directory, config);
-      // A current TLC contacts a server for usage statistics, unless its home directory opts out.
-      write(directory, ".tlaplus/esc.txt", "NO_STATISTICS\n");
       Process process =
           Cleanup.start(
               new ProcessBuilder(command(jar, directory, options)).directory(directory.toFile()));
@@ -86,7 +84,7 @@ final class ChildProcess implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(options.arguments());
     command.add("-Djava.io.tmpdir=" + directory);
-    command.add("-Duser.home=" + directory);
+    command.add(TlcJar.withoutStatistics(directory));
     command.add("-cp");
     command.add(jar.path() + File.pathSeparator + ownClasses());
     command.add(ChildMain.class.getName());

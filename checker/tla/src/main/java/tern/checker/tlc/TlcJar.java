@@ -84,4 +84,11 @@ public record TlcJar(Path path) {
       throw new IllegalStateException("not a file: " + file, failure);
     }
   }
+
+  /// Returns the JVM option that keeps a current TLC from contacting a server for usage statistics.
+  /// The option makes `directory` TLC's home directory, and this method writes TLC's opt-out there.
+  public static String withoutStatistics(Path directory) {
+    ChildProcess.write(directory, ".tlaplus/esc.txt", "NO_STATISTICS\n");
+    return "-Duser.home=" + directory;
+  }
 }

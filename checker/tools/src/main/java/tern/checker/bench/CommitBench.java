@@ -104,6 +104,7 @@ record CommitBench(Path sources, TlcJar tlc) {
             new ProcessBuilder(
                     java,
                     "-XX:+UseParallelGC",
+                    TlcJar.withoutStatistics(directory),
                     "-cp",
                     tlc.path().toString(),
                     "tlc2.TLC",
