@@ -18,6 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.model.Manifest.Protocol;
+import tern.checker.model.ModelPath;
 import tern.checker.page.Browser;
 import tern.checker.page.PageServer;
 import tern.checker.run.Jvm;
@@ -176,7 +177,7 @@ final class RunCommand extends Subcommand {
         out.println(outcome.json());
       }
       if (trace != null) {
-        OutputFile.write(trace, outcome.trace(head(plan)));
+        OutputFile.write(trace, outcome.trace(ModelPath.stored(head(plan), trace)));
       }
       if (outcome.inconclusive().isPresent()) {
         throw new UserError(outcome.inconclusive().get());

@@ -133,7 +133,7 @@ final class ValidateCommand extends Subcommand {
           onKernel(
               name,
               size.map(it -> models.generate(it, older))
-                  .orElseGet(() -> models.choose(name, older)),
+                  .orElseGet(() -> models.choose(String.valueOf(chosen.head().model()), older)),
               log,
               mode);
       if (former.result.mismatch().isEmpty()) {
