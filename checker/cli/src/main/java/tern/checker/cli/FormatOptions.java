@@ -52,6 +52,7 @@ final class FormatOptions {
   private @Nullable CommandSpec command;
 
   private boolean hinted;
+  private boolean widthNoted;
 
   TraceFormat format() {
     return format;
@@ -67,6 +68,9 @@ final class FormatOptions {
   void check() {
     if (width != null && width < Paper.LEAST) {
       throw new UserError("--width must be at least " + Paper.LEAST + ", but is " + width);
+    }
+    if (format != TraceFormat.TERMINAL) {
+      ignoreWidth("--format " + format + " is not drawn to a width");
     }
     if (format == TraceFormat.TLA) {
       module().check();
@@ -106,6 +110,14 @@ final class FormatOptions {
   void checkTable(String advice) {
     if (!printsDiagram()) {
       throw new UserError("--format and --output apply only to a single trace; " + advice);
+    }
+    ignoreWidth("no diagram is printed; " + advice);
+  }
+
+  private void ignoreWidth(String reason) {
+    if (!widthNoted && command != null && command.userObject() instanceof Subcommand owner) {
+      widthNoted = true;
+      owner.ignore("--width", reason);
     }
   }
 

@@ -38,9 +38,12 @@ public final class ClassCheck {
       ClassBinding binding, Limits limits, @Nullable TlcJar tlc, @Nullable Path module) {
     long begin = System.nanoTime();
     var deadline = Deadline.in(limits.time());
-    var graph = Search.explore(binding.name(), binding.system(), binding.questions(), limits);
     boolean hasSpec =
         module != null || !binding.module().isEmpty() || SpecFile.find(binding).isPresent();
+    if (tlc != null && hasSpec) {
+      var _ = binding.spec(module);
+    }
+    var graph = Search.explore(binding.name(), binding.system(), binding.questions(), limits);
     this.binding = binding;
     this.explored = binding.evaluate(graph, limits, 0);
     this.compared =

@@ -161,6 +161,23 @@ final class FuzzOutputTest {
   }
 
   @Test
+  void anExceptionIsSavedLikeAnyOtherViolation() {
+    tern(1, "fuzz org.example.Divider --events 100 --random-seed 1 --output TMP");
+    assertEquals(
+        Set.of(
+            "Divider-Small.ndjson",
+            "Divider-Quotient-throws-ArithmeticException.ndjson",
+            "Divider-throws-IllegalStateException.ndjson"),
+        files(".ndjson"));
+    assertContains(
+        tern(0, "explain TMP/Divider-Quotient-throws-ArithmeticException.ndjson").out(),
+        "✗ Quotient throws at the end: ArithmeticException");
+    assertContains(
+        tern(0, "explain TMP/Divider-throws-IllegalStateException.ndjson").out(),
+        "✗ The protocol throws at the end: IllegalStateException: too far, at Divider.java:");
+  }
+
+  @Test
   void aViolationIsPrintedIfItsFileCannotBeWritten() {
     var output = directory.resolve("out").toFile();
     Drift.OBSERVER.set(output::delete);

@@ -106,6 +106,36 @@ final class WrittenTraceTest {
   }
 
   @Test
+  void aTraceIsReadWhateverTheValuesOfItsConstants() {
+    var odd = "line\n\033[31m" + "x".repeat(2000);
+    tern(
+        1,
+        "explore org.example.Drift --set limit=1 --set above=A --set 'below="
+            + odd
+            + "' --format ndjson --output TMP/class");
+    tern(0, "find cancel any died --set 'Repairs={\n}' --trace TMP/model");
+    tern(0, "replay TMP/class TMP/model");
+    assertContains(tern(0, "explain TMP/model").out(), "Repairs = {\\u000a}");
+    assertFalse(tern(0, "explain TMP/class").out().contains("\033"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"conform", "check"})
+  void aClassWhoseStatesTlaCannotHoldIsRefusedBeforeItIsExplored(String command)
+      throws IOException {
+    write("Drift.tla", "---- MODULE Drift ----\nCONSTANTS limit, above, below\n====\n");
+    var drift = " org.example.Drift --set limit=2000000000 --set above=A --set below=B";
+    assertContains(
+        tern(2, command + drift + " --spec TMP/Drift.tla --time 5s").err(), "must be a record");
+  }
+
+  @Test
+  void aWidthThatHasNoEffectIsNoted() {
+    var outcome = tern(0, "find cancel r0 owns /a --format ndjson --width 90");
+    assertContains(outcome.err(), "--width has no effect");
+  }
+
+  @Test
   void aTraceOfAGeneratedClusterIsReferredToValidate() {
     tern(0, "fuzz --ranks 2 --directories 5 --protocol sound --events 9 --log TMP/log");
     assertContains(tern(2, "explain TMP/log").err(), "tern validate");

@@ -78,11 +78,9 @@ final class HeadJson {
           .forEach(bound ->
               set.put(
                   member.plain(bound.getKey(), "a bound"),
-                  member.plain(
-                      bound.getValue().isString()
-                          ? bound.getValue().text()
-                          : bound.getValue().toString(),
-                      bound.getKey())));
+                  bound.getValue().isString()
+                      ? bound.getValue().text()
+                      : bound.getValue().toString()));
     }
     return set;
   }
