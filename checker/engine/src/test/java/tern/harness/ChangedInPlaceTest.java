@@ -85,6 +85,21 @@ class ChangedInPlaceTest {
   }
 
   @Test
+  void theFuzzerAndRandomSchedulesRefuseALateChange() {
+    var expected = "Machine changes the state that it is given" + AFTER;
+    var fuzz = Fuzz.of(sharing(new HashSet<Integer>(), set -> set.add(0))).seed(1).events(1_000);
+    assertEquals(expected, mistake(fuzz::run));
+    var sampler = Fuzz.of(sharing(new HashSet<Integer>(), set -> set.add(0))).sampler();
+    assertThrows(InvalidProtocolException.class, () -> sampler.draw(1, 2 * LATE));
+    var property =
+        Fuzz.of(sharing(new HashSet<>(), _ -> {}))
+            .check(always("Adds", now -> now.clock() < LATE || now.part().add(0)));
+    assertEquals(
+        "the property Adds changes the state that it tests" + AFTER,
+        mistake(property.seed(1).events(1_000)::run));
+  }
+
+  @Test
   void aChangeIsRefusedEvenIfItKeepsTheHashCodeAndCannotBeRepeated() {
     assertOnlyTheChangeIsRefused(new HashSet<Integer>(), set -> set.add(0));
     assertOnlyTheChangeIsRefused(new HashMap<Integer, Integer>(), map -> map.put(1, 1));

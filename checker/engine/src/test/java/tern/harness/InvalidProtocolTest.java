@@ -136,6 +136,7 @@ class InvalidProtocolTest {
     assertMistake(expected, () -> Check.of(machine, small, eventually("Sum", n -> n == 0)));
     assertMistake(expected, () -> Check.of(machine, List.of(question), small));
     assertMistake(expected, () -> explore(machine, List.of(question, question)));
+    assertMistake(expected, () -> Fuzz.of(machine).check(sometimes("Sum", n -> n == 0), small));
   }
 
   @Test

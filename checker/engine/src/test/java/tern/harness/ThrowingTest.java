@@ -120,12 +120,23 @@ class ThrowingTest {
     assertEquals(
         List.of(
             "Quotient throws ArithmeticException: Go",
-            "throws AssertionError: Go, Go",
+            "Node throws AssertionError: Go, Go",
             "Goal throws AssertionError: Go, Go",
             "Ends throws AssertionError: Go, Go",
             "Quotient: Go, Go, Go"),
         found(check));
     assertEquals(List.of("Goal", "Ends", "Node"), check.run().undecided());
+  }
+
+  @Test
+  void aViewThatThrowsIsAViolation() {
+    var view = new Question.View<Integer, Boolean>(n -> n == 2 ? fail() : n, _ -> true);
+    var question =
+        new Question<Integer, Integer>(
+            "View", Question.Kind.INVARIANT, new Question.OfNodes<>(view));
+    assertEquals(
+        List.of("throws AssertionError: Go, Go"),
+        found(Check.of(forking(() -> -1), List.of(question), eventually("Ends", _ -> true))));
   }
 
   @Test

@@ -17,8 +17,6 @@ import tern.checker.engine.StateGraph;
 import tern.checker.tlc.TlcJar;
 import tern.harness.OneLine;
 import tern.harness.Paper;
-import tern.harness.Property;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Implements `tern check` for a user's class: checks its properties, then compares it with its
@@ -66,14 +64,14 @@ public final class ClassCheck {
   /// no trace object.
   public CommandResult result() {
     return new CommandResult(
-        () -> explored.holds().getAsBoolean() && !differs(),
+        () -> explored.holds().getAsBoolean() && !comparisonFails(),
         paper -> explored.text().apply(paper) + comparison(),
         this::json,
         Optional::empty,
         "");
   }
 
-  private boolean differs() {
+  private boolean comparisonFails() {
     return compared != null && !compared.holds().getAsBoolean();
   }
 
@@ -81,30 +79,22 @@ public final class ClassCheck {
     if (compared == null) {
       return "Not compared with a TLA+ spec: " + skipped + "\n";
     }
-    var shared =
-        compared.json().get().path("properties").valueStream().map(JsonNode::asString).toList();
-    var others =
-        binding.properties().stream()
-            .map(Property::name)
-            .filter(it -> !shared.contains(it))
-            .toList();
-    return compared.text().apply(Paper.PLAIN)
-        + (differs() || others.isEmpty()
-            ? ""
-            : "Checked on the class only: " + String.join(", ", others) + "\n");
+    return compared.text().apply(Paper.PLAIN);
   }
 
   private ObjectNode json() {
     var json = explored.json().get();
-    var unviolated = json.get("complete").asBoolean() ? Verdict.HOLDS : Verdict.UNFINISHED;
-    var verdict =
-        differs()
-            ? Verdict.DIFFERENT
-            : json.get("violations").isEmpty() ? unviolated : Verdict.VIOLATED;
+    var comparison = compared == null ? null : compared.json().get();
+    var verdict = json.get("complete").asBoolean() ? Verdict.HOLDS : Verdict.UNFINISHED;
+    if (comparison != null && comparison.has("story")) {
+      verdict = Verdict.DIFFERENT;
+    } else if (comparisonFails() || !json.get("violations").isEmpty()) {
+      verdict = Verdict.VIOLATED;
+    }
     json.put("verdict", verdict.toString());
-    return compared == null
+    return comparison == null
         ? json.putNull("equal").put("notCompared", skipped)
-        : json.put("equal", !differs()).set("comparison", compared.json().get());
+        : json.set("equal", comparison.get("equal")).set("comparison", comparison);
   }
 
   /// Returns the results as a JUnit XML report. Each property is a test case, and so is the
@@ -122,7 +112,8 @@ public final class ClassCheck {
       var name = violation.get("property").asString();
       cases.put(name, new PropertyCase(name, Outcome.FAILURE, violation.get("what").asString()));
     }
-    var outcome = compared == null ? Outcome.SKIPPED : differs() ? Outcome.FAILURE : Outcome.PASSED;
+    var outcome =
+        compared == null ? Outcome.SKIPPED : comparisonFails() ? Outcome.FAILURE : Outcome.PASSED;
     cases.put("", new PropertyCase("equal to the spec", outcome, OneLine.of(comparison())));
     return JUnitXml.ofSuites(
         List.of(

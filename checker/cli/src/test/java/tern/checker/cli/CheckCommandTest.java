@@ -185,6 +185,7 @@ class CheckCommandTest {
     assertContains("1 violated", outcome);
     var explored = MainTest.tern("explore", "tiny", "--json");
     assertEquals(0, explored.status());
+    assertContains("\"notChecked\":[\"IdleInv\"]", explored);
     assertEquals(
         "tern: %s:11: skipping IdleInv, which only TLC can check; run tern check tiny\n"
             .formatted(home.file("spec/models/tiny.cfg")),

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.check.Verdict;
 import tern.checker.engine.Step;
 import tern.checker.userclass.ClassPath;
 import tern.harness.StateMachine;
@@ -36,6 +37,20 @@ final class ConformClassTest {
     var module = Files.writeString(directory.resolve("Clock.tla"), CLOCK).toString();
     return MainTest.tern(
         "conform", "org.example.HourClock", "--set", "hours=2", "--spec", module, "--json");
+  }
+
+  @Test
+  void checkDoesNotCallEqualGraphsDifferentIfTheSpecViolatesItsInvariant() throws IOException {
+    Files.writeString(
+        directory.resolve("Clock.cfg"), "SPECIFICATION Spec\nCONSTANT first = 1\nINVARIANT Still");
+    var module = Files.writeString(directory.resolve("Clock.tla"), CLOCK).toString();
+    var outcome =
+        MainTest.tern(
+            "check", "org.example.HourClock", "--set", "hours=2", "--spec", module, "--json");
+    assertEquals(1, outcome.status(), outcome.toString());
+    var json = JsonMapper.shared().readTree(outcome.out());
+    assertTrue(json.at("/equal").booleanValue());
+    assertEquals(Verdict.VIOLATED.toString(), json.at("/verdict").stringValue());
   }
 
   @Test

@@ -67,7 +67,8 @@ class ExploreCheckpointTest {
             .out()
             .matches(
                 "(?s).*\nStopped by --max-states\\. \\S+a checkpoint holds 40\\d states\\."
-                    + " To continue: tern explore --resume '\\S+a checkpoint'\n"),
+                    + " To continue: tern explore --resume '\\S+a checkpoint'\n"
+                    + "The search is INCOMPLETE .*"),
         stopped.out());
     var resumed = MainTest.tern("explore", "--resume", file());
     assertTrue(resumed.out().contains(" s, 40"), resumed.out());
@@ -222,7 +223,8 @@ class ExploreCheckpointTest {
           text.matches(
               "(?s)bound-all sound: [\\d,]+ states.* stopped: complete to depth \\d+, .*\n"
                   + "Stopped by a full heap\\. \\S+a checkpoint holds [\\d,]+ states\\."
-                  + " To continue: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"),
+                  + " To continue: tern explore --resume '\\S+a checkpoint' --max-memory \\d+m\n"
+                  + "The search is INCOMPLETE .*"),
           text);
       assertFalse(text.contains("holds 1 states"));
     }

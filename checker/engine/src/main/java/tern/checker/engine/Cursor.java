@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the states of a [StateGraph] and recomputes their steps. Call [#go] before any query about
@@ -45,14 +46,27 @@ public final class Cursor<S, E> {
   /// Whether the current state is quiescent: no node has work in progress and no message is in
   /// flight.
   public boolean isQuiet() {
-    return evaluator.isQuiet(expander);
+    return ask(evaluator::isQuiet);
   }
 
   /// Whether the unfinished work in the current state is allowed to wait forever. This is so if
   /// some node is permanently down and all work waits for that node, or if [NodeSystem#isHeldUp] is
   /// true of some node.
   public boolean isSettled() {
-    return evaluator.isSettled(expander);
+    return ask(evaluator::isSettled);
+  }
+
+  /// Tests the current state. The answer is false if the test meets an exception that the search
+  /// has already recorded as a violation.
+  private boolean ask(Predicate<StateView<S>> test) {
+    try {
+      return test.test(expander);
+    } catch (Throwable e) {
+      if (!cache.catches(e)) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /// Returns the name of the fatal failure in the current state, or null. Call [#forEachStep]

@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.BitSet;
+import java.util.List;
 
 /// The cached results of all predicates on one local state (value) of one node.
 ///
@@ -11,6 +12,13 @@ import java.util.BitSet;
 /// @param heldUp the result of [NodeSystem#isHeldUp]
 /// @param views for each question that reads only a projection of the value, the id of that
 ///   projection; see [ViewAnswers]
+/// @param thrown the exceptions of per-node questions, if these count as violations
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record NodeFacts(
-    BitSet falses, boolean quiet, boolean down, boolean settled, boolean heldUp, int[] views) {}
+    BitSet falses,
+    boolean quiet,
+    boolean down,
+    boolean settled,
+    boolean heldUp,
+    int[] views,
+    List<Thrown> thrown) {}

@@ -35,6 +35,9 @@ final class PropertyEvaluator<S, N> {
   private final BitSet ofEachAtRest = new BitSet();
   private final BitSet ofState = new BitSet();
 
+  /// Whether any [NodeFacts] hold an exception.
+  private volatile boolean someThrew;
+
   /// A reference to a [Question] that reads only a projection of each node's value.
   ///
   /// @param question the question's index
@@ -85,7 +88,7 @@ final class PropertyEvaluator<S, N> {
   /// @param cells the state vector before the step
   /// @param next the state vector after the step
   void checkStep(int[] cells, int[] next, BitSet falses) {
-    if (hasSameStepViews(cells, next)) {
+    if (ofSteps.isEmpty() || hasSameStepViews(cells, next)) {
       return;
     }
     for (var asked : ofSteps) {
@@ -143,6 +146,11 @@ final class PropertyEvaluator<S, N> {
 
   private void checkNodes(StateView<S> at, boolean owed, BitSet falses) {
     falses.or(ofNodes(at.cells(), at.together()));
+    for (int node = 0; someThrew && node < nodes; node++) {
+      facts(node, at.cells()[node])
+          .thrown()
+          .forEach(it -> at.recover(it.property(), it.exception()));
+    }
     boolean stops = !owed && at.failure() == null && !(atRest.isEmpty() && ofEachAtRest.isEmpty());
     boolean quiet = (stops || !whenQuiet.isEmpty()) && isQuiet(at);
     if (quiet) {
@@ -254,14 +262,19 @@ final class PropertyEvaluator<S, N> {
   private NodeFacts firstFacts(int node, int number) {
     var value = cache.value(node, number);
     var falses = new BitSet();
+    var thrown = new ArrayList<Thrown>();
     for (int place = 0; place < questions.size(); place++) {
-      boolean holds =
-          switch (questions.get(place).scope()) {
-            case Question.OfNode<S, N>(var test) -> test.test(value);
-            case Question.OfNodeAtRest<S, N>(var test) -> test.test(value);
-            default -> true;
-          };
-      falses.set(place, !holds);
+      var question = questions.get(place);
+      try {
+        falses.set(place, !isTrue(question, value));
+      } catch (Throwable e) {
+        if (!cache.catches(e)) {
+          throw e;
+        }
+        someThrew = true;
+        thrown.add(Thrown.of(question.name(), e));
+        falses.set(place, question.kind() == Kind.REACH); // the value is no witness
+      }
     }
     int[] views = viewed.stream().mapToInt(each -> each.number(value)).toArray();
     return new NodeFacts(
@@ -270,7 +283,16 @@ final class PropertyEvaluator<S, N> {
         cache.system.isDown(value),
         cache.system.isSettled(value),
         cache.system.isHeldUp(value),
-        views);
+        views,
+        List.copyOf(thrown));
+  }
+
+  private boolean isTrue(Question<S, N> question, N value) {
+    return switch (question.scope()) {
+      case Question.OfNode<S, N>(var test) -> test.test(value);
+      case Question.OfNodeAtRest<S, N>(var test) -> test.test(value);
+      default -> true;
+    };
   }
 
   /// Returns the heap usage of the cached results.
@@ -280,7 +302,7 @@ final class PropertyEvaluator<S, N> {
       bytes.add(column.bytes());
       column.forEach(each ->
           bytes.add(
-              Layout.object(Integer.BYTES + 2 * Layout.REFERENCE)
+              Layout.object(Integer.BYTES + 3 * Layout.REFERENCE)
                   + Layout.array(each.views().length, Integer.BYTES)));
     }
     stepViews.forEach(each -> bytes.add(each.bytes()));

@@ -5,7 +5,7 @@ package tern.checker.engine;
 /// Internal: this record may change with any release.
 ///
 /// @param property the name of the property that threw; empty if it was the protocol, or a question
-///   about nodes or steps
+///   about several nodes or about steps
 /// @param origin the place in the user's code; see [Origin#of]
 public record Thrown(String property, Throwable exception, String origin) {
 
