@@ -1,10 +1,15 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.joining;
+
 /// Escapes invisible characters in untrusted text, so that it prints safely on one line. Such text
 /// may contain line breaks, terminal escape sequences, or characters that reverse the writing
 /// direction.
 public final class Plain {
   private static final int ZERO_WIDTH_JOINER = 0x200D;
+
+  /// The number of characters that a Java string literal is sure to hold.
+  private static final int LITERAL = 20_000;
 
   private Plain() {}
 
@@ -28,6 +33,28 @@ public final class Plain {
           }
         });
     return plain.toString();
+  }
+
+  /// Returns a Java expression for `text`, in visible characters.
+  public static String literal(String text) {
+    if (text.length() > LITERAL) {
+      return literal(text.substring(0, LITERAL))
+          + ".concat("
+          + literal(text.substring(LITERAL))
+          + ")";
+    }
+    return text.codePoints().mapToObj(Plain::escaped).collect(joining("", "\"", "\""));
+  }
+
+  private static String escaped(int codePoint) {
+    var text = Character.toString(codePoint);
+    return switch (codePoint) {
+      case '"', '\\' -> "\\" + text;
+      case '\n' -> "\\n"; // the compiler would read a Unicode escape as the end of the line
+      case '\r' -> "\\r";
+      default ->
+          isSeen(codePoint) ? text : text.chars().mapToObj("\\u%04x"::formatted).collect(joining());
+    };
   }
 
   private static boolean isSeen(int character) {

@@ -13,9 +13,6 @@ import tern.checker.engine.Origin;
 /// @param <S> a state
 /// @param <E> an event
 public final class Schedule<S, E> {
-  /// The number of characters that a Java string literal is sure to hold.
-  private static final int LITERAL = 20_000;
-
   private final List<String> steps;
   private final Replayer.Run<S, E> run;
   private final String remarks;
@@ -85,31 +82,7 @@ public final class Schedule<S, E> {
         + violated().stream()
             .map(name -> "✗ %s, after %s\n".formatted(Plain.of(name), Check.steps(run.length())))
             .collect(joining())
-        + steps.stream().map(Schedule::literal).collect(joining(", ", "Again: .replay(", ")\n"));
-  }
-
-  /// Returns a Java expression for `text`, in visible characters.
-  private static String literal(String text) {
-    if (text.length() > LITERAL) {
-      return literal(text.substring(0, LITERAL))
-          + ".concat("
-          + literal(text.substring(LITERAL))
-          + ")";
-    }
-    return text.codePoints().mapToObj(Schedule::escaped).collect(joining("", "\"", "\""));
-  }
-
-  private static String escaped(int codePoint) {
-    var text = Character.toString(codePoint);
-    return switch (codePoint) {
-      case '"', '\\' -> "\\" + text;
-      case '\n' -> "\\n"; // the compiler would read a Unicode escape as the end of the line
-      case '\r' -> "\\r";
-      default ->
-          Plain.of(text).equals(text)
-              ? text
-              : text.chars().mapToObj("\\u%04x"::formatted).collect(joining());
-    };
+        + steps.stream().map(Plain::literal).collect(joining(", ", "Again: .replay(", ")\n"));
   }
 
   @Override

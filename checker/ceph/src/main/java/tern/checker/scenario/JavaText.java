@@ -11,22 +11,4 @@ public final class JavaText {
   public static String comment(String text) {
     return Plain.of(text).replace("\\", "\\\\");
   }
-
-  /// Returns a string literal with the given value.
-  public static String literal(String text) {
-    var literal = new StringBuilder("\"");
-    text.chars()
-        .forEach(c -> {
-          switch (c) {
-            case '"' -> literal.append("\\\"");
-            case '\\' -> literal.append("\\\\");
-            case '\n' -> literal.append("\\n");
-            case '\r' -> literal.append("\\r");
-            default ->
-                literal.append(
-                    c < ' ' ? "\\%03o".formatted(c) : Plain.of(String.valueOf((char) c)));
-          }
-        });
-    return literal.append('"').toString();
-  }
 }

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.engine.Path;
+import tern.harness.Plain;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -100,7 +101,7 @@ public final class TestSource {
     var expectations = expectations(it);
     methods.append("\n  /// ").append(JavaText.comment(it.title())).append(".\n  @Test\n  void ");
     methods.append(name(it)).append("() {\n    Scenario.given(");
-    methods.append(JavaText.literal(it.shape())).append(')');
+    methods.append(Plain.literal(it.shape())).append(')');
     for (var kind : Kind.values()) {
       int times = it.model().bounds().left(kind);
       if (times > 0) {
@@ -157,12 +158,12 @@ public final class TestSource {
   }
 
   private String client(Client client) {
-    return constant(client.name(), type(Client.class), JavaText.literal(client.name()));
+    return constant(client.name(), type(Client.class), Plain.literal(client.name()));
   }
 
   private String dir(String path) {
     var type = type(Dir.class);
-    return path.equals("/") ? type + ".ROOT" : constant(path, type, JavaText.literal(path));
+    return path.equals("/") ? type + ".ROOT" : constant(path, type, Plain.literal(path));
   }
 
   /// Declares a constant in the generated class, unless it is already declared, and returns the

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import tern.checker.ceph.TestFile;
 import tern.checker.scenario.JavaText;
 import tern.harness.Fault;
+import tern.harness.Plain;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 
@@ -82,14 +83,12 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
             faults.isEmpty()
                 ? protocol
                 : "Unreliable.of(%s, %d%s)".formatted(protocol, times, kinds),
-            steps.stream()
-                .map(it -> "\n            " + JavaText.literal(it))
-                .collect(joining(",")));
+            steps.stream().map(it -> "\n            " + Plain.literal(it)).collect(joining(",")));
   }
 
   private static String literal(Object value) {
     return switch (value) {
-      case String text -> JavaText.literal(text);
+      case String text -> Plain.literal(text);
       case Enum<?> constant ->
           constant.getDeclaringClass().getCanonicalName() + "." + constant.name();
       case Long number -> number + "L";
