@@ -167,12 +167,17 @@ public final class Fuzz<S, E> {
     var triage = new Triage(subject, Causes.NONE, Shrinker.STATES);
     BooleanSupplier done = () -> untilFirst && !triage.found().isEmpty();
     var notes = new ArrayList<String>();
+    var violations = new TreeMap<String, Schedule<S, E>>();
     try {
       campaign.run(hits -> {
         for (var hit : hits) {
           unreached.remove(hit.name());
           if (!goals.contains(hit.name()) && !done.getAsBoolean()) {
-            triage.add(hit).ifPresent(campaign::keep);
+            var found = campaign.examine(hit, triage);
+            if (found.isPresent() && !campaign.isOutOfMemory()) {
+              violations.put(
+                  found.get().name(), replayer().confirm(found.get().schedule(), List.of(hit)));
+            }
           }
         }
         progress.accept(campaign.events());
@@ -188,9 +193,10 @@ public final class Fuzz<S, E> {
       notes.add("The run ended early: " + e);
     }
     notes.addAll(0, campaign.notes());
-    var violations = new TreeMap<String, Schedule<S, E>>();
     for (var found : triage.found()) {
-      violations.put(found.name(), replayer().confirm(found.schedule(), List.of(found.hit())));
+      var why = "No memory was left to replay these steps.";
+      violations.putIfAbsent(
+          found.name(), Replayer.asSeen(found.schedule(), List.of(found.hit()), why));
     }
     return new FuzzResult<>(
         seed,

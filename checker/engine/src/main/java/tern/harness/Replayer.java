@@ -123,13 +123,20 @@ final class Replayer<S, E> {
     } catch (IllegalArgumentException e) {
       Violated.requireViolation(e); // otherwise a step was not enabled this time
     }
+    var verb = seen.isEmpty() ? "apply" : "fail";
+    return asSeen(
+        steps, seen, "The same steps did not %s again: %s".formatted(verb, notDeterministic()));
+  }
+
+  /// Returns a schedule with the violations that were seen, without running the protocol.
+  ///
+  /// @param why a sentence that says why the schedule has no states
+  static <S, E> Schedule<S, E> asSeen(List<String> steps, List<Hit> seen, String why) {
     return new Schedule<>(
         steps,
         new Run<>(steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps)),
-        names,
-        seen.stream().map(it -> line(it.exception())).collect(joining())
-            + "The same steps did not %s again: %s\n"
-                .formatted(seen.isEmpty() ? "apply" : "fail", notDeterministic()));
+        seen.stream().map(Hit::name).toList(),
+        seen.stream().map(it -> line(it.exception())).collect(joining()) + why + "\n");
   }
 
   /// Takes steps as one whole walk, and returns whether all were enabled.

@@ -233,9 +233,21 @@ class SimulationTest {
     assertThrows(OutOfMemoryError.class, fuzz::run);
     calls.set(0);
     var result = fuzz.check(always("Small", it -> it.sum < 200)).run();
-    assertEquals(2, found(result, "Small").steps().size());
+    assertEquals(List.of("Small"), found(result, "Small").violated());
     assertSays(result, "The run ended early: java.lang.OutOfMemoryError");
     assertEquals(0, open.get());
+  }
+
+  @Test
+  void aViolationIsKeptIfMemoryRunsOutWhileItIsShrunk() {
+    var fuzz =
+        adding(_ -> {
+          if (calls.incrementAndGet() > 100) {
+            throw new OutOfMemoryError("planted");
+          }
+        });
+    var result = fuzz.check(always("Small", it -> it.sum < 200)).events(100).run();
+    assertSays(found(result, "Small"), "No memory was left", "✗ Small", "Again: .replay(");
   }
 
   @Test

@@ -91,7 +91,7 @@ final class FuzzRun {
           .forEach(hit -> report.keep(hit.name(), words(hit.name(), ""), unshrunk(hit.schedule())));
       for (var hit : wanted) {
         if (!isDone() && isWanted(hit.name(), outOfTime)) {
-          triage.add(hit).ifPresent(found -> publish(found, campaign, report));
+          campaign.examine(hit, triage).ifPresent(found -> publish(found, report));
         }
       }
       report.show(() -> traces.size() + " found, " + target.progress(campaign));
@@ -140,8 +140,7 @@ final class FuzzRun {
   }
 
   /// Prints or writes a violation as soon as it is found, so that a killed run loses none.
-  private void publish(Found found, Campaign campaign, FuzzReport report) {
-    campaign.keep(found);
+  private void publish(Found found, FuzzReport report) {
     var trace = target.view(found.name(), found.cause(), found.schedule());
     traces.put(found, trace);
     // The spec has no steps for network faults, so a trace file cannot hold them.

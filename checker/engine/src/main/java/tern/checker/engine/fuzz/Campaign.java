@@ -21,6 +21,7 @@ import tern.checker.engine.Subject;
 public final class Campaign {
   private static final int FIRST_ROUND = 250;
   private static final int ROUND = 8_000;
+  private static final int RESERVE = 4 << 20;
 
   private final Subject subject;
   private final Plan plan;
@@ -28,6 +29,12 @@ public final class Campaign {
   private final @Nullable CorpusDirectory directory;
 
   private final List<String> notes = new ArrayList<>();
+
+  /// The violations that the caller of [#run] has not finished with.
+  private final List<Hit> pending = new ArrayList<>();
+
+  /// Memory that is set aside for reporting violations. Null once the heap has been full.
+  private byte @Nullable [] reserve = new byte[RESERVE];
 
   /// The total number of steps taken, as of the end of the last round that found new coverage.
   private long eventsAtLastNovelty;
@@ -60,9 +67,10 @@ public final class Campaign {
       fuzz(enough);
       subject.requireUnchanged();
     } catch (OutOfMemoryError e) {
+      reserve = null;
       fuzzers.forEach(fuzzer -> fuzzer.corpus.clear());
       subject.tidy();
-      var _ = enough.test(takeHits());
+      var _ = handOver(enough);
       throw e;
     } finally {
       subject.end();
@@ -81,12 +89,12 @@ public final class Campaign {
     }
     var late = plan.clock();
     try (var pool = Executors.newFixedThreadPool(plan.threads())) {
-      boolean done = enough.test(takeHits()) || stuck;
+      boolean done = handOver(enough) || stuck;
       for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
         subject.tidy();
         round(pool, size, late);
         shareNovelStates();
-        done = enough.test(takeHits()) || events() >= plan.events() || late.getAsBoolean();
+        done = handOver(enough) || events() >= plan.events() || late.getAsBoolean();
       }
     }
   }
@@ -163,25 +171,34 @@ public final class Campaign {
     }
   }
 
-  private List<Hit> takeHits() {
-    var hits = new ArrayList<Hit>();
+  private boolean handOver(Predicate<List<Hit>> enough) {
     for (var fuzzer : fuzzers) {
-      hits.addAll(fuzzer.hits);
+      pending.addAll(fuzzer.hits);
       fuzzer.hits.clear();
     }
-    hits.sort(Comparator.comparingLong(Hit::events));
-    return hits;
+    pending.sort(Comparator.comparingLong(Hit::events));
+    boolean done = enough.test(List.copyOf(pending));
+    pending.clear();
+    return done;
   }
 
   private void share(Corpus.Entry entry) {
     fuzzers.forEach(fuzzer -> fuzzer.corpus.add(entry));
   }
 
-  /// Saves a violation's schedule in the corpus directory, if there is one.
-  public void keep(Found found) {
-    if (directory != null) {
-      directory.keep(found.schedule());
+  /// Passes a violation to `triage`, and if it is new, saves it in the corpus directory and returns
+  /// it. The schedule is shrunk unless memory has run out.
+  public Optional<Found> examine(Hit hit, Triage triage) {
+    var found = isOutOfMemory() ? triage.addAsItIs(hit) : triage.add(hit);
+    if (directory != null && found.isPresent()) {
+      directory.keep(found.get().schedule());
     }
+    return found;
+  }
+
+  /// Whether the heap has been full, so that the protocol should not be run again.
+  public boolean isOutOfMemory() {
+    return reserve == null;
   }
 
   /// Returns the number of steps taken by all threads.

@@ -47,15 +47,16 @@ public final class Triage {
   public Optional<Found> add(Hit hit) {
     try {
       return examine(hit);
-    } catch (OutOfMemoryError e) {
-      if (found.stream().anyMatch(it -> it.hit().name().equals(hit.name()))) {
-        throw e;
-      }
-      subject.tidy();
-      return keep(hit, Causes.UNKNOWN, hit.schedule(), false); // better unshrunk than lost
     } finally {
       subject.end();
     }
+  }
+
+  /// Like [#add], but neither shrinks the schedule nor looks for its cause.
+  Optional<Found> addAsItIs(Hit hit) {
+    return found.stream().anyMatch(it -> it.hit().name().equals(hit.name()))
+        ? Optional.empty()
+        : keep(hit, Causes.UNKNOWN, hit.schedule(), false);
   }
 
   private Optional<Found> examine(Hit hit) {
