@@ -57,7 +57,7 @@ record JsonParsing(String file, String text) {
   /// Matches the parts of Jackson's messages that concern the parser and not the input.
   private static final Pattern PARSER_DETAILS =
       Pattern.compile(
-          "(?s) \\((?:start marker|for \\w+ starting|not recognized).*|, from `[^`]*`|\n.*");
+          "(?s) \\((?:start marker|for \\w+ starting|not recognized).*|, from `[^`]*`|: enable `.*|\n.*");
 
   <T> T read(Function<JsonTokens, T> reader) {
     try (JsonParser json = JSON.createParser(text)) {

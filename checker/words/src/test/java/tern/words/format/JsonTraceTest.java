@@ -141,6 +141,7 @@ final class JsonTraceTest {
           "action":"RemoteWaiter","params":[0]             | expected an object, found [0]
           "action":"\\u001b[31mred"                        | not a valid action name: ?[31mred
           "action":"RemoteWaiter","params":{"r":99999999999} | an integer does not fit in TLC's 32 bits: 99999999999
+          "state":NaN                                      | invalid JSON at column 13: Non-standard token 'NaN'
           "params":{"r":0}                                 | this step has parameters but no action
           """)
   void anInvalidStepFieldIsRefused(String keys, String message) {
