@@ -71,6 +71,10 @@ LOCAL Above(d) ==
         last == CHOOSE i \in slashes : \A j \in slashes : j <= i
     IN IF last = 1 THEN "/" ELSE SubSeq(d, 1, last - 1)
 
+(* Stops TLC. The message is also printed, because TLC does not show why   *)
+(* the value of a constant cannot be computed.                             *)
+LOCAL Refuse(message) == Assert(Print(message, FALSE), message)
+
 (* Builds a topology from the paths of its directories. For example, in    *)
 (*                                                                         *)
 (*   Topology(3, {"/", "/home", "/home/ann"},                              *)
@@ -84,10 +88,10 @@ Topology(ranks, paths, owner, exports) ==
     LET parent(d) ==
             CASE d = "/" -> ""
               [] d # "/" /\ ~IsPath(d) ->
-                    Assert(FALSE, "'" \o d \o "' is not a valid path: write it like /home/ann, "
-                                      \o "without //, . or .., and without / at its end")
+                    Refuse("'" \o d \o "' is not a valid path: write it like /home/ann, "
+                               \o "without //, . or .., and without / at its end")
               [] OTHER -> IF Above(d) \in paths THEN Above(d)
-                          ELSE Assert(FALSE, d \o " is in " \o Above(d) \o ", which is not among the paths")
+                          ELSE Refuse(d \o " is in " \o Above(d) \o ", which is not among the paths")
     IN Plain(ranks, [d \in paths |-> parent(d)], owner, [r \in 0..(ranks - 1) |-> {}], exports)
 
 (* The approximate size in bytes of a dirfrag with n dentries, each with a *)
