@@ -73,6 +73,25 @@ final class CommandLineTest {
   }
 
   @Test
+  @Execution(ExecutionMode.CONCURRENT)
+  void aPathThatEndsInASlashIsRefused() throws Exception {
+    var module = directory.resolve("Home.tla");
+    Files.writeString(
+        module,
+        """
+        ---- MODULE Home ----
+        EXTENDS Migration
+        HomeTree == Topology(2, {"/", "/home/"}, "/" :> 0, {})
+        ====
+        """);
+    Files.writeString(
+        directory.resolve("Home.cfg"), "SPECIFICATION Spec CONSTANT Shape <- HomeTree");
+    var output = tlc(module.toString());
+    assertTrue(output.contains("'/home/' is not a valid path"), output);
+    assertTrue(output.contains("Error:"), output);
+  }
+
+  @Test
   void theDefaultConfigurationChecksEveryInvariantAndTheRefinements() throws IOException {
     var file = MODELS.resolve("MCMigration.cfg");
     var config = Config.parse(file.toString(), Files.readString(file));

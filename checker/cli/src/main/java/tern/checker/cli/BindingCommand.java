@@ -19,7 +19,6 @@ import tern.checker.page.PageHint;
 import tern.checker.userclass.ClassBinding;
 import tern.checker.userclass.ClassPath;
 import tern.checker.userclass.UserCodeErrors;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
@@ -96,7 +95,7 @@ abstract class BindingCommand extends Subcommand {
   /// Reads a trace file, and loads the model or class that the trace belongs to. If `model` is not
   /// null, it overrides the model name in the trace.
   OpenTrace open(ModelOptions models, Path file, @Nullable String model) {
-    var text = TextFiles.read(file);
+    var text = TraceReader.text(file);
     StepsFile.refuseAsTrace(file, text);
     var header = MODEL.matcher(text);
     var name = model != null ? model : header.lookingAt() ? header.group(1) : "";

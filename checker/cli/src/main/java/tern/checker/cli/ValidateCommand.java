@@ -3,7 +3,9 @@ package tern.checker.cli;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,8 +26,6 @@ import tern.tla.Progress;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.LogReader;
-import tern.tla.trace.TraceHead;
-import tern.words.format.InForce;
 import tern.words.format.TraceFile;
 
 /// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
@@ -82,6 +82,9 @@ final class ValidateCommand extends Subcommand {
   @Override
   boolean run() {
     var jar = tlc.jar();
+    if (kernelOnly) {
+      ignore("--tlc", "--kernel-only skips TLC");
+    }
     return file.toString().equals("-")
         ? validate("stdin", System.in, jar)
         : TextFiles.read(file, in -> validate(file.toString(), in, jar));
@@ -95,17 +98,19 @@ final class ValidateCommand extends Subcommand {
       throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
     }
     var run = onKernel(name, log);
-    var result = run.result;
-    if (result.mismatch().isEmpty() && result.validator().mode() == Mode.SPEC) {
-      result = onSpec(run, jar);
-    }
+    var result =
+        run.agrees() && run.result.validator().mode() == Mode.SPEC ? onSpec(run, jar) : run.result;
     print(
         json ? List.of(result.json().toString()) : result.lines().stream().map(Plain::of).toList());
     return result.mismatch().isEmpty();
   }
 
   /// A model, and the result of validating the log on its kernel.
-  private record KernelRun(CephBinding chosen, Validation result) {}
+  private record KernelRun(CephBinding chosen, Validation result) {
+    boolean agrees() {
+      return result.mismatch().isEmpty();
+    }
+  }
 
   /// Validates the log on the kernel. If the log is of the protocol `sound` and fails, tries the
   /// repairs of earlier releases, as `tern replay` does.
@@ -114,38 +119,20 @@ final class ValidateCommand extends Subcommand {
     var head = header.head();
     var size = Size.named(name);
     var mode = size.isPresent() ? Mode.GENERATED : kernelOnly ? Mode.KERNEL : Mode.SPEC;
-    boolean mayBeOlder = "sound".equals(head.protocol()) && !givenOptions().contains("--protocol");
-    if (!mayBeOlder) {
+    if (!models.mayBeFormerlySound(head)) {
       log.forgetStart();
     }
     var chosen =
         size.map(it -> models.generate(it, head)).orElseGet(() -> models.choose(name, header));
     var today = onKernel(name, chosen, log, mode);
-    if (today.result.mismatch().isEmpty()) {
+    if (today.agrees() || !log.rewind()) {
       return today;
     }
-    for (var fewer : InForce.formerlySound()) {
-      if (!log.rewind()) {
-        break;
-      }
-      var older = new TraceHead(name, "seed", fewer, head.set(), head.violates());
-      var former =
-          onKernel(
-              name,
-              size.map(it -> models.generate(it, older))
-                  .orElseGet(() -> models.choose(String.valueOf(chosen.head().model()), older)),
-              log,
-              mode);
-      if (former.result.mismatch().isEmpty()) {
-        err()
-            .println(
-                Plain.of(
-                    "tern: %s was written when the protocol sound had fewer repairs; reading it as %s"
-                        .formatted(header.file(), former.chosen.protocol())));
-        return former;
-      }
-    }
-    return today;
+    Function<CephBinding, Optional<KernelRun>> again =
+        former -> log.rewind() ? Optional.of(onKernel(name, former, log, mode)) : Optional.empty();
+    return models
+        .asFormerlySound(chosen, header, again.andThen(run -> run.filter(KernelRun::agrees)))
+        .orElse(today);
   }
 
   private static KernelRun onKernel(String name, CephBinding chosen, LogReader log, Mode mode) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -253,6 +254,44 @@ final class ValidateCommandTest {
     assertSays(0, "(sound-FlushUnconnected-", validate(log));
     assertEquals(tern("replay", log), validate(log));
     assertSays(1, "is not enabled", validate(log, "--protocol", "sound"));
+  }
+
+  /// Returns the initial state of a model as a line of NDJSON, with the given action.
+  private String initialState(String action) throws IOException {
+    var itf = JsonMapper.shared().readTree(tern("explain", HEAD + EXPORT, "--format", "itf").out());
+    var state = itf.at("/states/0").asObject().without("#meta");
+    return "{'action':'%s','state':%s}\n".formatted(action, state);
+  }
+
+  @Test
+  void replayAlsoReadsASetFromAnArray() throws IOException {
+    var init = initialState("Init").replaceAll("\\{\"#set\":(\\[[^]]*])}", "$1");
+    assertSays(0, "all allowed by the kernel", tern("replay", HEAD + init));
+  }
+
+  @Test
+  void replayAlsoRejectsAnActionThatChangesNothing() throws IOException {
+    var log = HEAD + initialState("Init") + initialState("ExportFrozen");
+    assertSays(1, "step 1: ExportFrozen is not enabled", validate(log));
+    assertSays(1, "step 1: ExportFrozen is not enabled", tern("replay", log));
+  }
+
+  @Test
+  void replayAlsoNamesASpentBudget() throws IOException {
+    assertSays(
+        1,
+        "step 3: AuthPin is not enabled, because it exceeds the budget MaxPins = 1; enabled: ",
+        tern("replay", HEAD + PIN_AND_UNPIN + "{'action':'AuthPin','state':null}"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replay", "explain"})
+  void aTraceThatIsTooLargeForTheHeapIsRefusedUnread(String command) throws IOException {
+    var path = directory.resolve("sparse");
+    try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+      file.setLength(Runtime.getRuntime().maxMemory() / 4);
+    }
+    assertSays(2, "sparse is too large to read whole", MainTest.tern(command, path.toString()));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package tern.tla.trace;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 
@@ -19,6 +20,16 @@ public interface Machine {
     return moves(state).stream()
         .filter(move -> call == null || (move.call() != null && call.matches(move.call())))
         .toList();
+  }
+
+  /// Whether a trace may name `call` for a step that leaves `state` unchanged.
+  default boolean mayStutter(Value state, Call call) {
+    return true;
+  }
+
+  /// Returns the reason why no step from `state` matches `call`, if the machine knows one.
+  default Optional<String> whyDisabled(Value state, Call call) {
+    return Optional.empty();
   }
 
   /// Receives each step that a replay has accepted, with the action that the trace records for it.

@@ -104,9 +104,9 @@ public final class Replay {
   }
 
   private @Nullable Divergence take(Step step, Value state) {
-
     Value expected = step.state();
-    if (expected != null && expected.equals(state)) {
+    Call call = step.call();
+    if (state.equals(expected) && (call == null || machine.mayStutter(state, call))) {
       done.add(new Behaviour.Move(step.call(), state)); // a step in which nothing happens
       return null;
     }
@@ -119,7 +119,11 @@ public final class Replay {
     }
     if (named.isEmpty()) {
       String enabled = calls(machine.moves(state));
-      return differs(step, step.call() + " is not enabled; enabled: " + enabled, List.of());
+      String why =
+          call == null
+              ? ""
+              : machine.whyDisabled(state, call).map(it -> ", because " + it).orElse("");
+      return differs(step, call + " is not enabled" + why + "; enabled: " + enabled, List.of());
     }
     if (expected == null) {
       String why =

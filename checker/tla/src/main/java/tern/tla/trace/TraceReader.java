@@ -9,7 +9,7 @@ public final class TraceReader {
   /// The heap that a trace needs for each byte of its file, and for each step once it is replayed.
   private static final int HEAP_PER_BYTE = 8;
 
-  private static final int HEAP_PER_STEP = 4096;
+  private static final int HEAP_PER_STEP = 8192;
 
   private TraceReader() {}
 

@@ -60,6 +60,19 @@ public final class KernelMachine implements Machine {
         .toJavaList();
   }
 
+  /// Whether the named action really has a step that changes nothing.
+  @Override
+  public boolean mayStutter(Value state, Call call) {
+    return moves(state, call).stream().anyMatch(move -> move.next().equals(state));
+  }
+
+  @Override
+  public Optional<String> whyDisabled(Value state, Call call) {
+    return SpentBudget.of(
+            model, CLUSTERS.decode(state), it -> call.matches(Actions.call(it.event())))
+        .map(budget -> "it exceeds " + budget);
+  }
+
   /// Converts a finite path to a behaviour, whose states are TLA+ values.
   public Behaviour behaviour(Path<Cluster, Event> path) {
     return new Behaviour(CLUSTERS.encode(path.initial()), moves(path.steps().stream()));
