@@ -9,23 +9,27 @@ import tern.harness.StateMachine;
 
 /// A counter whose invariant `Small` fails at 2, whose invariant `Quotient` throws at 4, and whose
 /// steps throw at 6.
-public record Divider() implements StateMachine<Integer, String> {
+public record Divider() implements StateMachine<Divider.State, String> {
+  /// The value of the counter.
+  public record State(int count) {}
+
   @Override
-  public Integer initial() {
-    return 0;
+  public State initial() {
+    return new State(0);
   }
 
   @Override
-  public List<Step<Integer, String>> steps(Integer now) {
-    if (now == 6) {
+  public List<Step<State, String>> steps(State now) {
+    if (now.count() == 6) {
       throw new IllegalStateException("too far");
     }
-    return List.of(new Step<>("Up", now + 1));
+    return List.of(new Step<>("Up", new State(now.count() + 1)));
   }
 
   @Override
-  public List<Property<Integer>> properties() {
+  public List<Property<State>> properties() {
     return List.of(
-        always("Small", now -> now != 2), always("Quotient", now -> 100 / (4 - now) < 1000));
+        always("Small", now -> now.count() != 2),
+        always("Quotient", now -> 100 / (4 - now.count()) < 1000));
   }
 }

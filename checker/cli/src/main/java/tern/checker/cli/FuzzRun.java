@@ -44,6 +44,7 @@ final class FuzzRun {
   private final Deque<Found> withoutPage = new ArrayDeque<>();
 
   private boolean writesTests;
+  private boolean writesPages = true;
 
   /// Prepares to fuzz one model or class.
   ///
@@ -207,11 +208,25 @@ final class FuzzRun {
   }
 
   private void writePages(FuzzReport report) {
+    if (withoutPage.isEmpty() || !writesPages) {
+      return;
+    }
+    String lessons;
+    try {
+      lessons = PageFile.lessons();
+    } catch (UserError e) {
+      writesPages = false;
+      report.note("tern: cannot write the HTML pages: " + e.getMessage());
+      return;
+    }
     while (!withoutPage.isEmpty()) {
       var found = withoutPage.remove();
       var page = ViolationFiles.page(Objects.requireNonNull(files.get(found)));
       var trace = Objects.requireNonNull(traces.get(found));
-      attempt(page, () -> OutputFile.write(page, PageFile.of(trace)), report);
+      attempt(
+          page,
+          () -> OutputFile.write(page, PageFile.with(lessons, "trace", trace.page().toString())),
+          report);
     }
   }
 

@@ -34,6 +34,7 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;
+import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
@@ -181,6 +182,7 @@ public record ClassBinding(
   /// @param module the TLA+ file, or null to search the default locations
   SpecFile spec(java.nio.file.@Nullable Path module) {
     var spec = SpecFile.of(this, module);
+    var _ = TextFiles.read(spec.path());
     var _ = new ByName<>().state(initial());
     return spec;
   }

@@ -66,7 +66,7 @@ final class WrittenTraceProperties {
   private void assertViolationsAreRead(String protocol, String invariant) throws IOException {
     tern(
         1,
-        "fuzz %s --events 60 --steps 8 --random-seed 1 --json --output TMP --log TMP/log"
+        "fuzz %s --events 300 --steps 8 --random-seed 1 --json --output TMP --log TMP/log"
             .formatted(protocol));
     tern(0, "replay TMP/log");
     tern(0, "find %s %s fails --json --trace TMP/found.ndjson".formatted(protocol, invariant));

@@ -121,12 +121,14 @@ final class WrittenTraceTest {
 
   @ParameterizedTest
   @CsvSource({"conform", "check"})
-  void aClassWhoseStatesTlaCannotHoldIsRefusedBeforeItIsExplored(String command)
+  void aComparisonThatCannotSucceedIsRefusedBeforeTheClassIsExplored(String command)
       throws IOException {
+    var drift =
+        command
+            + " org.example.Drift --set limit=2000000000 --set above=A --set below=B --spec TMP/Drift.tla --time 5s";
+    assertContains(tern(2, drift).err(), "no such file");
     write("Drift.tla", "---- MODULE Drift ----\nCONSTANTS limit, above, below\n====\n");
-    var drift = " org.example.Drift --set limit=2000000000 --set above=A --set below=B";
-    assertContains(
-        tern(2, command + drift + " --spec TMP/Drift.tla --time 5s").err(), "must be a record");
+    assertContains(tern(2, drift).err(), "must be a record");
   }
 
   @Test
