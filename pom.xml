@@ -24,6 +24,7 @@
     <module>checker/tla</module>
     <module>checker/words</module>
     <module>checker/ceph</module>
+    <module>checker/lab</module>
     <module>checker/cli</module>
     <module>checker/tools</module>
     <module>checker/examples</module>

@@ -26,6 +26,12 @@
       <artifactId>ceph</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Runs real Ceph for `tern ceph`. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>lab</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The command line. -->
     <dependency>
       <groupId>info.picocli</groupId>

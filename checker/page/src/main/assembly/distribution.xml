@@ -24,6 +24,7 @@
         <include>kernel/src/main/java/**</include>
         <include>checker/*/src/main/java/**</include>
         <include>checker/examples/src/**</include>
+        <include>checker/lab/src/main/resources/**/ceph.conf</include>
         <include>checker/page/src/main/lessons/**</include>
         <include>checker/ceph/src/test/java/tern/checker/spec/**</include>
         <include>checker/ceph/src/test/resources/traces/cancel-*.ndjson</include>

@@ -22,7 +22,7 @@ final class HelpLayout {
       List.of(
           "Verify: check explore find liveness fuzz",
           "Traces: explain replay validate",
-          "Learn and run: page run",
+          "Learn and run: page run ceph",
           "Reference: findings models properties repairs assertions",
           "Advanced: conform diff killpoints",
           "Other: help version completion serve");
@@ -57,6 +57,11 @@ final class HelpLayout {
     var commands = new LinkedHashMap<>(help.commandSpec().subcommands());
     if (commands.isEmpty()) {
       return "";
+    }
+    if (help.commandSpec().parent() != null) {
+      return commands.values().stream()
+          .map(HelpLayout::row)
+          .collect(Collectors.joining("", heading("Commands:"), ""));
     }
     var text = new StringBuilder();
     for (var group : GROUPS) {

@@ -48,6 +48,7 @@ import tern.tla.trace.BadTrace;
       ValidateCommand.class,
       ExplainCommand.class,
       RunCommand.class,
+      CephCommand.class,
       PageCommand.class,
       ServeCommand.class,
       ModelsCommand.class,

@@ -30,6 +30,7 @@ final class LauncherTest {
           "checker/tla",
           "checker/words",
           "checker/ceph",
+          "checker/lab",
           "checker/cli",
           "checker/tools");
 

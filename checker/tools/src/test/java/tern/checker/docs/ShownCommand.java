@@ -18,6 +18,7 @@ import tern.checker.cli.InProcess;
 import tern.checker.coverage.AllModels;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
+import tern.checker.lab.host.Release;
 import tern.checker.model.Manifest;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
@@ -93,6 +94,10 @@ record ShownCommand(List<String> arguments) {
     if (command == null) {
       return PLACEHOLDER.matcher(name).matches() ? List.of() : List.of(name);
     }
+    if (command.getSubcommands().containsKey(words.peekFirst())) {
+      name += " " + words.getFirst();
+      command = Objects.requireNonNull(command.getSubcommands().get(words.removeFirst()));
+    }
     var unknown = new ArrayList<String>();
     while (!words.isEmpty()) {
       var word = words.removeFirst();
@@ -130,7 +135,8 @@ record ShownCommand(List<String> arguments) {
     }
     return switch (command) {
       case "help" -> TERN.getSubcommands().containsKey(word);
-      case "findings" -> FINDINGS.contains(word);
+      case "findings", "ceph reproduce" -> FINDINGS.contains(word);
+      case "ceph install" -> names(Arrays.stream(Release.values())).contains(word);
       default -> isModelOrFile(word);
     };
   }

@@ -1,0 +1,182 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tern.checker.check.Units;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+import tern.checker.lab.Batch;
+import tern.checker.lab.Lab;
+import tern.checker.lab.Reproduction;
+import tern.checker.lab.host.CephRoot;
+import tern.checker.lab.host.Installer;
+import tern.checker.lab.host.Programs;
+import tern.checker.lab.host.Release;
+import tern.checker.lab.plans.Plan;
+import tern.checker.lab.plans.Plans;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.tla.UserError;
+
+/// The command `tern ceph reproduce`, which makes findings happen on real Ceph daemons.
+@Command(
+    name = "reproduce",
+    description = {
+      "Makes findings happen on a throw-away cluster of real Ceph.",
+      "Runs each finding's plan, which delays a few messages, and then its control, which leaves"
+          + " out the crucial order. The verdict is confirmed, no symptom, blocked, another crash"
+          + " or control failed. Each cluster runs in namespaces of its own, and cannot reach"
+          + " another cluster.",
+      "Exit code: 0 every finding was confirmed; 1 one was not; 2 bad input or environment.",
+    },
+    footer = {
+      "  tern ceph reproduce alone-in-doubt --release reef",
+      "  tern ceph reproduce --all --jobs 4 --output logs",
+    })
+final class CephReproduceCommand extends Subcommand {
+  private static final int MAX_JOBS = 64;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FINDING",
+      description = "The findings to reproduce, as 'tern findings' names them.")
+  private List<String> names = List.of();
+
+  @Option(names = "--all", description = "Reproduce every finding that has a plan (default: off).")
+  private boolean all;
+
+  @Option(
+      names = "--release",
+      paramLabel = "RELEASE",
+      converter = CephInstallCommand.ReleaseName.class,
+      description =
+          "Use the installed RELEASE: ${COMPLETION-CANDIDATES} (default: the oldest installed one).")
+  private @Nullable Release release;
+
+  @Option(
+      names = "--ceph-root",
+      paramLabel = "DIR",
+      description =
+          "Use the Ceph in the root file system DIR, such as an unpacked container image (default:"
+              + " an installed release).")
+  private @Nullable Path cephRoot;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Run up to N clusters at once (default: 1).")
+  private int jobs = 1;
+
+  @Option(
+      names = "--output",
+      paramLabel = "DIR",
+      description = "Keep the logs and crash reports in DIR/FINDING (default: discard them).")
+  private @Nullable Path output;
+
+  @Option(
+      names = "--json",
+      description = "Print one line of JSON for each finding, and no steps (default: text).")
+  private boolean json;
+
+  @Override
+  boolean run() {
+    Units.within("--jobs", jobs, 1, MAX_JOBS);
+    var findings = Findings.of(ModelOptions.spec());
+    var plans = plans(findings);
+    var lab = new Lab(root(), Programs.onPath());
+    var results = new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer());
+    if (!json && results.size() > 1) {
+      long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
+      print("%d of %d findings confirmed".formatted(confirmed, results.size()));
+      results.stream()
+          .filter(result -> !result.isConfirmed())
+          .forEach(result -> print("  " + result.plan().finding() + ": " + result.verdict()));
+    }
+    if (all) {
+      reportMissingPlans(findings);
+    }
+    return results.stream().allMatch(Reproduction::isConfirmed);
+  }
+
+  private List<Plan> plans(Findings findings) {
+    if (all != names.isEmpty()) {
+      throw new UserError("either name findings, such as alone-in-doubt, or use --all");
+    } else if (all) {
+      return findings.all().stream().flatMap(it -> Plans.of(it.name()).stream()).toList();
+    }
+    return names.stream()
+        .map(name -> findings.named(name).name())
+        .distinct()
+        .map(name ->
+            Plans.of(name)
+                .orElseThrow(() ->
+                    new UserError(
+                        "%1$s has no plan for real Ceph; tern findings %1$s shows it in the model"
+                            .formatted(name))))
+        .toList();
+  }
+
+  private CephRoot root() {
+    if (cephRoot != null) {
+      refuse("--release"::equals, "--ceph-root cannot be combined with %s");
+      return CephRoot.at(cephRoot);
+    }
+    var installer = Installer.forUser();
+    return installer.root(
+        Optional.ofNullable(release)
+            .or(() -> Stream.of(Release.values()).filter(installer::has).findFirst())
+            .orElseThrow(() ->
+                new UserError(
+                    "no Ceph is installed: run tern ceph install reef, or use --ceph-root DIR")));
+  }
+
+  private void reportMissingPlans(Findings findings) {
+    var missing =
+        findings.all().stream().map(Finding::name).filter(it -> Plans.of(it).isEmpty()).toList();
+    if (json) {
+      missing.forEach(name -> print(Reproduction.withoutPlan(name).toString()));
+    } else if (!missing.isEmpty()) {
+      printWrapped("Not tried, since they have no plan: " + String.join(", ", missing));
+    }
+  }
+
+  private void printWrapped(String text) {
+    print(Paper.wrap(text, Paper.PLAIN.width(), 2));
+  }
+
+  /// Prints the progress of the runs. If several run at once, each step names its run.
+  private final class Printer implements Batch.Listener {
+    @Override
+    public synchronized void begin(Plan plan, boolean control) {
+      if (!json && jobs == 1) {
+        (control ? List.of("Control: " + plan.control()) : plan.description())
+            .forEach(CephReproduceCommand.this::printWrapped);
+      }
+    }
+
+    @Override
+    public synchronized void step(Plan plan, boolean control, String step) {
+      if (!json) {
+        var run = plan.finding() + (control ? " (control)" : "");
+        print(Plain.of(jobs == 1 ? step : "%-36s%s".formatted(run, step)));
+      }
+    }
+
+    @Override
+    public synchronized void end(Reproduction result) {
+      if (json) {
+        print(result.json().toString());
+      } else {
+        print("");
+        result.text().forEach(line -> print(Plain.of(line)));
+        print("");
+      }
+    }
+  }
+}

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>tern</groupId>
+    <artifactId>tern</artifactId>
+    <version>1.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>lab</artifactId>
+  <name>Tern lab</name>
+  <description>Installs real Ceph, and reproduces the findings on a throw-away cluster</description>
+
+  <dependencies>
+    <!-- The findings and their traces; brings Jackson, which reads Ceph's JSON. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>ceph</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>

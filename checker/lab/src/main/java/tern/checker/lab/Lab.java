@@ -1,0 +1,95 @@
+package tern.checker.lab;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tern.checker.lab.cluster.Sandbox;
+import tern.checker.lab.host.CephRoot;
+import tern.checker.lab.host.Programs;
+import tern.checker.lab.plans.Plan;
+import tern.tla.Cleanup;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Runs plans on the Ceph in a root file system. Each run has its own [Driver] and cluster, so
+/// several threads may run plans at once.
+public final class Lab {
+  /// The driver mostly waits, so it gets a JVM that starts quickly and leaves no files.
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "-Xmx256m",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:-UsePerfData",
+          "-XX:-UseContainerSupport",
+          "-Djava.net.preferIPv4Stack=true",
+          "-Dstdout.encoding=UTF-8");
+
+  private final CephRoot root;
+  private final List<String> launcher;
+
+  /// Checks that this machine can run a cluster, or throws a [UserError].
+  public Lab(CephRoot root, Programs programs) {
+    this.root = root;
+    this.launcher = Sandbox.launcher(programs);
+    if (root.find("nft").isEmpty()) {
+      programs.require("nft", "install the package nftables");
+    }
+  }
+
+  /// Runs a plan or its control on a new cluster.
+  ///
+  /// @param output the directory for the logs and crash reports; empty to discard them
+  /// @param steps receives each step as it happens
+  public Run run(Plan plan, boolean control, Optional<Path> output, Consumer<String> steps) {
+    var command = new ArrayList<>(launcher);
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(JVM_OPTIONS);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Driver.class.getName()));
+    command.addAll(
+        List.of(root.directory().toString(), plan.finding(), control ? Driver.CONTROL : "run"));
+    output.ifPresent(directory -> command.add(directory.toString()));
+    try {
+      var driver = Cleanup.start(new ProcessBuilder(command).redirectErrorStream(true));
+      try (var _ = driver.getOutputStream();
+          var lines = driver.inputReader(UTF_8)) {
+        return read(lines.lines(), steps);
+      }
+    } catch (IOException e) {
+      throw new UserError("cannot start the cluster: " + TextFiles.reason(e), e);
+    }
+  }
+
+  /// Reads a driver's output to its end.
+  static Run read(Stream<String> lines, Consumer<String> steps) {
+    var json = JsonMapper.shared();
+    Optional<Run> run = Optional.empty();
+    var other = new ArrayList<String>();
+    for (var rest = lines.iterator(); rest.hasNext(); ) {
+      var line = rest.next();
+      if (line.startsWith("{\"step\":")) {
+        steps.accept(json.readTree(line).path("step").asString());
+      } else if (line.startsWith("{\"run\":")) {
+        run = Optional.of(json.treeToValue(json.readTree(line).path("run"), Run.class));
+      } else if (line.startsWith("{\"error\":")) {
+        throw new UserError(json.readTree(line).path("error").asString());
+      } else {
+        other.add(line);
+      }
+    }
+    if (run.isEmpty() && other.stream().anyMatch(line -> line.startsWith("\tat "))) {
+      throw new IllegalStateException(String.join("\n", other));
+    }
+    return run.orElseThrow(() ->
+        new UserError(
+            "the cluster ended without a verdict, perhaps for lack of memory: free some, or lower --jobs"
+                + (other.isEmpty() ? "" : " (" + other.getLast() + ")")));
+  }
+}

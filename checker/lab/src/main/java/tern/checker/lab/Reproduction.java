@@ -1,0 +1,55 @@
+package tern.checker.lab;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.lab.plans.Plan;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The outcome of a plan and of its control.
+public record Reproduction(Plan plan, Run run, Run control) {
+  /// Whether the plan shows the symptom, and the control runs to its end without symptom or crash.
+  public boolean isConfirmed() {
+    return run.verdict() == Verdict.CONFIRMED && control.verdict() == Verdict.NO_SYMPTOM;
+  }
+
+  /// Returns the verdict on the finding. A control that is not clean overrides the plan's verdict.
+  public String verdict() {
+    return control.verdict() == Verdict.NO_SYMPTOM ? run.verdict().toString() : "control failed";
+  }
+
+  /// Returns the verdict, Ceph's own crash lines, and the result of the control.
+  public List<String> text() {
+    var lines = new ArrayList<String>();
+    lines.add("%s on Ceph %s: %s".formatted(plan.finding(), run.ceph(), verdict()));
+    describe("plan", run, lines);
+    describe("control", control, lines);
+    return lines;
+  }
+
+  private static void describe(String label, Run run, List<String> lines) {
+    var result =
+        switch (run.verdict()) {
+          case CONFIRMED -> run.detail();
+          case NO_SYMPTOM -> run.verdict().toString();
+          case BLOCKED, ANOTHER_CRASH -> run.verdict() + ": " + run.detail();
+        };
+    lines.add("  %-8s %s".formatted(label + ":", result));
+    run.crashes().forEach(crash -> lines.add("    " + crash.process() + ": " + crash.line()));
+  }
+
+  /// Returns the JSON for a finding that was not tried because it has no plan.
+  public static ObjectNode withoutPlan(String finding) {
+    return JsonMapper.shared().createObjectNode().put("finding", finding).put("verdict", "no plan");
+  }
+
+  public ObjectNode json() {
+    var mapper = JsonMapper.shared();
+    var json = mapper.createObjectNode().put("finding", plan.finding()).put("verdict", verdict());
+    plan.delays().stream().map(Object::toString).forEach(json.putArray("delays")::add);
+    json.put("otherMeans", plan.otherMeans().isEmpty() ? null : plan.otherMeans());
+    json.set("plan", mapper.valueToTree(run));
+    json.set("control", mapper.valueToTree(control));
+    return json;
+  }
+}

@@ -1,0 +1,79 @@
+package tern.checker.lab.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/// Starts the parts of a cluster that no plan varies: a monitor, an OSD and an empty file system.
+record Bootstrap(Processes processes, Waiter waiter) {
+  /// Writes the configuration and the clients' program.
+  ///
+  /// @param options the plan's changes to `ceph.conf`
+  static void writeFiles(Map<String, Object> options) {
+    var all = new LinkedHashMap<>(options);
+    all.put("fsid", UUID.randomUUID());
+    all.put("ms_bind_port_min", Network.FIRST_PORT);
+    all.put("ms_bind_port_max", Network.LAST_PORT);
+    try {
+      var configuration = resource("ceph.conf");
+      for (var option : all.entrySet()) {
+        configuration =
+            configuration
+                .replaceAll("(?m)^" + option.getKey() + " = .*\n", "")
+                .replace("[global]", "[global]\n" + option.getKey() + " = " + option.getValue());
+      }
+      Files.writeString(Sandbox.RUN.resolve("ceph.conf"), configuration);
+      Files.writeString(Sandbox.OUT.resolve("ceph.conf"), configuration);
+      Files.writeString(Sandbox.RUN.resolve("client.py"), resource("client.py"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String resource(String name) throws IOException {
+    try (var in = Objects.requireNonNull(Bootstrap.class.getResourceAsStream(name), name)) {
+      return new String(in.readAllBytes(), UTF_8);
+    }
+  }
+
+  Monitor start(Client admin) {
+    format("mon", "ceph-mon", "--id", "m", "--mkfs");
+    processes.start("mon", "ceph-mon", "--id", "m", "-f");
+    var osd = UUID.randomUUID().toString();
+    format("osd", "ceph-osd", "--id", "0", "--mkfs", "--osd-uuid", osd, "--no-mon-config");
+    waiter.until(
+        "the monitor's admin socket", () -> Files.exists(Sandbox.RUN.resolve("mon.m.asok")));
+    admin.call("connect");
+    var monitor = new Monitor(admin);
+    monitor.command("osd new", Map.of("uuid", osd));
+    processes.start("osd", "ceph-osd", "--id", "0", "-f");
+    waiter.until(
+        "the OSD", () -> monitor.command("osd dump", Map.of()).at("/osds/0/up").asInt(0) == 1);
+    for (var pool : List.of("metadata", "data")) {
+      monitor.command("osd pool create", Map.of("pool", pool, "pg_num", 1));
+    }
+    monitor.command(
+        "fs new", Map.of("fs_name", Monitor.FILE_SYSTEM, "metadata", "metadata", "data", "data"));
+    // Long timeouts keep a slow client from being evicted.
+    monitor.set("session_timeout", 3600);
+    monitor.set("session_autoclose", 3600);
+    return monitor;
+  }
+
+  /// Runs a daemon's `--mkfs` to its end.
+  private void format(String name, String... command) {
+    var process = processes.start(name, command);
+    waiter.until("the end of " + command[0] + " --mkfs", () -> !process.isAlive());
+    if (process.exitValue() != 0) {
+      throw new Blocked(command[0] + " --mkfs failed");
+    }
+    processes.forget(name);
+  }
+}

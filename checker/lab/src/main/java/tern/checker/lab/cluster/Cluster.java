@@ -1,0 +1,373 @@
+package tern.checker.lab.cluster;
+
+import static java.util.stream.Collectors.toSet;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.checker.lab.relay.Hold;
+import tern.checker.lab.relay.Link;
+import tern.checker.lab.relay.Message;
+import tern.checker.lab.relay.Relay;
+import tern.tla.UserError;
+import tools.jackson.databind.JsonNode;
+
+/// A cluster of real Ceph daemons, as a plan controls it.
+///
+/// The metadata servers are named `a`, `b`, `c` and so on, in the order of their start, so `a`
+/// begins as rank 0. The other processes are `mon`, `osd`, and the clients `c1`, `c2` and so on.
+/// Waits are measured in ticks, as [Waiter] defines them.
+public final class Cluster {
+  /// The state of a rank that no daemon holds.
+  public static final String NONE = "none";
+
+  /// The number of ticks for which a plan looks for a symptom.
+  public static final int WATCH = 10;
+
+  private final boolean control;
+  private final Consumer<String> steps;
+  private final Relay relay;
+  private final Processes processes;
+  private final Network network;
+  private final Waiter waiter;
+  private final Map<String, Object> options = new LinkedHashMap<>();
+  private final Map<String, Client> clients = new HashMap<>();
+  private final Set<String> expectedCrashes = new HashSet<>();
+  private @Nullable Monitor monitor;
+  private String version = "";
+  private boolean starting;
+  private char nextName = 'a';
+
+  /// Sets up the network of a cluster that has no daemons yet.
+  ///
+  /// @param control whether this is the plan's control run
+  /// @param steps receives a line for each step of the plan
+  /// @param deliveries receives a line for each delivered message
+  public Cluster(
+      Sandbox sandbox, boolean control, Consumer<String> steps, Consumer<String> deliveries)
+      throws IOException {
+    this.control = control;
+    this.steps = steps;
+    this.relay = new Relay(steps, deliveries);
+    this.processes = new Processes(sandbox);
+    this.network = new Network(relay, processes);
+    this.waiter =
+        new Waiter(
+            () -> new IdleProbe(ProcFiles.SYSTEM, relay, () -> processes.running().values()),
+            this::pause);
+    network.start(sandbox);
+  }
+
+  /// Whether this is the control run, which leaves out the order that causes the symptom.
+  public boolean isControl() {
+    return control;
+  }
+
+  /// Sets an option of `ceph.conf`, before the start.
+  public void configure(String option, long value) {
+    options.put(option, value);
+  }
+
+  /// Starts a file system with empty files and their directories. There is no standby, and each
+  /// client has a session with rank 0 only.
+  ///
+  /// @throws UserError if a daemon does not start
+  public void start(int ranks, int clientCount, String... files) {
+    starting = true;
+    try {
+      Bootstrap.writeFiles(options);
+      var admin = new Client("admin", processes, waiter, _ -> {});
+      monitor = new Bootstrap(processes, waiter).start(admin);
+      startRank(0);
+      // A client's first request goes to a random rank, so they mount while there is only one.
+      admin.mount();
+      for (int i = 1; i <= clientCount; i++) {
+        client("c" + i).mount();
+      }
+      monitor().set("max_mds", ranks);
+      for (int rank = 1; rank < ranks; rank++) {
+        startRank(rank);
+      }
+      settle();
+      populate(admin, files);
+      version = send("mds.a", "version", Map.of()).value().path("version").asString();
+    } catch (Blocked e) {
+      throw doesNotStart(e.getMessage());
+    }
+    starting = false;
+    step("Ceph %s is up; ranks: %s".formatted(version, holders()));
+  }
+
+  private void startRank(int rank) {
+    startDaemon();
+    until("rank " + rank, () -> state(rank).equals("active"));
+  }
+
+  private Mds startDaemon() {
+    var name = String.valueOf(nextName++);
+    processes.start(name, "ceph-mds", "--id", name, "-f");
+    return mds(name);
+  }
+
+  private static void populate(Client admin, String... files) {
+    var made = new HashSet<Path>();
+    for (var file : files) {
+      var path = Path.of(file);
+      for (int depth = 1; depth < path.getNameCount(); depth++) {
+        if (made.add(path.subpath(0, depth))) {
+          admin.call("mkdir", "/" + path.subpath(0, depth));
+        }
+      }
+      admin.call("create", file);
+    }
+    admin.call("unmount");
+  }
+
+  private String holders() {
+    return String.join(
+        ", ",
+        monitor().holders().entrySet().stream()
+            .map(entry -> entry.getKey() + " is " + entry.getValue().name())
+            .toList());
+  }
+
+  private UserError doesNotStart(@Nullable String otherwise) {
+    var reason =
+        crashes().stream().findFirst().map(it -> it.process() + ": " + it.line()).orElse(otherwise);
+    return new UserError(
+        "the Ceph cluster does not start: keep its logs with --output DIR, and read them (%s)"
+            .formatted(reason));
+  }
+
+  /// Sleeps between two polls, and ends the run if no verdict is possible any more.
+  private void pause() {
+    Waiter.sleep();
+    processes.requireNoOutsideKill();
+    var unreadable = relay.unreadable();
+    if (unreadable.isPresent()) {
+      throw new UserError(
+          "the relay cannot read this Ceph's messages, since %s: use a release from tern ceph install"
+              .formatted(unreadable.get()));
+    } else if (starting && processes.hasFailure()) {
+      throw new Blocked("a process has ended");
+    }
+  }
+
+  private Monitor monitor() {
+    return Objects.requireNonNull(monitor, "the cluster has not started");
+  }
+
+  public Mds mds(String name) {
+    return new Mds(name, this);
+  }
+
+  /// Returns a client. One that [#start] has not mounted is started now, and is not mounted.
+  public Client client(String name) {
+    return clients.computeIfAbsent(name, _ -> new Client(name, processes, waiter, this::step));
+  }
+
+  // Operations
+
+  /// Starts the next metadata server as a standby.
+  public Mds standby() {
+    step("start the standby " + nextName);
+    return startDaemon();
+  }
+
+  public void kill(String name) {
+    step("kill " + name);
+    processes.kill(name);
+  }
+
+  /// Has the monitor declare a rank failed, as it would after `mds_beacon_grace`.
+  public void fail(int rank) {
+    step("fail rank " + rank);
+    monitor().holders();
+    monitor()
+        .command(
+            "mds fail", Map.of("role_or_gid", String.valueOf(rank), "yes_i_really_mean_it", true));
+  }
+
+  /// Kills the daemon of a rank, fails the rank, and starts a standby for it.
+  public Mds replace(int rank) {
+    var holder = monitor().holders().get(rank);
+    if (holder == null) {
+      throw new Blocked("no daemon holds rank " + rank);
+    }
+    kill(holder.name());
+    fail(rank);
+    return standby();
+  }
+
+  /// Changes a setting of the file system. Lowering `max_mds` stops the highest rank.
+  public void set(String setting, int value) {
+    step("set %s to %d".formatted(setting, value));
+    monitor().set(setting, value);
+  }
+
+  // The relay
+
+  /// Holds the messages from one process to another, from the next one of a kind on.
+  public Held hold(String from, String to, Message first) {
+    return hold(from, to, first, 0);
+  }
+
+  /// Holds the messages from one process to another, after `skip` messages of a kind have passed.
+  public Held hold(String from, String to, @Nullable Message first, int skip) {
+    var hold = new Hold(new Link(from, to), first, skip);
+    relay.add(hold);
+    return new Held(hold, relay, waiter);
+  }
+
+  /// Holds all messages from one process to another.
+  public Held hold(String from, String to) {
+    return hold(from, to, null, 0);
+  }
+
+  /// Closes the connections between two processes. The messages held on them are lost.
+  public void cut(String one, String other) {
+    relay.cut(new Link(one, other));
+  }
+
+  /// Sets whether one process fails to open a connection to another.
+  public void refuse(String from, String to, boolean refuse) {
+    step("%s connections from %s to %s".formatted(refuse ? "refuse" : "accept", from, to));
+    network.refuse(new Link(from, to), refuse);
+  }
+
+  /// Returns the number of such messages that have been sent, including held ones.
+  public int sent(String from, String to, Message message) {
+    return relay.count(new Link(from, to), message);
+  }
+
+  /// Waits until such a message has been sent, even if it is held.
+  public void awaitSent(String from, String to, Message message) {
+    until("%s from %s to %s".formatted(message, from, to), () -> sent(from, to, message) > 0);
+  }
+
+  /// Returns the kinds of message that holds have delayed. A metadata server is named by its rank.
+  public Set<Relay.Traffic> delayed() {
+    monitor().holders();
+    return relay.delayed().stream()
+        .map(it ->
+            new Relay.Traffic(new Link(role(it.link().from()), role(it.link().to())), it.message()))
+        .collect(toSet());
+  }
+
+  private String role(String name) {
+    return monitor().lastRank(name).map(String::valueOf).orElse(name);
+  }
+
+  // Observations
+
+  /// Returns Ceph's version, or an empty string before the start.
+  public String version() {
+    return version;
+  }
+
+  /// Returns a rank's state in the monitor's map, such as `resolve`, or [#NONE].
+  public String state(int rank) {
+    var holder = monitor().holders().get(rank);
+    return holder == null ? NONE : holder.state();
+  }
+
+  public void awaitState(int rank, String state) {
+    var event = state.equals(NONE) ? "has stopped" : "is in the state " + state;
+    until("a map in which rank %d %s".formatted(rank, event), () -> state(rank).equals(state));
+    step("rank %d %s".formatted(rank, event));
+  }
+
+  /// Waits until every rank has handled the newest map, and the cluster is idle.
+  public void settle() {
+    monitor().holders().values().forEach(holder -> mds(holder.name()).awaitMap());
+    pass(1);
+  }
+
+  /// Lets a number of ticks pass.
+  public void pass(int ticks) {
+    within(ticks, () -> false);
+  }
+
+  /// Returns whether a condition comes true within a number of ticks.
+  public boolean within(int ticks, BooleanSupplier condition) {
+    return waiter.within(ticks, condition);
+  }
+
+  /// Waits for a condition, or throws [Blocked].
+  ///
+  /// @param what a noun phrase for the awaited event
+  public void until(String what, BooleanSupplier condition) {
+    waiter.until(what, condition);
+  }
+
+  /// Returns the answer of a client's admin socket to a command.
+  public JsonNode askClient(String name, String prefix) {
+    return send("client." + name, prefix, Map.of()).value();
+  }
+
+  /// Returns the epoch of the monitor's newest map.
+  public long epoch() {
+    return monitor().epoch();
+  }
+
+  public boolean isRunning(String name) {
+    return processes.running().containsKey(name);
+  }
+
+  // Crashes
+
+  /// Watches a process, and returns the symptom if an assertion fails in the given function.
+  public Optional<String> abortsIn(String name, String function) {
+    return expect(name, crash -> crash.function().endsWith("::" + function));
+  }
+
+  /// Watches a process, and returns the symptom if it dies with a text on its standard error, such
+  /// as a function in its stack.
+  public Optional<String> diesWith(String name, String text) {
+    return expect(name, _ -> processes.errors(name).contains(text));
+  }
+
+  private Optional<String> expect(String name, Predicate<Crash> expected) {
+    within(WATCH, () -> !isRunning(name));
+    var crash = processes.crash(name);
+    crash.ifPresent(it -> step(it.summary()));
+    var symptom = crash.filter(expected).map(Crash::summary);
+    symptom.ifPresent(_ -> expectedCrashes.add(name));
+    return symptom;
+  }
+
+  /// Returns all crashes, in the order in which the processes were started.
+  public List<Crash> crashes() {
+    processes.requireNoOutsideKill();
+    return processes.crashes();
+  }
+
+  /// Returns the crashes that are not the plan's symptom.
+  public List<Crash> otherCrashes() {
+    return crashes().stream().filter(it -> !expectedCrashes.contains(it.process())).toList();
+  }
+
+  /// Reports a step of the plan. The steps of the start are not reported.
+  void step(String text) {
+    if (!starting) {
+      steps.accept(text);
+    }
+  }
+
+  /// Sends a command to the admin socket of an entity such as `mds.a`.
+  Call send(String entity, String prefix, Map<String, ?> arguments) {
+    var answer = AdminSocket.send(Sandbox.RUN.resolve(entity + ".asok"), prefix, arguments);
+    return new Call("'%s' at %s".formatted(prefix, entity), answer, waiter);
+  }
+}

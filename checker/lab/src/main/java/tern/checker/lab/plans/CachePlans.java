@@ -1,0 +1,138 @@
+package tern.checker.lab.plans;
+
+import static tern.checker.lab.plans.Delay.delivery;
+import static tern.checker.lab.plans.Recipes.exportUntilAck;
+import static tern.checker.lab.plans.Recipes.finishReconnect;
+import static tern.checker.lab.plans.Recipes.releaseInControl;
+import static tern.checker.lab.relay.Message.EXPORT_FINISH;
+import static tern.checker.lab.relay.Message.EXPORT_NOTIFY;
+import static tern.checker.lab.relay.Message.RESOLVE;
+import static tern.checker.lab.relay.Message.SNAP_UPDATE;
+
+import java.util.List;
+import java.util.Optional;
+import tern.checker.lab.cluster.Cluster;
+
+/// Plans in which a cache expire or the news of a snapshot meets a migration or a failure.
+final class CachePlans {
+  private static final String NEWS_FIRST = "The bystander learns of the new owner first.";
+
+  private CachePlans() {}
+
+  static List<Plan> all() {
+    return List.of(
+        Plan.of("late-expire", c -> lateExpire(c, 0, 1))
+            .order(
+                "The exporter dies when its export is durable. A bystander trims the subtree before"
+                    + " it learns of the new owner.")
+            .control(NEWS_FIRST)
+            .delays(delivery(EXPORT_NOTIFY, 1, 2).leftPending()),
+        Plan.of("late-expire-missing", c -> lateExpire(c, 1, 0))
+            .order(
+                "The exporter dies when its export to rank 0 is durable, and keeps nothing of the"
+                    + " subtree. A bystander trims it before it learns of the new owner.")
+            .control(NEWS_FIRST)
+            .delays(delivery(EXPORT_NOTIFY, 0, 2).leftPending()),
+        Plan.of("laggy-expire", CachePlans::laggyExpire)
+            .order("A laggy rank postpones a cache expire until its sender has failed.")
+            .control("The rank catches up before the sender fails.")
+            .otherMeans(
+                "The plan holds rank 0's beacons to make it laggy; the trace has no such step."),
+        Plan.of("snapshot-in-resolve", CachePlans::snapshotInResolve)
+            .order(
+                "The importer dies when its import is durable. A client makes a snapshot while the"
+                    + " successor is in the state resolve.")
+            .control("The client makes the snapshot after the recovery.")
+            .otherMeans(
+                "Rank 0 exports to rank 1. With the trace's roles, the snapshot waits for a"
+                    + " confirmation to rank 0 that is behind the late resolve."),
+        Plan.of("overtaken-snapshot", CachePlans::overtakenSnapshot)
+            .order("Two migrations overtake the news of a snapshot, the second to its receiver.")
+            .control("The news arrives between the migrations.")
+            .delays(delivery(SNAP_UPDATE, 1, 2)));
+  }
+
+  private static Optional<String> lateExpire(Cluster c, int from, int to) {
+    var exporter = List.of("a", "b").get(from);
+    var importer = List.of("a", "b").get(to);
+    c.start(3, 0, "/a/f", "/a/b/f");
+    if (from != 0) {
+      c.mds("a").move("/a", from);
+    }
+    // Rank 2 keeps a replica of /a.
+    c.mds(exporter).move("/a/b", 2);
+    c.mds("c").move("/a/b", from);
+    c.mds("c").flushJournal();
+    // The first notify is the warning, and the second says that the export is durable.
+    var durable = c.hold(exporter, "c", EXPORT_NOTIFY, 1);
+    c.hold(exporter, importer, EXPORT_FINISH);
+    c.mds(exporter).export("/a", to);
+    durable.await();
+    var resolve = c.hold("d", importer, RESOLVE);
+    var news = c.hold(importer, "c", EXPORT_NOTIFY);
+    c.replace(from);
+    c.awaitSent("c", "d", RESOLVE);
+    resolve.release();
+    news.await();
+    releaseInControl(c, news);
+    c.awaitState(from, "active");
+    c.mds("c").trimCache();
+    return c.abortsIn("d", "handle_cache_expire");
+  }
+
+  private static Optional<String> laggyExpire(Cluster c) {
+    c.start(2, 0, "/a/f");
+    // Rank 1 keeps replicas.
+    c.mds("a").move("/a", 1);
+    c.mds("b").move("/a", 0);
+    var beacons = c.hold("a", "mon");
+    c.mds("a").set("mds_beacon_grace", 4);
+    c.mds("a").awaitLog("appears laggy");
+    c.mds("b").flushJournal();
+    c.mds("b").trimCache();
+    c.mds("a").awaitLog("deferring cache_expire");
+    if (c.isControl()) {
+      beacons.release();
+      c.mds("a").awaitLog("processing laggy deferred cache_expire");
+    }
+    c.kill("b");
+    c.fail(1);
+    c.mds("a").awaitMap();
+    beacons.release();
+    return c.diesWith("a", "is_stale_message").map(death -> death + " in is_stale_message");
+  }
+
+  private static Optional<String> snapshotInResolve(Cluster c) {
+    c.start(3, 1, "/a/f");
+    var client = c.client("c1");
+    client.call("mkdir", "/a/b");
+    client.create("/a/b/f");
+    client.call("chdir", "/a/b");
+    client.stat(".");
+    exportUntilAck(c);
+    var lastResolve = c.hold("c", "d", RESOLVE);
+    c.replace(1);
+    lastResolve.await();
+    c.awaitSent("a", "d", RESOLVE);
+    if (c.isControl()) {
+      lastResolve.release();
+      finishReconnect(c, c.mds("d"), 1);
+      c.awaitState(1, "active");
+    }
+    client.begin("mkdir", ".snap/s");
+    return c.abortsIn("d", "handle_snap_update");
+  }
+
+  private static Optional<String> overtakenSnapshot(Cluster c) {
+    c.start(3, 1, "/a/b/f");
+    c.mds("a").move("/a", 1);
+    var news = c.hold("b", "c", SNAP_UPDATE);
+    c.client("c1").call("mkdir", "/a/b/.snap/s");
+    news.await();
+    c.mds("b").move("/a", 0);
+    releaseInControl(c, news);
+    c.mds("a").move("/a", 2);
+    news.release();
+    return c.abortsIn("c", "handle_snap_update");
+  }
+}

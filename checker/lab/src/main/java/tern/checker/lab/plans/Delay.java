@@ -1,0 +1,83 @@
+package tern.checker.lab.plans;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.lab.relay.Link;
+import tern.checker.lab.relay.Message;
+import tern.checker.lab.relay.Relay;
+
+/// A step of a finding's trace that a plan delays, and the real messages that cause the step.
+///
+/// @param action the name of the step's action
+/// @param roles the ranks or clients that are the action's first parameters
+/// @param causes the messages, any of which delays the step if it is held
+/// @param pending whether the trace ends or drops the message before it takes the step
+public record Delay(
+    String action, List<String> roles, List<Relay.Traffic> causes, boolean pending) {
+  /// Returns the delivery of a message from one rank to another.
+  static Delay delivery(Message message, int from, int to) {
+    var action =
+        message == Message.PEER_REQUEST
+            ? "SlaveAuthPin"
+            : Stream.of(message.toString().split("_"))
+                .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
+                .collect(Collectors.joining());
+    return delivery("Handle" + action, message, from, to);
+  }
+
+  /// Returns a delivery whose action is not named after its message.
+  static Delay delivery(String action, Message message, int from, int to) {
+    return new Delay(
+        action, List.of("" + to, "" + from), List.of(traffic(from, to, message)), false);
+  }
+
+  /// Returns the delivery of a cap message from a rank to the client `c1`.
+  static Delay capDelivery(Message message, int from) {
+    return new Delay(
+        "ClientHandleCaps", List.of("c1", "" + from), List.of(traffic(from, "c1", message)), false);
+  }
+
+  /// Returns the delivery of a map to a rank.
+  static Delay map(int rank) {
+    return of("HandleMdsMap", rank, traffic("mon", rank, Message.MDS_MAP));
+  }
+
+  /// Returns the monitor's grant of the state that a rank asks for in a beacon.
+  static Delay grant(Message beacon, int rank) {
+    var action = beacon == Message.BEACON_STOPPED ? "PublishStopped" : "PublishWanted";
+    return of(action, rank, traffic(rank, "mon", beacon));
+  }
+
+  /// Returns the step in which a rank learns that a journal entry is durable.
+  static Delay journal(String action, int rank) {
+    return of(
+        action,
+        rank,
+        traffic(rank, "osd", Message.OSD_OP),
+        traffic("osd", rank, Message.OSD_REPLY));
+  }
+
+  private static Delay of(String action, int rank, Relay.Traffic... causes) {
+    return new Delay(action, List.of("" + rank), List.of(causes), false);
+  }
+
+  private static Relay.Traffic traffic(Object from, Object to, Message message) {
+    return new Relay.Traffic(new Link(from.toString(), to.toString()), message);
+  }
+
+  /// Returns this step as one that becomes possible in the trace, but is not taken.
+  Delay leftPending() {
+    return new Delay(action, roles, causes, true);
+  }
+
+  boolean isCausedBy(Relay.Traffic held) {
+    return causes.contains(held);
+  }
+
+  @Override
+  public String toString() {
+    return action + "(" + String.join(", ", roles) + ")" + (pending ? ", left pending" : "");
+  }
+}

@@ -1,0 +1,121 @@
+package tern.checker.lab.plans;
+
+import static tern.checker.lab.cluster.Cluster.NONE;
+import static tern.checker.lab.plans.Delay.grant;
+import static tern.checker.lab.plans.Delay.map;
+import static tern.checker.lab.plans.Recipes.symptomIf;
+import static tern.checker.lab.relay.Message.BEACON_ACTIVE;
+import static tern.checker.lab.relay.Message.BEACON_RESOLVE;
+import static tern.checker.lab.relay.Message.BEACON_STOPPED;
+
+import java.util.List;
+import java.util.Optional;
+import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.Held;
+
+/// Plans in which a rank misses maps, or starts while another rank fails.
+final class MapPlans {
+  private MapPlans() {}
+
+  static List<Plan> all() {
+    return List.of(
+        Plan.of("stops-again", c -> stopsTwice(c, false))
+            .order("Rank 1 stops, starts and is stopped again. Rank 0 gets only the last map.")
+            .control("Rank 0 gets every map, late.")
+            .delays(map(0)),
+        Plan.of("stops-unheard", c -> stopsTwice(c, true))
+            .order("Rank 0 sees rank 1 stop, misses its next start, and sees it stopping again.")
+            .control("Rank 0 gets every map, late.")
+            .delays(map(0)),
+        Plan.of("skips-active", MapPlans::skipsActive)
+            .order("A starting rank is stopped at once, and misses the map in which it is active.")
+            .control("The rank gets both maps, late.")
+            .delays(grant(BEACON_ACTIVE, 1), map(1)),
+        Plan.of("starts-while-failing", MapPlans::startsWhileFailing)
+            .order("Rank 0 fails while rank 1 starts, and rank 1 becomes active during the replay.")
+            .control("Rank 1 is active before rank 0 fails.")
+            .delays(grant(BEACON_ACTIVE, 1), grant(BEACON_RESOLVE, 0))
+            .otherMeans(
+                "Rank 1 aborts, not rank 0. The trace needs the monitor to activate a rank that has"
+                    + " not seen the newest map, which Ceph's monitor refuses."));
+  }
+
+  private static Optional<String> stopsTwice(Cluster c, boolean seesFirstStop) {
+    c.start(2, 0);
+    // A rank sends its map ahead of its own messages.
+    c.hold("b", "a");
+    if (seesFirstStop) {
+      stopRank1(c);
+      c.mds("a").awaitMap();
+    }
+    var maps = c.hold("mon", "a");
+    if (!seesFirstStop) {
+      stopRank1(c);
+    }
+    c.set("max_mds", 2);
+    c.awaitState(1, "active");
+    c.hold("b", "mon", BEACON_STOPPED);
+    c.set("max_mds", 1);
+    c.awaitState(1, "stopping");
+    skipMaps(c, "a", maps);
+    return c.abortsIn("a", "handle_mds_map");
+  }
+
+  private static Optional<String> skipsActive(Cluster c) {
+    var active = restartRank1(c);
+    var maps = c.hold("mon", "b");
+    c.hold("a", "b");
+    active.release();
+    c.awaitState(1, "active");
+    c.set("max_mds", 1);
+    c.awaitState(1, "stopping");
+    skipMaps(c, "b", maps);
+    return c.abortsIn("b", "handle_mds_map")
+        .or(() ->
+            symptomIf(
+                c.mds("b").hasLogged("Invalid state transition up:starting->up:stopping"),
+                "b reports an invalid state transition, and respawns"));
+  }
+
+  private static Optional<String> startsWhileFailing(Cluster c) {
+    var active = restartRank1(c);
+    if (c.isControl()) {
+      active.release();
+      c.awaitState(1, "active");
+    }
+    c.settle();
+    var replayed = c.hold("c", "mon", BEACON_RESOLVE);
+    c.replace(0);
+    replayed.await();
+    active.release();
+    c.awaitState(1, "active");
+    replayed.release();
+    return c.abortsIn("b", "handle_cache_rejoin_weak");
+  }
+
+  /// Stops rank 1. Its daemon becomes a standby.
+  private static void stopRank1(Cluster c) {
+    c.set("max_mds", 1);
+    c.awaitState(1, NONE);
+  }
+
+  /// Starts two ranks, and stops and starts rank 1. Returns the hold on its request to be active.
+  private static Held restartRank1(Cluster c) {
+    c.start(2, 0);
+    stopRank1(c);
+    var active = c.hold("b", "mon", BEACON_ACTIVE);
+    c.set("max_mds", 2);
+    active.await();
+    return active;
+  }
+
+  /// Drops the held maps, so that the daemon connects again and gets only the newest one. The
+  /// control delivers them all.
+  private static void skipMaps(Cluster c, String daemon, Held maps) {
+    c.pass(1);
+    if (!c.isControl()) {
+      c.cut("mon", daemon);
+    }
+    maps.release();
+  }
+}

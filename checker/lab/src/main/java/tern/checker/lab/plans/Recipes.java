@@ -1,0 +1,171 @@
+package tern.checker.lab.plans;
+
+import static tern.checker.lab.relay.Message.BEACON_BOOT;
+import static tern.checker.lab.relay.Message.EXPORT_ACK;
+import static tern.checker.lab.relay.Message.EXPORT_DIR;
+
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import tern.checker.lab.cluster.Blocked;
+import tern.checker.lab.cluster.Client;
+import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.Held;
+import tern.checker.lab.cluster.Mds;
+import tern.checker.lab.relay.Message;
+
+/// Sequences of steps that several plans share.
+final class Recipes {
+  /// The line that an importer logs when it has submitted an import to its journal.
+  static final String IMPORT_SUBMITTED = "handle_export_dir did ";
+
+  private static final int MOUNT_ATTEMPTS = 40;
+  private static final int STANDBYS = 3;
+
+  private Recipes() {}
+
+  static Optional<String> symptomIf(boolean seen, String symptom) {
+    return seen ? Optional.of(symptom) : Optional.empty();
+  }
+
+  /// Releases a hold in the control run only.
+  static void releaseInControl(Cluster c, Held hold) {
+    if (c.isControl()) {
+      hold.release();
+      c.pass(1);
+    }
+  }
+
+  /// Keeps a daemon from returning as a standby after its rank has stopped.
+  static void retire(Cluster c, String name) {
+    c.hold(name, "mon", BEACON_BOOT);
+  }
+
+  /// Begins an export of `/a`, and waits until a message of that export is held.
+  static Held exportUntil(
+      Cluster c, String exporter, int rank, String from, String to, Message at) {
+    var hold = c.hold(from, to, at);
+    c.mds(exporter).export("/a", rank);
+    hold.await();
+    return hold;
+  }
+
+  /// Exports `/a` from `a` to rank 1 until the import is durable, and holds the importer's ack.
+  static Held exportUntilAck(Cluster c) {
+    return exportUntil(c, "a", 1, "b", "a", EXPORT_ACK);
+  }
+
+  /// Has rank 0 die while rank 1 journals an import of `/a`, in which `c1` has a file open. In the
+  /// control, rank 0 dies before rank 1 gets the subtree.
+  static void reverseImportBeforeItIsDurable(Cluster c) {
+    c.client("c1").open("/a/f");
+    var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
+    var journal = c.hold("b", "osd");
+    if (!c.isControl()) {
+      subtree.release();
+      c.mds("b").awaitLog(IMPORT_SUBMITTED);
+    }
+    c.kill("a");
+    c.fail(0);
+    c.mds("b").awaitMap();
+    journal.release();
+    c.standby();
+    c.awaitState(0, "active");
+    c.settle();
+  }
+
+  /// Starts two ranks, and a client that has a session with each and has `/a/f` open.
+  static void startWithSessionsAtBothRanks(Cluster c) {
+    c.start(2, 1, "/a/f", "/b/f");
+    c.mds("a").move("/b", 1);
+    c.client("c1").stat("/b/f");
+    c.client("c1").open("/a/f");
+  }
+
+  /// Starts a cluster in which rank 0 dies when rank 1's import of `/a` is durable, but not yet
+  /// acknowledged. In the control, rank 0 dies after the export.
+  static void reverseDurableImport(Cluster c) {
+    startWithSessionsAtBothRanks(c);
+    releaseInControl(c, exportUntilAck(c));
+    c.replace(0);
+    c.awaitState(0, "active");
+    c.settle();
+  }
+
+  /// Whether a daemon has an inode pinned for an import of its caps.
+  static boolean isPinnedByImport(Mds daemon, long inode) {
+    return daemon.inode(inode).path("pins").path("importingcaps").asInt(0) > 0;
+  }
+
+  /// Starts two ranks and a client that has caps on replicas at rank 1, but no session with rank 0.
+  static Client startWithClientOfRank1(Cluster c) {
+    c.start(2, 0, "/a/b/f");
+    c.mds("a").move("/a/b", 1);
+    var client = c.client("c1");
+    // A client sends its first request to a random rank.
+    for (int attempt = 0; attempt < MOUNT_ATTEMPTS; attempt++) {
+      client.mount();
+      client.stat("/a/b/f");
+      if (c.mds("a").session(client).isEmpty()) {
+        return client;
+      }
+      client.call("unmount");
+    }
+    throw new Blocked("every mount has opened a session with rank 0");
+  }
+
+  /// Waits until a recovering rank is past the state reconnect. Lets the rank's timeout expire only
+  /// when the cluster is idle, so that it never evicts a client that is merely slow.
+  static void finishReconnect(Cluster c, Mds daemon, int rank) {
+    c.until(
+        "the reconnect of rank " + rank,
+        () -> c.state(rank).matches("reconnect|rejoin|clientreplay|active"));
+    if (!c.within(3, () -> !c.state(rank).equals("reconnect"))) {
+      daemon.set("mds_reconnect_timeout", 1);
+    }
+  }
+
+  /// Returns the symptom if a wait does not end, and Ceph's own state shows the finding's cause. A
+  /// wait without that cause blocks the run.
+  static Optional<String> hangs(
+      Cluster c, BooleanSupplier ends, BooleanSupplier cause, String symptom) {
+    if (c.within(Cluster.WATCH, ends)) {
+      return Optional.empty();
+    } else if (cause.getAsBoolean()) {
+      return Optional.of(symptom);
+    }
+    c.until("the end of a wait that does not have the finding's cause", ends);
+    return Optional.empty();
+  }
+
+  /// Returns the symptom if a rank waits in resolve, and its log says that it lacks a resolve.
+  static Optional<String> waitsForResolve(Cluster c, Mds daemon, int rank) {
+    c.until("the replay of rank " + rank, () -> !c.state(rank).matches("none|replay"));
+    return hangs(
+        c,
+        () -> c.state(rank).equals("active"),
+        () -> c.state(rank).equals("resolve") && !daemon.hasLogged("maybe_resolve_finish got all"),
+        "rank %d stays in the state resolve: it lacks another rank's resolve".formatted(rank));
+  }
+
+  /// Fails a dead rank, and gives it to one standby after another. Returns the symptom if they all
+  /// die.
+  static Optional<String> killsEachStandby(
+      Cluster c, int rank, Function<String, Optional<String>> death) {
+    var deaths = new ArrayList<String>();
+    while (deaths.size() < STANDBYS) {
+      c.fail(rank);
+      var name = c.standby().name();
+      c.until(
+          "the recovery of rank " + rank,
+          () -> !c.isRunning(name) || c.state(rank).equals("active"));
+      var symptom = c.isRunning(name) ? Optional.<String>empty() : death.apply(name);
+      if (symptom.isEmpty()) {
+        return deaths.stream().findFirst();
+      }
+      deaths.add(symptom.get());
+    }
+    return Optional.of("three standbys in a row die; " + deaths.getFirst());
+  }
+}

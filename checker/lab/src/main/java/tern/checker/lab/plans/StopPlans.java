@@ -1,0 +1,188 @@
+package tern.checker.lab.plans;
+
+import static tern.checker.lab.cluster.Cluster.NONE;
+import static tern.checker.lab.plans.Delay.delivery;
+import static tern.checker.lab.plans.Delay.grant;
+import static tern.checker.lab.plans.Recipes.exportUntil;
+import static tern.checker.lab.plans.Recipes.hangs;
+import static tern.checker.lab.plans.Recipes.killsEachStandby;
+import static tern.checker.lab.plans.Recipes.releaseInControl;
+import static tern.checker.lab.plans.Recipes.retire;
+import static tern.checker.lab.plans.Recipes.waitsForResolve;
+import static tern.checker.lab.relay.Message.BEACON_RESOLVE;
+import static tern.checker.lab.relay.Message.BEACON_STOPPED;
+import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
+import static tern.checker.lab.relay.Message.DISCOVER;
+import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
+import static tern.checker.lab.relay.Message.EXPORT_ACK;
+import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
+import static tern.checker.lab.relay.Message.EXPORT_FINISH;
+
+import java.util.List;
+import java.util.Optional;
+import tern.checker.lab.cluster.Cluster;
+
+/// Plans in which a rank stops during a migration or a recovery.
+final class StopPlans {
+  private StopPlans() {}
+
+  static List<Plan> all() {
+    return List.of(
+        Plan.of("alone-in-doubt", StopPlans::aloneInDoubt)
+            .order(
+                "Rank 0 dies during its import from the stopping rank 1, and then recovers alone.")
+            .control("Rank 0 dies after the import has finished.")
+            .delays(delivery(EXPORT_ACK, 0, 1)),
+        Plan.of("stopped-with-import", StopPlans::stoppedWithImport)
+            .order("A rank stops while it looks up the directory that it is to import.")
+            .control("The look-up is answered before the stop.")
+            .delays(delivery(DISCOVER, 1, 0).leftPending()),
+        Plan.of("declined-entry", StopPlans::declinedEntry)
+            .order("An importer's look-up ends when it is stopping, so it declines the import.")
+            .control("The discover arrives only when the importer is stopping.")
+            .delays(delivery(DISCOVER_REPLY, 0, 2)),
+        Plan.of("stopped-exporter", StopPlans::stoppedExporter)
+            .order("The importer sees the exporter stop before the export's last message arrives.")
+            .control("That message arrives first.")
+            .delays(delivery(EXPORT_FINISH, 1, 0).leftPending()),
+        Plan.of("stopped-exporter-recovery", StopPlans::stoppedExporterRecovery)
+            .order(
+                "The importer sees the exporter stop before the export's last message arrives. Then"
+                    + " a third rank recovers.")
+            .control("That message arrives first.")
+            .delays(delivery(EXPORT_FINISH, 2, 0).leftPending()),
+        Plan.of("warned-stopped", StopPlans::warnedStopped)
+            .order("A stopping rank's last cache expires are lost, so the next export warns it.")
+            .control("The cache expires arrive before the rank has stopped.")
+            .otherMeans(
+                "Rank 1 exports to rank 0, which owns the inode. With the trace's roles, the export"
+                    + " waits for a lock before it warns any rank."),
+        Plan.of("stopped-in-recovery", StopPlans::stoppedInRecovery)
+            .order("Rank 1 finishes its stop while rank 0 replays its journal.")
+            .control("Rank 1 has stopped before rank 0 fails.")
+            .delays(grant(BEACON_STOPPED, 1), grant(BEACON_RESOLVE, 0)));
+  }
+
+  private static Optional<String> aloneInDoubt(Cluster c) {
+    c.start(2, 0, "/a/f");
+    c.mds("a").move("/a", 1);
+    retire(c, "b");
+    var ack = c.hold("a", "b", EXPORT_ACK);
+    c.set("max_mds", 1);
+    ack.await();
+    if (c.isControl()) {
+      ack.release();
+      c.awaitState(1, NONE);
+      c.settle();
+    }
+    c.kill("a");
+    ack.release();
+    c.awaitState(1, NONE);
+    return killsEachStandby(c, 0, name -> c.abortsIn(name, "rejoin_send_rejoins"));
+  }
+
+  private static Optional<String> stoppedWithImport(Cluster c) {
+    c.start(2, 0, "/a/f");
+    var lookUp = exportUntil(c, "a", 1, "b", "a", DISCOVER);
+    releaseInControl(c, lookUp);
+    c.set("max_mds", 1);
+    return c.abortsIn("b", "shutdown_pass");
+  }
+
+  private static Optional<String> declinedEntry(Cluster c) {
+    c.start(3, 0, "/a/f", "/b/f");
+    c.mds("a").move("/b", 2);
+    var late = exportUntil(c, "a", 2, "a", "c", c.isControl() ? EXPORT_DISCOVER : DISCOVER_REPLY);
+    // Without its journal, rank 2 cannot give /b back, so it keeps stopping.
+    var journal = c.hold("c", "osd");
+    c.set("max_mds", 2);
+    c.awaitState(2, "stopping");
+    c.mds("c").awaitMap();
+    late.release();
+    c.mds("c").awaitLog("not active, send NACK");
+    c.settle();
+    journal.release();
+    return c.abortsIn("c", "shutdown_pass");
+  }
+
+  /// Stops the highest rank, which has `/a`. Rank 0 sees the stop before the end of the export.
+  private static void stopBeforeFinish(Cluster c, String exporter, int rank) {
+    c.mds("a").move("/a", rank);
+    retire(c, exporter);
+    var finish = c.hold(exporter, "a", EXPORT_FINISH);
+    c.set("max_mds", rank);
+    finish.await();
+    releaseInControl(c, finish);
+    c.awaitState(rank, NONE);
+    c.mds("a").awaitMap();
+    finish.release();
+  }
+
+  private static Optional<String> stoppedExporter(Cluster c) {
+    c.configure("mds_freeze_tree_timeout", 2);
+    c.start(2, 1, "/a/f");
+    c.client("c1").call("chdir", "/a");
+    stopBeforeFinish(c, "b", 1);
+    var create = c.client("c1").begin("create", "new");
+    return hangs(
+        c,
+        create::isDone,
+        () ->
+            c.mds("a").subtree("/a").filter(it -> it.path("auth_second").asInt() >= 0).isPresent(),
+        "/a keeps two authorities, one of which has stopped; a create in it waits");
+  }
+
+  private static Optional<String> stoppedExporterRecovery(Cluster c) {
+    c.start(3, 0, "/a/f");
+    stopBeforeFinish(c, "c", 2);
+    c.replace(1);
+    return c.abortsIn("a", "disambiguate_my_imports");
+  }
+
+  private static Optional<String> warnedStopped(Cluster c) {
+    c.configure("mds_freeze_tree_timeout", 2);
+    c.start(3, 1, "/a/f", "/a/b/f");
+    c.client("c1").call("chdir", "/a");
+    c.mds("a").move("/a", 1);
+    // Rank 2 keeps a replica of /a.
+    c.mds("b").move("/a/b", 2);
+    c.mds("c").move("/a/b", 1);
+    // The scatter locks come to rest, or the export would wait for them.
+    c.pass(12);
+    var expires = c.hold("c", "b", CACHE_EXPIRE);
+    c.set("max_mds", 2);
+    expires.await();
+    releaseInControl(c, expires);
+    c.awaitState(2, NONE);
+    c.settle();
+    expires.release();
+    c.mds("b").export("/a", 0);
+    c.pass(2);
+    var create = c.client("c1").begin("create", "new");
+    return hangs(
+        c,
+        create::isDone,
+        () -> c.mds("b").hasLogged("mds.2 not up, dropping export_notify"),
+        "the exporter warns the stopped rank 2, and /a stays frozen; a create in it waits");
+  }
+
+  private static Optional<String> stoppedInRecovery(Cluster c) {
+    c.start(2, 0, "/a/f");
+    retire(c, "b");
+    var stopped = c.hold("b", "mon", BEACON_STOPPED);
+    c.set("max_mds", 1);
+    stopped.await();
+    if (c.isControl()) {
+      stopped.release();
+      c.awaitState(1, NONE);
+      return waitsForResolve(c, c.replace(0), 0);
+    }
+    var replayed = c.hold("c", "mon", BEACON_RESOLVE);
+    var successor = c.replace(0);
+    replayed.await();
+    stopped.release();
+    c.awaitState(1, NONE);
+    replayed.release();
+    return waitsForResolve(c, successor, 0);
+  }
+}

@@ -1,0 +1,36 @@
+package tern.checker.lab.relay;
+
+import org.jspecify.annotations.Nullable;
+
+/// A rule that stops a link from a given message on. Later messages wait behind that message, as
+/// they would on a slow TCP connection. The relay's lock guards the fields.
+public final class Hold {
+  final Link link;
+  private final @Nullable Message first;
+  private int toSkip;
+  boolean caught;
+
+  /// Creates a hold.
+  ///
+  /// @param first the kind of the first message to hold, or null for any kind
+  /// @param skip the number of such messages that pass before the hold begins
+  public Hold(Link link, @Nullable Message first, int skip) {
+    this.link = link;
+    this.first = first;
+    this.toSkip = skip;
+  }
+
+  /// Counts a message that is about to be delivered. Returns whether the hold begins with it.
+  boolean catches(Message message) {
+    if (caught || (first != null && first != message)) {
+      return false;
+    }
+    caught = toSkip-- == 0;
+    return caught;
+  }
+
+  @Override
+  public String toString() {
+    return (first == null ? "any message" : first) + " from " + link.from() + " to " + link.to();
+  }
+}

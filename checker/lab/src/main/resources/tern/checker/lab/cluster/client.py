@@ -1,0 +1,67 @@
+"""A Ceph client that Tern controls. Each line of input is a JSON array: the name of a method of
+Client, and its arguments. Each line of output is a JSON object with the "value" or the "error"."""
+import json
+import sys
+
+import cephfs
+import rados
+
+
+class Client:
+    def __init__(self, name):
+        self.name = name
+        self.cluster = None
+        self.fs = None
+
+    def connect(self):
+        self.cluster = rados.Rados(conffile="", conf={"admin_socket": ""})
+        self.cluster.connect()
+
+    def monitor(self, command):
+        status, output, reason = self.cluster.mon_command(json.dumps(command), b"")
+        if status:
+            raise RuntimeError(reason)
+        return json.loads(output) if output.strip() else None
+
+    def mount(self):
+        self.fs = cephfs.LibCephFS(conffile="", auth_id=self.name)
+        self.fs.mount()
+        return self.fs.get_instance_id()
+
+    def unmount(self):
+        self.fs.unmount()
+        self.fs.shutdown()
+
+    def mkdir(self, path):
+        self.fs.mkdir(path, 0o755)
+
+    def create(self, path):
+        self.fs.close(self.fs.open(path, "w", 0o644))
+
+    def open(self, path, mode):
+        return self.fs.open(path, mode, 0o644)
+
+    def write(self, descriptor):
+        self.fs.write(descriptor, b"x", 0)
+
+    def stat(self, path):
+        return self.fs.stat(path).st_ino
+
+    def rename(self, source, target):
+        self.fs.rename(source, target)
+
+    def chdir(self, path):
+        self.fs.chdir(path)
+
+    def sync(self):
+        self.fs.sync_fs()
+
+
+client = Client(sys.argv[1])
+for line in sys.stdin:
+    method, *arguments = json.loads(line)
+    try:
+        answer = {"value": getattr(client, method)(*arguments)}
+    except Exception as error:
+        answer = {"error": str(error)}
+    print(json.dumps(answer), flush=True)

@@ -1,0 +1,166 @@
+package tern.checker.lab;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.checker.lab.FakePrograms.assertRefused;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tern.checker.lab.cluster.Crash;
+import tern.checker.lab.cluster.Sandbox;
+import tern.checker.lab.host.CephRoot;
+import tern.checker.lab.host.Programs;
+import tern.checker.lab.plans.Plan;
+import tern.checker.lab.plans.Plans;
+import tern.tla.UserError;
+import tools.jackson.databind.json.JsonMapper;
+
+final class LabTest {
+  private static final Plan PLAN = Plans.of("alone-in-doubt").orElseThrow();
+  private static final Crash CRASH = new Crash("c", "Some::f", "Some.cc: 1: FAILED ceph_assert(x)");
+  private static final Run CONFIRMED =
+      new Run("1.2", Verdict.CONFIRMED, CRASH.summary(), List.of(CRASH), 9.5);
+  private static final Run CLEAN = new Run("1.2", Verdict.NO_SYMPTOM, "", List.of(), 8);
+
+  @TempDir private Path directory = Path.of("");
+  private final List<String> events = new CopyOnWriteArrayList<>();
+
+  private final Batch.Listener listener =
+      new Batch.Listener() {
+        @Override
+        public void begin(Plan plan, boolean control) {
+          events.add(control ? "control" : plan.finding());
+        }
+
+        @Override
+        public void step(Plan plan, boolean control, String step) {
+          events.add(step);
+        }
+
+        @Override
+        public void end(Reproduction result) {
+          events.add(result.verdict());
+        }
+      };
+
+  @Test
+  void anUnexpectedCrashOverridesASymptomAndABlockage() {
+    var some = Optional.of("text");
+    var none = Optional.<String>empty();
+    assertEquals(Verdict.CONFIRMED, Run.judge(some, none, List.of()).verdict());
+    assertEquals(Verdict.NO_SYMPTOM, Run.judge(none, none, List.of()).verdict());
+    assertEquals(Verdict.BLOCKED, Run.judge(some, some, List.of()).verdict());
+    assertEquals(Verdict.ANOTHER_CRASH, Run.judge(some, none, List.of(CRASH)).verdict());
+    assertEquals(Verdict.ANOTHER_CRASH, Run.judge(none, some, List.of(CRASH)).verdict());
+  }
+
+  @Test
+  void onlyACleanControlLetsAFindingCountAsConfirmed() {
+    for (var verdict : Verdict.values()) {
+      var result = new Reproduction(PLAN, CONFIRMED, new Run("1.2", verdict, "", List.of(), 1));
+      assertEquals(verdict == Verdict.NO_SYMPTOM, result.isConfirmed());
+      assertEquals(result.isConfirmed() ? "confirmed" : "control failed", result.verdict());
+    }
+    assertFalse(new Reproduction(PLAN, CLEAN, CLEAN).isConfirmed());
+  }
+
+  @Test
+  void aResultShowsCephsOwnCrashLine() {
+    var result = new Reproduction(PLAN, CONFIRMED, CLEAN);
+    assertEquals(
+        List.of(
+            "alone-in-doubt on Ceph 1.2: confirmed",
+            "  plan:    c aborts in Some::f",
+            "    c: Some.cc: 1: FAILED ceph_assert(x)",
+            "  control: no symptom"),
+        result.text());
+    assertEquals(CRASH.line(), result.json().at("/plan/crashes/0/line").asString());
+    assertEquals("no symptom", result.json().at("/control/verdict").asString());
+    assertEquals("HandleExportAck(1, 0)", result.json().at("/delays/0").asString());
+  }
+
+  @Test
+  void aDriverReportsStepsAndThenARunOrAnError() {
+    var run = JsonMapper.shared().writeValueAsString(Map.of("run", CONFIRMED));
+    assertEquals(
+        CONFIRMED, Lab.read(Stream.of("a warning", "{\"step\":\"kill a\"}", run), events::add));
+    assertEquals(List.of("kill a"), events);
+    assertRefused("disk", () -> Lab.read(Stream.of(run, "{\"error\":\"disk\"}"), _ -> {}));
+    assertRefused("without a verdict", () -> Lab.read(Stream.of("Killed"), _ -> {}));
+  }
+
+  @Test
+  void oneJobRunsEachPlanAndThenItsControl() {
+    var other = Plans.of("unknown-cancel").orElseThrow();
+    Batch.Runner runner =
+        (plan, control, logs, steps) -> {
+          steps.accept(directory.relativize(logs.orElseThrow()).toString());
+          return control || plan.equals(other) ? CLEAN : CONFIRMED;
+        };
+    new Batch(runner, 1, Optional.of(directory)).run(List.of(PLAN, other), listener);
+    assertEquals(
+        "alone-in-doubt, alone-in-doubt/plan, control, alone-in-doubt/control, confirmed, "
+            + "unknown-cancel, unknown-cancel/plan, control, unknown-cancel/control, no symptom",
+        String.join(", ", events));
+  }
+
+  @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void twoJobsRunTwoClustersAtOnce() {
+    var both = new Phaser(2);
+    Batch.Runner runner =
+        (_, control, _, _) -> {
+          both.arriveAndAwaitAdvance();
+          return control ? CLEAN : CONFIRMED;
+        };
+    assertEquals(
+        List.of(new Reproduction(PLAN, CONFIRMED, CLEAN)),
+        new Batch(runner, 2, Optional.empty()).run(List.of(PLAN), listener));
+  }
+
+  @Test
+  void anErrorEndsTheBatchAndEarlierLogsAreNeverOverwritten() throws IOException {
+    Batch.Runner runner =
+        (_, _, _, _) -> {
+          throw new UserError("no start");
+        };
+    var batch = new Batch(runner, 1, Optional.of(directory));
+    assertRefused("no start", () -> batch.run(Plans.all(), listener));
+    Files.createDirectory(directory.resolve(PLAN.finding()));
+    assertRefused("already exists", () -> batch.run(Plans.all(), listener));
+    assertEquals(1, events.size());
+  }
+
+  @Test
+  void aMachineWithoutNamespacesOrNftIsToldWhatToDo() throws IOException {
+    var programs = new Programs(List.of(directory));
+    var root = new CephRoot(directory);
+    assertRefused("needs Linux with util-linux", () -> new Lab(root, programs));
+    FakePrograms.write(directory, "unshare", "true");
+    FakePrograms.write(directory, "mount", "true");
+    FakePrograms.write(directory, "prlimit", "echo 'unshare: Operation not permitted'; exit 1");
+    assertRefused("allow unprivileged user namespaces", () -> new Lab(root, programs));
+    FakePrograms.write(directory, "prlimit", "echo \"$*\" | grep -q -e --map-root-user");
+    assertTrue(
+        Sandbox.launcher(programs).containsAll(List.of("--net", "--pid", "--map-root-user")));
+    assertRefused("nft is missing: install the package nftables", () -> new Lab(root, programs));
+  }
+
+  @Test
+  void aClusterDoesNotStartOutsideNewNamespaces() {
+    assertRefused(
+        "only in new namespaces",
+        () -> Sandbox.enter(new CephRoot(directory), new Programs(List.of())));
+  }
+}

@@ -1,0 +1,119 @@
+package tern.checker.lab.plans;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Witness;
+import tern.checker.lab.cluster.Blocked;
+import tern.checker.lab.relay.Link;
+import tern.checker.lab.relay.Message;
+import tern.checker.lab.relay.Relay;
+import tern.checker.model.Installation;
+import tern.kernel.Event;
+import tern.kernel.cluster.Enabled;
+import tern.tla.TextFiles;
+import tools.jackson.databind.json.JsonMapper;
+
+final class PlansTest {
+  private static final Findings FINDINGS = Findings.of(Installation.spec());
+
+  @Test
+  void eachPlanIsForAFindingOfItsOwn() {
+    var names = Plans.all().stream().map(plan -> FINDINGS.named(plan.finding()).name()).toList();
+    assertEquals(names.stream().distinct().toList(), names);
+  }
+
+  @Test
+  void eachPlanNamesDelayedStepsOrItsOtherMeans() {
+    for (var plan : Plans.all()) {
+      assertFalse(plan.delays().isEmpty() && plan.otherMeans().isEmpty(), plan.finding());
+      assertTrue(plan.order().endsWith(".") && plan.control().endsWith("."), plan.finding());
+    }
+  }
+
+  @Test
+  void eachDelayedStepIsInTheTraceAtTheSameRoles() {
+    var missing = new ArrayList<String>();
+    for (var plan : Plans.all()) {
+      plan.delays().stream()
+          .filter(delay -> !isInTrace(plan.finding(), delay))
+          .forEach(delay -> missing.add(plan.finding() + ": " + delay));
+    }
+    assertEquals(List.of(), missing);
+  }
+
+  @Test
+  void aStepAtOtherRolesOrWronglyCalledPendingIsNotInTheTrace() {
+    var ack = Delay.delivery(Message.EXPORT_ACK, 0, 1);
+    assertTrue(isInTrace("alone-in-doubt", ack));
+    assertFalse(isInTrace("alone-in-doubt", ack.leftPending()));
+    assertFalse(isInTrace("alone-in-doubt", Delay.delivery(Message.EXPORT_ACK, 1, 0)));
+  }
+
+  @Test
+  void aRunMustHoldTheMessagesOfTheDelayedSteps() {
+    var plan = Plans.of("alone-in-doubt").orElseThrow();
+    plan.requireDelays(Set.of(new Relay.Traffic(new Link("0", "1"), Message.EXPORT_ACK)));
+    var reversed = Set.of(new Relay.Traffic(new Link("1", "0"), Message.EXPORT_ACK));
+    assertEquals(
+        "the symptom appeared, but no hold delayed HandleExportAck(1, 0)",
+        assertThrows(Blocked.class, () -> plan.requireDelays(reversed)).getMessage());
+  }
+
+  private static boolean isInTrace(String name, Delay delay) {
+    var finding = FINDINGS.named(name);
+    var steps =
+        TextFiles.read(Witness.trace(Installation.spec().resolve("findings"), finding))
+            .lines()
+            .skip(1)
+            .map(JsonMapper.shared()::readTree)
+            .map(step ->
+                delay.action().equals(step.path("action").asString())
+                    && step.path("params")
+                        .valueStream()
+                        .limit(delay.roles().size())
+                        .map(it -> it.asString())
+                        .toList()
+                        .equals(delay.roles()))
+            .toList();
+    return delay.pending()
+        ? isPendingAfter(finding, steps.lastIndexOf(true), delay)
+        : steps.contains(true);
+  }
+
+  /// Whether the step is enabled, or its message is in flight, in a state after step `last`.
+  private static boolean isPendingAfter(Finding finding, int last, Delay delay) {
+    var model = Witness.model(Installation.spec(), finding);
+    var steps = Witness.read(Installation.spec().resolve("findings"), finding, model).steps();
+    var events = new ArrayList<Event>();
+    for (var step : steps.subList(Math.max(last, 0), steps.size())) {
+      step.next().mds().values().forEach(mds -> Enabled.protocol(mds).forEach(events::add));
+      step.next()
+          .net()
+          .forEach((from, channels) ->
+              channels.forEach((to, messages) ->
+                  messages.forEach(
+                      message -> Enabled.deliveries(to, from, message).forEach(events::add))));
+    }
+    return events.stream()
+        .filter(event -> event.getClass().getSimpleName().equals(delay.action()))
+        .anyMatch(event -> roles(event).equals(delay.roles()));
+  }
+
+  private static List<String> roles(Event event) {
+    var ranks =
+        event instanceof Event.Delivery delivery
+            ? Stream.of(delivery.r(), delivery.p())
+            : Stream.of(((Event.AtRank) event).r());
+    return ranks.map(rank -> rank.toString().replaceAll("\\D", "")).toList();
+  }
+}
