@@ -65,16 +65,6 @@ LOCAL IsPath(d) ==
         has(part) == \E i \in 0..(Len(closed) - Len(part)) : SubSeq(closed, i + 1, i + Len(part)) = part
     IN d # "" /\ SubSeq(d, 1, 1) = "/" /\ ~has("//") /\ ~has("/./") /\ ~has("/../")
 
-(* The path d without its last name. *)
-LOCAL Above(d) ==
-    LET slashes == {i \in 1..Len(d) : SubSeq(d, i, i) = "/"}
-        last == CHOOSE i \in slashes : \A j \in slashes : j <= i
-    IN IF last = 1 THEN "/" ELSE SubSeq(d, 1, last - 1)
-
-(* Stops TLC. The message is also printed, because TLC does not show why   *)
-(* the value of a constant cannot be computed.                             *)
-LOCAL Refuse(message) == Assert(Print(message, FALSE), message)
-
 (* Builds a topology from the paths of its directories. For example, in    *)
 (*                                                                         *)
 (*   Topology(3, {"/", "/home", "/home/ann"},                              *)
@@ -82,16 +72,18 @@ LOCAL Refuse(message) == Assert(Print(message, FALSE), message)
 (*                                                                         *)
 (* rank 2 owns /home/ann, rank 0 owns the rest, and the balancer may       *)
 (* request an export of /home to rank 1. Set other fields with EXCEPT:     *)
-(* [Topology(...) EXCEPT !.caps = {"/home"}]. TLC stops with a message if  *)
-(* a path is not valid, or if its parent is not among the paths.           *)
+(* [Topology(...) EXCEPT !.caps = {"/home"}]. The parent of a directory is *)
+(* its nearest ancestor among the paths. TLC stops with a message if a     *)
+(* path is not valid.                                                      *)
 Topology(ranks, paths, owner, exports) ==
-    LET parent(d) ==
-            CASE d = "/" -> ""
-              [] d # "/" /\ ~IsPath(d) ->
-                    Refuse("'" \o d \o "' is not a valid path: write it like /home/ann, "
-                               \o "without //, . or .., and without / at its end")
-              [] OTHER -> IF Above(d) \in paths THEN Above(d)
-                          ELSE Refuse(d \o " is in " \o Above(d) \o ", which is not among the paths")
+    LET inside(d, x) == \/ x = "/" /\ d # "/"
+                        \/ Len(x) < Len(d) /\ SubSeq(d, 1, Len(x) + 1) = x \o "/"
+        above(d) == {x \in paths : inside(d, x)}
+        parent(d) == IF d # "/" /\ ~IsPath(d)
+                     THEN Assert(FALSE, "'" \o d \o "' is not a valid path: write it like /home/ann, "
+                                            \o "without //, . or .., and without / at its end")
+                     ELSE IF above(d) = {} THEN ""
+                     ELSE CHOOSE x \in above(d) : \A y \in above(d) : Len(y) <= Len(x)
     IN Plain(ranks, [d \in paths |-> parent(d)], owner, [r \in 0..(ranks - 1) |-> {}], exports)
 
 (* The approximate size in bytes of a dirfrag with n dentries, each with a *)

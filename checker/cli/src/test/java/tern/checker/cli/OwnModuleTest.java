@@ -46,7 +46,6 @@ final class OwnModuleTest {
         Moved == [Topology(2, {"/", "/a", "/b"}, "/" :> 0, {}) EXCEPT !.parent["/b"] = "/a"]
         Away == [Chain EXCEPT !.owner["/"] = 1]
         Slash == Topology(2, {"/", "/home/", "/home/ann/"}, "/" :> 0, {})
-        Orphan == Topology(2, {"/", "/home/ann"}, "/" :> 0, {})
         Wrong == 1 + "a"
         Number == 7
         ====
@@ -132,7 +131,6 @@ final class OwnModuleTest {
           Moved   | :4: Shape.parent: the path of /b must begin with /a/, since it is in /a
           Away    | :4: Shape.owner: the owner of / must be rank 0
           Slash   | :4: Slash: '/home/' is not a valid path: write it like /home/ann
-          Orphan  | :4: Orphan: /home/ann is in /home, which is not among the paths
           Wrong   | :4: Wrong: Attempted to apply the operator overridden by the Java method
           Number  | :4: Shape: not a string: 7
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?

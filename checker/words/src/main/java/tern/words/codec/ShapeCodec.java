@@ -67,7 +67,7 @@ final class ShapeCodec {
     return Value.function(all);
   }
 
-  /// Checks that a directory's path is its parent's path followed by one name. The spec orders
+  /// Checks that a directory's path is valid, and begins with its parent's path. The spec orders
   /// directories by path, and needs each directory to precede its children. TLA+: `Topology`.
   private static void requirePath(Dir dir, Dir parent) {
     if (dir.equals(Dir.ROOT)) {
@@ -84,12 +84,6 @@ final class ShapeCodec {
     if (!path.startsWith(begin)) {
       throw new CodecException(
               "the path of %s must begin with %s, since it is in %s".formatted(dir, begin, parent))
-          .under("parent");
-    }
-    if (path.indexOf('/', begin.length()) >= 0) {
-      throw new CodecException(
-              "%s must be in %s, not in %s"
-                  .formatted(dir, path.substring(0, path.lastIndexOf('/')), parent))
           .under("parent");
     }
   }

@@ -45,10 +45,9 @@ final class ShapeCodecTest {
         refusal(path));
   }
 
-  @ParameterizedTest
-  @CsvSource({"/a/b, /a", "/home/ann, /home"})
-  void aDirectoryMustBeInTheParentThatItsPathNames(String path, String parent) {
-    assertEquals("parent: %s must be in %s, not in /".formatted(path, parent), refusal(path));
+  @Test
+  void aPathMaySkipALevel() {
+    assertEquals(Dir.ROOT, with("/home/ann").parent().get(new Dir("/home/ann")).get());
   }
 
   @ParameterizedTest
