@@ -1,5 +1,7 @@
 package tern.runtime;
 
+import java.util.function.Consumer;
+
 /// The services that the embedding application provides to a [Server]. Each must keep the contract
 /// stated on its interface.
 ///
@@ -9,25 +11,38 @@ package tern.runtime;
 /// @param monitor connects to the monitor
 /// @param clock provides time and waiting
 /// @param requests delivers users' requests and takes the answers
+/// @param warnings receives the lines of [Ready#warnings]
 public record Host(
     Transport transport,
     Journal journal,
     Storage storage,
     MonitorLink monitor,
     Clock clock,
-    Requests requests) {
+    Requests requests,
+    Consumer<String> warnings) {
+  /// Creates a host that prints warnings to standard error.
+  public Host(
+      Transport transport,
+      Journal journal,
+      Storage storage,
+      MonitorLink monitor,
+      Clock clock,
+      Requests requests) {
+    this(transport, journal, storage, monitor, clock, requests, System.err::println);
+  }
+
   /// Returns a copy with a different transport.
   public Host with(Transport other) {
-    return new Host(other, journal, storage, monitor, clock, requests);
+    return new Host(other, journal, storage, monitor, clock, requests, warnings);
   }
 
   /// Returns a copy with a different journal.
   public Host with(Journal other) {
-    return new Host(transport, other, storage, monitor, clock, requests);
+    return new Host(transport, other, storage, monitor, clock, requests, warnings);
   }
 
   /// Returns a copy with a different source of requests.
   public Host with(Requests other) {
-    return new Host(transport, journal, storage, monitor, clock, other);
+    return new Host(transport, journal, storage, monitor, clock, other, warnings);
   }
 }

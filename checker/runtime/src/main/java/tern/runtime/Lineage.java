@@ -37,7 +37,8 @@ public record Lineage(
     return new Lineage(journal, processes.put(life, draw()), records, seen, identity);
   }
 
-  /// Returns the lineage after `count` more records have become durable.
+  /// Returns the lineage after `count` more records have become durable. A rank writes records only
+  /// after its first bulletin, which the last checkpoint may not show yet.
   Lineage grown(int count) {
     return count == 0
         ? this
@@ -53,13 +54,17 @@ public record Lineage(
   /// Returns what is wrong with this journal, if it does not continue the journal `known` that the
   /// appointed process, number `life`, has reported to the monitor.
   Option<String> objection(Lineage known, int life) {
-    if (journal != 0 && journal != known.journal) {
+    // A monitor without lineages has recorded nothing to compare. It has started the cluster,
+    // though, so a journal that shows no sign of that was created afterwards.
+    boolean recorded = !known.equals(NONE);
+    if (journal != 0 && (recorded ? journal != known.journal : seen == 0)) {
       return Option.some(
           "has lost its journal, or its journal and the monitor's belong to different clusters;"
               + " restore the right journal");
     }
     return Option.when(
-        processes.containsKey(life)
+        recorded
+            && processes.containsKey(life)
             && (!processes.get(life).equals(known.processes.get(life)) || records < known.records),
         OUTDATED);
   }

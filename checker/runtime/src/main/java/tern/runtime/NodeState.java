@@ -15,6 +15,7 @@ final class NodeState {
   final List<JournalRecord> records = new ArrayList<>();
   final List<Parcel> parcels = new ArrayList<>();
   final List<Report> reports = new ArrayList<>();
+  final List<String> warnings = new ArrayList<>();
   private final List<Ready.Answered> answers = new ArrayList<>();
 
   Rules rules;
@@ -53,7 +54,8 @@ final class NodeState {
         drain(parcels),
         drain(reports),
         drain(answers),
-        end);
+        end,
+        drain(warnings));
   }
 
   private static <T> List<T> drain(List<T> list) {

@@ -22,6 +22,7 @@ import tern.kernel.cache.Dirfrag;
 /// @param reports the reports to send to the monitor
 /// @param answers the answers to send to users
 /// @param end if present, the reason why the process must exit after carrying out this batch
+/// @param warnings the lines to show to the operator, such as why the rank declines an import
 public record Ready(
     Mds before,
     Mds after,
@@ -30,7 +31,21 @@ public record Ready(
     List<Parcel> parcels,
     List<Report> reports,
     List<Answered> answers,
-    Option<String> end) {
+    Option<String> end,
+    List<String> warnings) {
+  /// Creates a batch without warnings.
+  public Ready(
+      Mds before,
+      Mds after,
+      List<Stepped> steps,
+      List<JournalRecord> records,
+      List<Parcel> parcels,
+      List<Report> reports,
+      List<Answered> answers,
+      Option<String> end) {
+    this(before, after, steps, records, parcels, reports, answers, end, List.of());
+  }
+
   /// A kernel step: the event, and the rank's state after it.
   public record Stepped(Event.AtRank event, Mds next) {}
 

@@ -82,6 +82,7 @@ public final class Server {
     ready.records().forEach(host.journal()::append);
     ready.reports().forEach(host.monitor()::report);
     ready.answers().forEach(it -> host.requests().answer(it.request(), it.answer()));
+    ready.warnings().forEach(host.warnings());
     if (ready.end().isDefined()) {
       throw new StopException(ready.end().get());
     }

@@ -2,8 +2,11 @@ package tern.runtime;
 
 import io.vavr.collection.TreeMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import tern.kernel.Dir;
+import tern.kernel.Rank;
 import tern.runtime.wire.Bytes;
 
 /// A rank's account of the data that a checkpoint or an export would have to carry. It decides
@@ -19,11 +22,16 @@ final class Space {
   /// occupies in addition to the application's data.
   static final int OVERHEAD = 64;
 
+  /// The number of ticks after which a warning is repeated. A stopping rank retries on every tick.
+  private static final int QUIET = 600;
+
   private final NodeState shared;
+  private final Set<Dir> warned = new HashSet<>();
 
   /// The announced size of each accepted import whose contents have not arrived yet.
   private final Map<Dir, Long> reserved = new HashMap<>();
 
+  private long ticks;
   private long stored;
   private long pending;
   private boolean measured;
@@ -42,6 +50,9 @@ final class Space {
 
   void tick() {
     measured = false;
+    if (++ticks % QUIET == 0) {
+      warned.clear();
+    }
   }
 
   /// Whether the rank can take `growth` more bytes.
@@ -59,12 +70,22 @@ final class Space {
   /// Returns an upper bound on the size of the export of the subtree `root`.
   long exportSize(Dir root) {
     var tree = shared.rules.tree();
-    return pending
-        + (stored < capacity() / 16 ? stored : shared.storage.size(d -> tree.isWithin(d, root)));
+    return pending + shared.storage.size(d -> tree.isWithin(d, root));
   }
 
-  void reserve(Dir root, long size) {
-    reserved.putIfAbsent(root, size);
+  /// Reserves `size` bytes for the import of the subtree `root`. If they do not fit, warns and
+  /// returns false.
+  boolean reserve(Dir root, Rank from, long size) {
+    if (fits(size)) {
+      reserved.put(root, size);
+      return true;
+    }
+    if (warned.add(root)) {
+      shared.warnings.add(
+          "%s is too full to import %s from %s: that needs %,d bytes of the %,d it may hold"
+              .formatted(shared.name(), root, Names.of(from), size, capacity()));
+    }
+    return false;
   }
 
   void release(Dir root) {

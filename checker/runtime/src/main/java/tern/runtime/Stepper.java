@@ -69,7 +69,7 @@ final class Stepper {
         shared.mds = before.withAssertion(assertion);
         shared.stop("aborts on assertion " + assertion);
       }
-      case Transition.Taken _ when declines(event) -> {
+      case Transition.Taken(var next, _) when declines(event, next) -> {
         return Option.none();
       }
       case Transition.Taken(var next, var effects) -> {
@@ -84,18 +84,18 @@ final class Stepper {
     return Option.none();
   }
 
-  /// Reserves space for the import that `event` begins, if it begins one. If the import does not
-  /// fit, declines it and returns true. The model has no directory contents, so this is no step of
-  /// the kernel. The reply is that of a rank that declines because another rank is recovering.
-  private boolean declines(Event.AtRank event) {
+  /// Reserves space if `event`, which leads to the state `next`, begins an import. If the import
+  /// does not fit, declines it and returns true. The model has no directory contents, so this is no
+  /// step of the kernel. The reply is that of a rank that declines while another rank recovers.
+  private boolean declines(Event.AtRank event, Mds next) {
     if (!(event instanceof Event.HandleExportDiscover(_, var p)
         && inbox.from(p).element()
-            instanceof Parcel.Mail(_, _, Message.MExportDirDiscover asked, var contents))) {
+            instanceof Parcel.Mail(_, _, Message.MExportDirDiscover asked, var contents)
+        && next.imports().size() > shared.mds.imports().size())) {
       return false;
     }
     long size = contents.get(asked.dir()).map(it -> Wire.read(Long.class, it)).getOrElse(0L);
-    if (shared.space.fits(size)) {
-      shared.space.reserve(asked.dir(), size);
+    if (shared.space.reserve(asked.dir(), p, size)) {
       return false;
     }
     inbox.consume(event);

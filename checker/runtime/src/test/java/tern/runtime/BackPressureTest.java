@@ -11,9 +11,11 @@ import static tern.runtime.Fixtures.R1;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import io.vavr.control.Option;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.runtime.wire.Bytes;
 
@@ -81,6 +83,36 @@ class BackPressureTest {
     export(R1, A, R2);
     export(R0, B, R1);
     assertEquals(6000, size(R1, B));
+  }
+
+  @Test
+  void aFullRankImportsASubtreeThatHoldsNothing() {
+    cluster.capacity = 10_000;
+    cluster.call("r0", write(A, 9800));
+    export(R0, A, R1);
+    cluster.call("r0", write(Dir.ROOT, 500));
+    export(R0, B, R1);
+    assertEquals(TreeSet.of(R1), cluster.serving(B));
+  }
+
+  @Test
+  void aRankKeepsServingWhileItCannotStopAndTheFullImporterSaysWhyOnce() {
+    cluster.capacity = 10_000;
+    cluster.call("r0", write(A, 6000));
+    export(R0, A, R2);
+    cluster.call("r0", write(B, 6000));
+    cluster.call(Names.MONITOR, new Operation.Wish(new Event.PublishStopping(R2)));
+    cluster.pass(2000);
+    assertEquals(State.STOPPING, cluster.mds(R2).state());
+    assertEquals(6000, size(R2, A));
+    assertEquals(
+        List.of(
+            "r0 is too full to import /a from r2: that needs 6,064 bytes of the 10,000 it may hold"),
+        cluster.warnings);
+    export(R0, B, R1);
+    cluster.pass(2000);
+    assertEquals(State.STOPPED, cluster.mds(R2).state());
+    assertEquals(6000, size(R0, A));
   }
 
   @Test

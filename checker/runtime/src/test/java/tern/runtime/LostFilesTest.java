@@ -104,6 +104,33 @@ class LostFilesTest {
     assertStops("the monitor's journal is lost or out of date");
   }
 
+  /// Restarts the monitor from bulletins as a version without lineages would have left them.
+  private void upgradeMonitor() {
+    cluster.bulletins =
+        cluster.bulletins.map(it -> it.withJournals(it.lives().mapValues(_ -> Lineage.NONE)));
+    cluster.restartMonitor();
+  }
+
+  @Test
+  void theMonitorMayBeUpgradedAfterTheRanks() {
+    write("x");
+    cluster.crash(R0);
+    write("y");
+    upgradeMonitor();
+    write("z");
+    upgradeMonitor();
+    cluster.crash(R0);
+    assertEquals(
+        new Answer.Done(Bytes.of("xyz")), cluster.call("r0", new Operation.Read(A, Bytes.EMPTY)));
+  }
+
+  @Test
+  void aRankWithoutItsJournalStopsAfterTheMonitorIsUpgraded() {
+    write("x");
+    upgradeMonitor();
+    assertRefused(Vector.empty(), LOST, "x");
+  }
+
   @Test
   void aJournalThatDoesNotStoreLineagesStillWorks() {
     for (var text : Vector.of("x", "y", "z")) {

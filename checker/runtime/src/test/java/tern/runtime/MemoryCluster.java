@@ -31,6 +31,7 @@ final class MemoryCluster implements MonitorNode.World {
   final Map<String, Member> members = new LinkedHashMap<>();
   final Map<Long, Answer> answers = new HashMap<>();
   final List<Ready> readies = new ArrayList<>();
+  final List<String> warnings = new ArrayList<>();
   final Random random;
   final ClientNode client;
   Vector<Bulletin> bulletins = Vector.empty();
@@ -64,7 +65,9 @@ final class MemoryCluster implements MonitorNode.World {
 
   void start(Rank r, Vector<JournalRecord> disk) {
     var member = new Member(disk);
-    var host = new Host(member, member, new Lists(), member.link, member, member.requestSource);
+    var host =
+        new Host(
+            member, member, new Lists(), member.link, member, member.requestSource, warnings::add);
     member.server =
         Option.some(
             new Server(

@@ -1,6 +1,9 @@
 package tern.runtime.local;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -17,6 +20,8 @@ import tern.runtime.wire.WireException;
 /// read. `key` is a random number that distinguishes the process from any other that has used the
 /// same port.
 record Address(String host, int port, long key) {
+  private static final int PROBE_MILLIS = 20;
+
   static boolean isName(String name) {
     return name.matches("[\\w-]{1,64}");
   }
@@ -37,6 +42,28 @@ record Address(String host, int port, long key) {
       return null;
     } catch (IOException e) {
       throw new StopException("cannot read " + file(home, name), e);
+    }
+  }
+
+  /// Deletes the address file of a process that no longer listens. Use this only for a name that no
+  /// later process will take.
+  static void deleteIfDead(Path home, String name) {
+    var address = read(home, name);
+    try {
+      if (address != null && address.refusesConnections()) {
+        Files.deleteIfExists(file(home, name));
+      }
+    } catch (IOException _) {
+      // A leftover file does no harm.
+    }
+  }
+
+  private boolean refusesConnections() throws IOException {
+    try (var socket = new Socket()) {
+      socket.connect(new InetSocketAddress(host, port), PROBE_MILLIS);
+      return false;
+    } catch (ConnectException _) {
+      return true;
     }
   }
 

@@ -123,8 +123,7 @@ public final class Caller implements AutoCloseable {
 
   @Override
   public void close() {
-    sockets.close();
-    try {
+    try (sockets) {
       Files.deleteIfExists(address);
     } catch (IOException e) {
       throw new StopException("cannot delete " + address, e);

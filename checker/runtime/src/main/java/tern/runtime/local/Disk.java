@@ -22,9 +22,13 @@ public interface Disk {
   }
 
   /// Blocks until the path to `directory` would survive a power loss. Any process may have just
-  /// created any part of the path, so this syncs every ancestor that is writable.
+  /// created any part of the path, so this syncs every writable ancestor in the same file system.
+  /// The file systems above a mount point hold nothing new, and some cannot sync a directory.
   default void syncAncestors(Path directory) throws IOException {
-    for (var it = directory.toRealPath().getParent(); it != null; it = it.getParent()) {
+    var device = Files.getAttribute(directory, "unix:dev");
+    for (var it = directory.toRealPath().getParent();
+        it != null && Files.getAttribute(it, "unix:dev").equals(device);
+        it = it.getParent()) {
       if (Files.isWritable(it) && Files.isReadable(it)) {
         syncDirectory(it);
       }

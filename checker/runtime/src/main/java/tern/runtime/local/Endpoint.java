@@ -3,6 +3,7 @@ package tern.runtime.local;
 import io.vavr.collection.TreeSet;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.runtime.Answer;
 import tern.runtime.Bulletin;
@@ -21,6 +22,7 @@ import tern.runtime.wire.WireException;
 /// source and clock. Input is read only during [#await]. Not thread-safe.
 public final class Endpoint implements Clock, AutoCloseable {
   final Sockets sockets;
+  final Consumer<String> warnings;
   final Queue<Report> reports = new ArrayDeque<>();
 
   private final String name;
@@ -31,6 +33,7 @@ public final class Endpoint implements Clock, AutoCloseable {
 
   Endpoint(Site site, String name) {
     this.name = name;
+    warnings = site.warnings();
     members = Names.members(site.model().rules());
     sockets = new Sockets(site, name, Frames.LIMIT, (_, _) -> {});
   }

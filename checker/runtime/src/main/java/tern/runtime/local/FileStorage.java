@@ -59,7 +59,8 @@ public final class FileStorage implements Storage {
     this.root = root;
   }
 
-  /// Creates the directories of a new cluster's tree under `root`.
+  /// Creates the directories of a new cluster's tree under `root`, and gives the store an
+  /// [#identity] unless it has one or `root` is read-only.
   public static void create(Path root, Tree tree) throws IOException {
     create(root, tree, Disk.PLAIN);
   }
@@ -68,21 +69,32 @@ public final class FileStorage implements Storage {
     for (var d : tree.parent().keysIterator()) {
       Files.createDirectories(path(root, d));
     }
-    try (var mark =
-            FileChannel.open(
-                root.resolve(MARK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        var _ = mark.lock()) {
-      if (mark.size() == 0) {
-        mark.write(ByteBuffer.wrap(Bytes.of(UUID.randomUUID() + "\n").toArray()));
-      }
-      disk.sync(mark);
-    }
+    mark(root, disk);
     for (var d : tree.parent().keysIterator()) {
       if (d.equals(Dir.ROOT) || !tree.childrenOf(d).isEmpty()) {
         disk.syncDirectory(path(root, d));
       }
     }
     disk.syncAncestors(root);
+  }
+
+  /// Writes the mark if it is missing and can be written. Syncs an existing mark too, because its
+  /// writer may have died first.
+  private static void mark(Path root, Disk disk) throws IOException {
+    var path = root.resolve(MARK);
+    if (Files.isWritable(root) && new FileStorage(root).identity() == 0) {
+      try (var out = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+          var _ = out.lock()) {
+        if (out.size() == 0) {
+          out.write(ByteBuffer.wrap(Bytes.of(UUID.randomUUID() + "\n").toArray()));
+        }
+      }
+    }
+    if (Files.exists(path)) {
+      try (var file = FileChannel.open(path)) {
+        disk.sync(file);
+      }
+    }
   }
 
   /// Returns the file-system path under `root` that holds the files of directory `d`.

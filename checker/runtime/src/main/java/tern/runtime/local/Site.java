@@ -21,7 +21,7 @@ import tern.runtime.Storage;
 /// @param listen the address that this process listens on; port 0 selects a free port
 /// @param disk the operation that syncs journals
 /// @param warnings receives one line for each incoming message that is refused, each link within
-///   the cluster that fails, and each caller that is disconnected
+///   the cluster that fails, each caller that is disconnected, and each import that does not fit
 public record Site(
     Model model, Path home, InetSocketAddress listen, Disk disk, Consumer<String> warnings) {
   /// Creates a site that listens on a free loopback port and prints warnings to standard error.
@@ -44,7 +44,8 @@ public record Site(
           storage,
           endpoint.monitor(),
           endpoint,
-          endpoint.requests());
+          endpoint.requests(),
+          endpoint.warnings);
     }
 
     @Override

@@ -207,8 +207,11 @@ final class Sockets implements AutoCloseable {
     if (ready.attachment() instanceof Incoming in) {
       if (!read(in, receiver)) {
         in.close();
-        if (!members.contains(in.peer())) {
-          inbound.remove(in.peer(), in);
+        if (!members.contains(in.peer())
+            && inbound.remove(in.peer(), in)
+            && !isInCluster(in.peer())) {
+          // A caller that is killed cannot delete its own address file.
+          Address.deleteIfDead(site.home(), in.peer());
         }
       }
     } else if (ready.attachment() instanceof Outgoing out) {

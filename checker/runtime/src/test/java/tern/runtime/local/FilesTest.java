@@ -14,6 +14,7 @@ import io.vavr.collection.Vector;
 import io.vavr.control.Option;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.NonWritableChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -149,6 +150,22 @@ class FilesTest {
     var disk = new Noting(home, new ArrayList<>());
     FileStorage.create(home.resolve("new/files"), Fixtures.MODEL.rules().tree(), disk);
     assertEquals(List.of("37 bytes", "/new/files", "/new/files/a", "/new", "/"), disk.calls());
+  }
+
+  @Test
+  void theMarkOfAnExistingStoreNeedNotBeWritable(@TempDir Path home) throws IOException {
+    FileStorage.create(home, Fixtures.MODEL.rules().tree());
+    FileStorage.create(
+        home,
+        Fixtures.MODEL.rules().tree(),
+        mark -> assertThrows(NonWritableChannelException.class, () -> mark.truncate(100)));
+  }
+
+  @Test
+  void directoriesAboveAMountPointAreNotSynced() throws IOException {
+    var disk = new Noting(Path.of("/"), new ArrayList<>());
+    disk.syncAncestors(Path.of("/dev"));
+    assertEquals(List.of(), disk.calls());
   }
 
   @Test

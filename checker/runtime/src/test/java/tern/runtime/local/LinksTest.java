@@ -184,6 +184,21 @@ class LinksTest {
   }
 
   @Test
+  void aRankDeletesTheAddressOfACallerThatWasKilledButNotOfOneThatLives() {
+    var r0 = start("r0");
+    var live = start("user-live");
+    live.send("r0", 0, new Packet.Asked(1, READ));
+    start("user-killed").send("r0", 0, new Packet.Asked(1, READ));
+    pollUntil(() -> senders.size() == 2);
+    r0.hangUp("user-live");
+    processes.removeLast().close();
+    pollUntil(() -> r0.peers() == 0);
+    assertTrue(Files.exists(Address.file(home, "user-live")));
+    assertTrue(Files.notExists(Address.file(home, "user-killed")));
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
   void aCallerThatReadsNoAnswersIsDisconnectedAndMayCallAgain() {
     var r0 = start("r0");
     var slow = caller();
