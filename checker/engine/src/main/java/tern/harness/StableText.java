@@ -7,6 +7,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.ComparedFields;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Outline;
 import tern.checker.engine.StepTexts;
@@ -26,6 +28,14 @@ final class StableText<E> implements StepTexts<E> {
 
   /// The limit on nested objects whose fields are read. Unlike records, they may form a cycle.
   private static final int DEPTH = 4;
+
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return ComparedFields.of(type, fields(type).toList());
+        }
+      };
 
   private final NodeSystem<?, ?, ?, E> system;
 
@@ -101,7 +111,10 @@ final class StableText<E> implements StepTexts<E> {
     return switch (value) {
       case Unreliable.OfProtocol<?>(var event, _) when own -> part.apply(event);
       case Optional<?> optional -> optional.map(part).toString();
-      case Record record when !own -> Names.call(record, part);
+      case Record record when !own ->
+          ComparedFields.isHandWritten(record.getClass())
+              ? object(record, false, depth)
+              : Names.call(record, part);
       case Record _, Collection<?> _, Map<?, ?> _ -> Names.format(value, part);
       case null -> Names.format(null, part);
       default -> object(value, own, depth);
@@ -122,12 +135,12 @@ final class StableText<E> implements StepTexts<E> {
     var name = type.isHidden() ? "lambda" : type.getSimpleName();
     return depth <= 0
         ? name
-        : fields(type)
+        : FIELDS.get(type).stream()
             .map(field -> format(get(field, value), own, depth - 1))
             .collect(joining(", ", name + "(", ")"));
   }
 
-  /// Returns the fields that hold an object's value: neither static nor a cache.
+  /// Returns the fields that may hold an object's value: neither static nor marked as a cache.
   private static Stream<Field> fields(Class<?> type) {
     return Stream.<Class<?>>iterate(type, it -> it != null && isOpen(it), Class::getSuperclass)
         .flatMap(

@@ -59,6 +59,50 @@ class ChangedInPlaceTest {
     }
   }
 
+  /// A class with two caches that are no part of its value.
+  private static final class Caching {
+    private final Set<Integer> set = new HashSet<>();
+    private final Map<Integer, Boolean> answers = new HashMap<>();
+    private List<Integer> sorted = List.of();
+
+    Set<Integer> set() {
+      return set;
+    }
+
+    void fillCaches() {
+      answers.put(answers.size(), set.isEmpty());
+      sorted = List.of(sorted.size());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Caching caching && set().equals(caching.set());
+    }
+
+    @Override
+    public int hashCode() {
+      return set.hashCode();
+    }
+  }
+
+  /// A record that is compared by its id, so that records can refer to each other.
+  private record Peer(int id, List<Peer> neighbours) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Peer peer && id == peer.id;
+    }
+
+    @Override
+    public int hashCode() {
+      return id;
+    }
+  }
+
+  /// A part of a fixed structure, compared by identity.
+  private static final class Room {
+    private final List<Room> doors = new ArrayList<>();
+  }
+
   /// Returns a machine whose states all share `part`, and that passes it to `late` in the last one.
   private static <T> Machine<State<T>> sharing(T part, Consumer<T> late) {
     return new Machine<>(
@@ -106,6 +150,31 @@ class ChangedInPlaceTest {
     assertOnlyTheChangeIsRefused(new int[2], array -> array[1] = 1);
     assertOnlyTheChangeIsRefused(new Cell(), cell -> cell.value = 1 + cell.value % 1);
     assertOnlyTheChangeIsRefused(new Members(), members -> members.set.add(0));
+  }
+
+  @Test
+  void aFieldThatEqualsIgnoresMayChange() {
+    assertEquals(
+        LATE + 1, Check.of(sharing(new Caching(), Caching::fillCaches)).run().graph().size());
+    assertOnlyTheChangeIsRefused(new Caching(), caching -> caching.set().add(0));
+  }
+
+  @Test
+  void recordsMayFormACycle() {
+    var peer = new Peer(0, new ArrayList<>());
+    peer.neighbours().add(new Peer(1, List.of(peer)));
+    assertEquals(LATE + 1, Check.of(sharing(peer, _ -> {})).run().graph().size());
+  }
+
+  @Test
+  void aStateMayReferToALargeFixedStructure() {
+    var room = new Room();
+    for (int i = 0; i < 50_000; i++) {
+      var before = new Room();
+      before.doors.add(room);
+      room = before;
+    }
+    assertOnlyTheChangeIsRefused(room, first -> first.doors.clear());
   }
 
   @Test

@@ -21,6 +21,10 @@ final class Fingerprint {
   private static final long BY_IDENTITY = 2;
   private static final int FLAGS = 2;
 
+  /// The number of objects of ordinary classes whose fields are read. It bounds the time and the
+  /// stack for a value that refers to a large shared structure.
+  private static final int MOST_OBJECTS = 256;
+
   private long flags;
 
   /// The objects of ordinary classes that have been visited, as these may refer to each other.
@@ -54,7 +58,8 @@ final class Fingerprint {
   /// Returns the exception for a value that was changed in place.
   static InvalidProtocolException changed(String mistake) {
     return new InvalidProtocolException(
-        mistake, "copy a value before changing it, and store it unmodifiable, as with Set.copyOf");
+        mistake,
+        "change only a copy, before it goes into a step, or mark a field that is only a cache as transient");
   }
 
   private long hash(@Nullable Object value) {
@@ -72,7 +77,7 @@ final class Fingerprint {
       case MAP -> entries((Map<?, ?>) value);
       case OPTIONAL -> Subject.mix(1, hash(((Optional<?>) value).orElse(null)));
       case ARRAY -> array(value);
-      case OBJECT -> isNew(value) ? Subject.mix(value.hashCode(), fields(type, value)) : 0;
+      case OBJECT -> Subject.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
       case OPAQUE -> type.byIdentity() ? value.toString().hashCode() : value.hashCode();
     };
   }
@@ -110,10 +115,11 @@ final class Fingerprint {
     return hash;
   }
 
-  private boolean isNew(Object value) {
+  /// Records an object, and returns whether its fields are to be read.
+  private boolean visit(Object value) {
     if (visited == null) {
       visited = Collections.newSetFromMap(new IdentityHashMap<>());
     }
-    return visited.add(value);
+    return visited.size() < MOST_OBJECTS && visited.add(value);
   }
 }

@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
@@ -158,16 +159,19 @@ final class ValueType {
         : Kind.OBJECT;
   }
 
-  /// Returns the fields that hold an instance's content. In a class with its own `equals`, a field
-  /// that is neither final nor a container may be a cache, so it is left to `hashCode`.
+  /// Returns the fields that hold an instance's content. With a hand-written `equals`, these are
+  /// the fields that it compares, but one that is neither final nor a container may be a cached
+  /// hash, so it is left to `hashCode`.
   private List<Field> content(Class<?> type) {
-    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-        .flatMap(it -> Stream.of(it.getDeclaredFields()))
-        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-        .filter(
-            it -> byIdentity || Modifier.isFinal(it.getModifiers()) || isContainer(it.getType()))
-        .filter(it -> !it.isSynthetic() && it.trySetAccessible())
-        .toList();
+    var all =
+        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+            .flatMap(it -> Stream.of(it.getDeclaredFields()))
+            .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+            .filter(it ->
+                byIdentity || Modifier.isFinal(it.getModifiers()) || isContainer(it.getType()))
+            .filter(it -> !it.isSynthetic() && it.trySetAccessible())
+            .toList();
+    return ComparedFields.of(type, all);
   }
 
   private static boolean isContainer(Class<?> type) {
@@ -177,8 +181,12 @@ final class ValueType {
   }
 
   private static boolean inherits(Class<?> type, String method, Class<?>... parameters) {
+    return method(type, method, parameters).getDeclaringClass() == Object.class;
+  }
+
+  static Method method(Class<?> type, String name, Class<?>... parameters) {
     try {
-      return type.getMethod(method, parameters).getDeclaringClass() == Object.class;
+      return type.getMethod(name, parameters);
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException(e);
     }

@@ -1,0 +1,89 @@
+package tern.checker.engine;
+
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Finds the fields that a class's hand-written `equals` reads, directly or through other methods
+/// of the class. Any other field, such as a cache or a reference to a parent, is no part of the
+/// value.
+///
+/// Internal: this class may change with any release.
+public final class ComparedFields {
+  private final Set<String> classes = new HashSet<>();
+  private final List<MethodModel> methods = new ArrayList<>();
+  private final Set<String> called = new HashSet<>();
+  private final Set<String> read = new HashSet<>();
+
+  private ComparedFields() {}
+
+  /// Whether a class has an `equals` that is neither `Object`'s nor generated for a record.
+  public static boolean isHandWritten(Class<?> type) {
+    var equals = ValueType.method(type, "equals", Object.class);
+    // The method that the compiler generates for a record is final.
+    return type.isRecord()
+        ? !Modifier.isFinal(equals.getModifiers())
+        : equals.getDeclaringClass() != Object.class;
+  }
+
+  /// Returns those of `fields` that the `equals` of `type` reads. Returns all of them if `equals`
+  /// is not hand-written, if the class file is unavailable, or if `equals` seems to read no field,
+  /// as it does if it uses reflection.
+  public static List<Field> of(Class<?> type, List<Field> fields) {
+    if (!isHandWritten(type)) {
+      return fields;
+    }
+    var search = new ComparedFields();
+    for (var at = type; at != null && at != Object.class; at = at.getSuperclass()) {
+      if (!search.load(at)) {
+        return fields;
+      }
+    }
+    search.follow("equals");
+    return search.read.isEmpty()
+        ? fields
+        : fields.stream().filter(it -> search.read.contains(it.getName())).toList();
+  }
+
+  /// Adds the methods of a class, and returns whether its class file could be read.
+  private boolean load(Class<?> type) {
+    var name = type.getName().replace('.', '/');
+    classes.add(name);
+    try (var file = type.getResourceAsStream("/" + name + ".class")) {
+      return file != null && methods.addAll(ClassFile.of().parse(file.readAllBytes()).methods());
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private void follow(String name) {
+    if (called.add(name)) {
+      methods.stream()
+          .filter(method -> method.methodName().equalsString(name))
+          .forEach(method -> method.code().ifPresent(this::scan));
+    }
+  }
+
+  private void scan(CodeModel code) {
+    for (var element : code) {
+      if (element instanceof FieldInstruction it
+          && it.opcode() == Opcode.GETFIELD
+          && classes.contains(it.owner().asInternalName())) {
+        read.add(it.name().stringValue());
+      } else if (element instanceof InvokeInstruction it
+          && classes.contains(it.owner().asInternalName())) {
+        follow(it.name().stringValue());
+      }
+    }
+  }
+}
