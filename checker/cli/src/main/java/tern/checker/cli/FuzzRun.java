@@ -43,6 +43,9 @@ final class FuzzRun {
   /// The saved violations whose page has yet to be written.
   private final Deque<Found> withoutPage = new ArrayDeque<>();
 
+  /// The number of the campaign's notes that have been printed.
+  private int shownNotes;
+
   private boolean writesTests;
   private boolean writesPages = true;
 
@@ -79,9 +82,7 @@ final class FuzzRun {
     options.output().ifPresent(it -> checkTests(it.directory(), report));
     var outOfTime = plan.clock();
     campaign.run(hits -> {
-      if (campaign.events() == 0) {
-        campaign.notes().forEach(report::note);
-      }
+      showNewNotes(campaign, report);
       var wanted =
           hits.stream()
               .filter(hit -> !target.reachesGoal(hit.name()) && isWanted(hit.name(), outOfTime))
@@ -99,6 +100,7 @@ final class FuzzRun {
       return isDone() || target.isExhausted();
     });
     report.stopClock();
+    showNewNotes(campaign, report);
     traces.keySet().stream().sorted(target.order()).forEach(found -> summarise(found, report));
     faults.stream().map(Fault::toString).forEach(report.json.putArray("network")::add);
     campaign.notes().forEach(report.json.putArray("corpusNotes")::add);
@@ -110,6 +112,12 @@ final class FuzzRun {
     }
     writePages(report);
     return found;
+  }
+
+  private void showNewNotes(Campaign campaign, FuzzReport report) {
+    var notes = campaign.notes();
+    notes.subList(shownNotes, notes.size()).forEach(report::note);
+    shownNotes = notes.size();
   }
 
   private void checkTests(Path directory, FuzzReport report) {

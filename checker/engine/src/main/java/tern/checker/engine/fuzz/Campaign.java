@@ -23,10 +23,15 @@ public final class Campaign {
   private static final int ROUND = 8_000;
   private static final int RESERVE = 4 << 20;
 
+  /// The number of stored steps that are replayed before the first walk. The rest of a larger
+  /// corpus is replayed between the rounds, so that a long campaign resumes quickly.
+  private static final int FIRST_REPLAY = 100_000;
+
   private final Subject subject;
   private final Plan plan;
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
+  private final CorpusReplay replay;
 
   private final List<String> notes = new ArrayList<>();
 
@@ -55,6 +60,7 @@ public final class Campaign {
           plan.events() / plan.threads() + (thread < plan.events() % plan.threads() ? 1 : 0);
       fuzzers.add(new Fuzzer(subject.fork(), plan, share, random.split()));
     }
+    this.replay = new CorpusReplay(subject, fuzzers.getFirst().corpus, this::share);
   }
 
   /// Fuzzes until the plan's event or time limit is reached. If memory runs out, `enough` receives
@@ -69,6 +75,7 @@ public final class Campaign {
     } catch (OutOfMemoryError e) {
       reserve = null;
       fuzzers.forEach(fuzzer -> fuzzer.corpus.clear());
+      replay.clear();
       subject.tidy();
       var _ = handOver(enough);
       throw e;
@@ -84,25 +91,32 @@ public final class Campaign {
     subject.reset();
     boolean stuck = subject.steps() == 0;
     addHits(List.of());
+    var late = plan.clock();
     if (directory != null) {
       load(directory);
+      replayMore(FIRST_REPLAY, late);
     }
-    var late = plan.clock();
     try (var pool = Executors.newFixedThreadPool(plan.threads())) {
       boolean done = handOver(enough) || stuck;
       for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
         subject.tidy();
         round(pool, size, late);
         shareNovelStates();
-        done = handOver(enough) || events() >= plan.events() || late.getAsBoolean();
+        boolean last = events() >= plan.events();
+        if (!last) {
+          replayMore(ROUND, late);
+        }
+        done = handOver(enough) || last || late.getAsBoolean();
       }
+    }
+    if (!replay.isDone()) {
+      notes.addAll(replay.notes());
     }
   }
 
+  /// Replays the stored violations, and queues the stored entries.
   private void load(CorpusDirectory from) {
     notes.addAll(from.notes);
-    var first = fuzzers.getFirst();
-    var replay = new CorpusReplay(subject, first.corpus, this::share);
     for (var file : from.files()) {
       var contents = CorpusFile.read(file);
       contents.problem().ifPresent(notes::add);
@@ -111,13 +125,18 @@ public final class Campaign {
       replay.add(
           contents.entries().stream().filter(it -> it.trail.length <= plan.steps()).toList());
     }
-    var stored = first.hits.stream().map(Hit::name).toList();
-    replay.hits().stream().filter(it -> !stored.contains(it.name())).forEach(first.hits::add);
-    long stale = replay.stale();
-    if (stale > 0) {
-      notes.add(
-          "Dropped %,d of %,d corpus entries, because their steps no longer lead to the same states."
-              .formatted(stale, stale + corpus()));
+  }
+
+  private void replayMore(int steps, BooleanSupplier late) {
+    if (replay.isDone()) {
+      return;
+    }
+    replay.advance(steps, late);
+    var hits = fuzzers.getFirst().hits;
+    var known = hits.stream().map(Hit::name).toList();
+    replay.newHits().stream().filter(it -> !known.contains(it.name())).forEach(hits::add);
+    if (replay.isDone()) {
+      notes.addAll(replay.notes());
     }
   }
 
@@ -129,8 +148,8 @@ public final class Campaign {
     }
   }
 
-  /// Returns a sentence for each part of the stored corpus that the campaign could not use. The
-  /// list is complete before the first walk.
+  /// Returns a sentence for each part of the stored corpus that the campaign could not use. For a
+  /// large corpus, the list grows until the run ends.
   public List<String> notes() {
     return List.copyOf(notes);
   }

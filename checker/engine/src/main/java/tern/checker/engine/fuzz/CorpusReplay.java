@@ -1,12 +1,15 @@
 package tern.checker.engine.fuzz;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
@@ -15,6 +18,8 @@ import tern.checker.engine.Subject;
 /// stored coverage is never trusted: if no entry really had it, the states with that coverage would
 /// never count as novel, and the fuzzer would not go on from them. An entry is kept under the
 /// coverage that its steps give now. It is stale if they no longer apply, or give nothing new.
+///
+/// The replay proceeds in portions, so that a campaign can fuzz between them.
 final class CorpusReplay {
   /// The number of steps between two checks of the heap.
   private static final int TIDY = 8_000;
@@ -28,13 +33,27 @@ final class CorpusReplay {
   private final Set<Long> stale = new HashSet<>();
   private final Map<String, Hit> hits = new LinkedHashMap<>();
 
+  /// For each file, the entries that have not been replayed yet.
+  private final Queue<Queue<Corpus.Entry>> files = new ArrayDeque<>();
+
   /// Where each stored schedule of the current file leads.
   private final Map<Trail, Position> reached = new HashMap<>();
 
   /// The steps that led to the subject's current state, or null if they are unknown.
   private @Nullable Trail current;
 
-  private int untidy;
+  /// The number of steps replayed so far, and its value at the last check of the heap.
+  private long steps;
+
+  private long tidied;
+
+  /// The numbers of entries that have been queued, and that have turned out to be valid.
+  private long queued;
+
+  private long kept;
+
+  /// The number of `hits` that [#newHits] has returned.
+  private int returned;
 
   /// A replayed schedule, under the steps' current names, and a snapshot of the state after it.
   private record Position(Trail trail, @Nullable Object state) {}
@@ -48,14 +67,27 @@ final class CorpusReplay {
     this.keep = keep;
   }
 
-  /// Replays the entries of one file.
+  /// Queues the entries of one file.
   void add(List<Corpus.Entry> entries) {
+    if (!entries.isEmpty()) {
+      files.add(new ArrayDeque<>(entries));
+      queued += entries.size();
+    }
+  }
+
+  /// Replays queued entries until about `more` steps have been taken, or `late` returns true.
+  void advance(int more, BooleanSupplier late) {
     current = null;
-    reached.clear();
-    reached.put(Trail.START, new Position(Trail.START, null));
-    for (var entry : entries) {
+    long until = steps + more;
+    while (!files.isEmpty() && steps < until && !late.getAsBoolean()) {
+      reached.putIfAbsent(Trail.START, new Position(Trail.START, null));
+      var entry = files.element().remove();
       if (!corpus.has(entry.feature) && !replay(entry)) {
         stale.add(entry.feature);
+      }
+      if (files.element().isEmpty()) {
+        files.remove();
+        reached.clear();
       }
     }
     subject.end();
@@ -63,9 +95,9 @@ final class CorpusReplay {
 
   /// Keeps an entry and returns true, unless it is stale.
   private boolean replay(Corpus.Entry entry) {
-    if (untidy > TIDY) {
+    if (steps - tidied > TIDY) {
       subject.tidy();
-      untidy = 0;
+      tidied = steps;
       current = null;
     }
     var missing = new ArrayDeque<>(List.of(entry.trail));
@@ -90,6 +122,7 @@ final class CorpusReplay {
       return false;
     }
     keep.accept(new Corpus.Entry(feature, at.trail, at.state));
+    kept++;
     return true;
   }
 
@@ -98,9 +131,9 @@ final class CorpusReplay {
     if (position.trail == current || (position.state != null && subject.restore(position.state))) {
       current = position.trail;
     } else {
-      var steps = position.trail.schedule();
-      untidy += steps.size();
-      current = Shrinker.follow(subject, steps, () -> false).equals(steps) ? position.trail : null;
+      var names = position.trail.schedule();
+      steps += names.size();
+      current = Shrinker.follow(subject, names, () -> false).equals(names) ? position.trail : null;
     }
     return current != null;
   }
@@ -108,7 +141,7 @@ final class CorpusReplay {
   private Position take(int step, Trail before) {
     var trail = new Trail(before, subject.choice(step).name());
     subject.take(step);
-    untidy++;
+    steps++;
     current = trail;
     for (var name : subject.violated()) {
       hits.computeIfAbsent(name, _ -> new Hit(name, trail.schedule(), 0, subject.exception(name)));
@@ -116,14 +149,40 @@ final class CorpusReplay {
     return new Position(trail, subject.save());
   }
 
-  /// Returns the first occurrence of each violation on the way to the entries. A walk that goes on
-  /// from an entry reports only the violations that begin later.
-  List<Hit> hits() {
-    return List.copyOf(hits.values());
+  /// Returns the first occurrence of each violation on the way to the entries, unless an earlier
+  /// call has returned it. A walk that goes on from an entry reports only the violations that begin
+  /// later.
+  List<Hit> newHits() {
+    var fresh = hits.values().stream().skip(returned).toList();
+    returned = hits.size();
+    return fresh;
   }
 
-  /// Returns the number of stale entries, apart from those that a valid entry has replaced.
-  long stale() {
-    return stale.stream().filter(feature -> !corpus.has(feature)).count();
+  /// Returns a sentence about the stale entries, and one about those that are still queued.
+  List<String> notes() {
+    var notes = new ArrayList<String>();
+    // An entry that a valid one has replaced does not count.
+    long dropped = stale.stream().filter(feature -> !corpus.has(feature)).count();
+    if (dropped > 0) {
+      notes.add(
+          "Dropped %,d of %,d corpus entries, because their steps no longer lead to the same states."
+              .formatted(dropped, dropped + kept));
+    }
+    if (!isDone()) {
+      notes.add(
+          "The run ended with %,d of %,d corpus entries not yet replayed."
+              .formatted(files.stream().mapToLong(Queue::size).sum(), queued));
+    }
+    return notes;
+  }
+
+  /// Frees the memory of the queued entries.
+  void clear() {
+    files.clear();
+    reached.clear();
+  }
+
+  boolean isDone() {
+    return files.isEmpty();
   }
 }

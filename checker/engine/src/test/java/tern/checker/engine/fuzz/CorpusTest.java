@@ -9,6 +9,7 @@ import static tern.harness.Property.always;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -91,6 +92,65 @@ class CorpusTest {
             .events(1)
             .run();
     assertEquals(7, result.violations().firstEntry().getValue().steps().size());
+  }
+
+  /// A simulation in which every step gives new coverage.
+  private static final class Corridor implements Simulation {
+    private int at;
+
+    @Override
+    public List<String> enabled() {
+      return List.of("Go");
+    }
+
+    @Override
+    public void take(String step) {
+      at++;
+    }
+
+    @Override
+    public String outline() {
+      return String.valueOf(at);
+    }
+  }
+
+  /// Stores 2,000 stale entries of 100 steps each, and then one entry of 200 steps.
+  private Fuzz<Corridor, String> largeCorpus() throws IOException {
+    var text = new StringBuilder(CorpusFile.HEAD + "\n");
+    int line = 1;
+    for (int entry = 0; entry <= 2_000; entry++) {
+      int length = entry < 2_000 ? 100 : 200;
+      for (int step = 1; step <= length; step++, line++) {
+        text.append(step == 1 ? 1 : line)
+            .append(step < length ? " - Go\n" : " %016x Go\n".formatted(2 * entry));
+      }
+    }
+    Files.writeString(directory.resolve("large.corpus"), text);
+    return Fuzz.of(Corridor::new).seed(1).corpus(directory);
+  }
+
+  @Test
+  void aLargeCorpusDoesNotDelayTheFirstWalk() throws IOException {
+    var result = largeCorpus().events(1).run();
+    assertEquals(1, result.events());
+    assertEquals(
+        "The run ended with 1,001 of 2,001 corpus entries not yet replayed.",
+        result.notes().getLast());
+  }
+
+  @Test
+  void theRestOfALargeCorpusIsReplayedBetweenTheWalks() throws IOException {
+    assertEquals(
+        List.of(
+            "Dropped 2,000 of 2,001 corpus entries, because their steps no longer lead to the same states."),
+        largeCorpus().events(150_000).run().notes());
+  }
+
+  @Test
+  void theTimeLimitEndsTheReplay() throws IOException {
+    assertEquals(
+        List.of("The run ended with 2,001 of 2,001 corpus entries not yet replayed."),
+        largeCorpus().time(Duration.ofNanos(1)).run().notes());
   }
 
   @Test
