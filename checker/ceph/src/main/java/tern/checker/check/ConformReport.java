@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import tern.checker.bind.CommandResult;
 import tern.checker.conform.Certificate;
 import tern.checker.conform.ComparisonScope;
@@ -17,7 +16,7 @@ import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
 import tern.checker.model.SpecProperties.Named;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcResult;
+import tern.checker.tlc.TlcWarning;
 import tern.harness.Plain;
 import tern.tla.Progress;
 import tern.tla.UserError;
@@ -37,16 +36,17 @@ public final class ConformReport {
   private final ComparisonScope scope;
   private final double seconds;
 
-  private ConformReport(Case work, CaseJob.Found found, TlcJar tlc, double seconds) {
+  private ConformReport(
+      Case work, CaseJob.Found found, TlcJar tlc, List<TlcWarning> warnings, double seconds) {
     this.work = work;
     this.findings = found.kernel();
     this.outcome = found.spec().outcome();
     this.named = found.spec().named();
-    this.scope = scope(tlc, found.spec().tlc());
+    this.scope = scope(tlc, warnings);
     this.seconds = seconds;
   }
 
-  private ComparisonScope scope(TlcJar tlc, @Nullable TlcResult run) {
+  private ComparisonScope scope(TlcJar tlc, List<TlcWarning> warnings) {
     var ofSteps =
         findings.properties().stream()
             .collect(
@@ -66,7 +66,7 @@ public final class ConformReport {
         outcome instanceof Outcome.Equal && work.config().deadlocks()
             ? List.of(DEADLOCK)
             : List.of(),
-        run == null ? List.of() : run.warnings());
+        warnings);
   }
 
   /// Compares the kernel with the spec, on all processors.
@@ -78,7 +78,8 @@ public final class ConformReport {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
       var job = new CaseJob(work, spec, threads, deadline, new ProgressLine(progress, 1, 1));
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
-      var it = new ConformReport(work, found, tlc, (System.nanoTime() - begin) / 1e9);
+      var it =
+          new ConformReport(work, found, tlc, spec.warnings(), (System.nanoTime() - begin) / 1e9);
       var page = Violation.pageCommand(work.words(), it.named.violations());
       return new CommandResult(
           it::holds, _ -> CommandResult.text(it.lines()), it::json, Optional::empty, page);

@@ -231,7 +231,7 @@ class ReportTest {
         Not compared with the manifest: unlisted models, or changed bounds or repairs.
 
         Warnings
-          Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc
+          Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar
 
         1 as expected (1 known violation), 1 different
         1 of 1 goal reached

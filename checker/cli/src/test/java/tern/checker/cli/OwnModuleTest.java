@@ -36,7 +36,7 @@ final class OwnModuleTest {
         EXTENDS Migration
         HomeTree == Topology(2, {"/", "/Z", "/home", "/home-2", "/home/ann"},
                              "/" :> 0 @@ "/home/ann" :> 1, {<<0, "/home", 1>>})
-        OneFreezeInv ==
+        OneFreezeInv == Tail([[n \\in 1..2 |-> 0] EXCEPT ![1] = 3])[1] >= 0 /\\
             Cardinality({r \\in Ranks : "/home" \\in Held(mds[r]) /\\ mds[r].cache["/home"].frozen}) <= 1
         Chain == Topology(2, {"/", "/a", "/a/b"}, "/" :> 0, {<<0, "/a", 1>>, <<0, "/a/b", 1>>})
         Released == [Chain EXCEPT !.settings = [exportPins |-> <<>>, thrashExports |-> FALSE,
@@ -90,6 +90,8 @@ final class OwnModuleTest {
     assertTrue(
         outcome.out().contains("{\"name\":\"OneFreezeInv\",\"kind\":\"invariant\",\"holds\":false"),
         outcome.out());
+    // The first line of the invariant has a construct that the bundled TLC can get wrong.
+    assertTrue(outcome.out().contains("Home.tla:5: this TLC can be wrong"), outcome.out());
   }
 
   @Test

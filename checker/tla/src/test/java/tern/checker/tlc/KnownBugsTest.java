@@ -41,7 +41,7 @@ final class KnownBugsTest {
     TlcJar copy = TlcJar.at(Files.copy(Specs.TLC.path(), directory.resolve("tla2tools.jar")));
     assertNotEquals(Specs.TLC, copy);
     assertEquals(
-        "[Own.tla:9: this TLC can be wrong about a function that is updated with EXCEPT and then used as a sequence (tlaplus issue 1145): use a TLC that has the fix, with --tlc]",
+        "[Own.tla:9: this TLC can be wrong about a function that is updated with EXCEPT and then used as a sequence (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar]",
         BugProbes.warnings(copy, List.of(new Suspect(KnownBug.LAZY_SEQUENCE, "Own", 9)))
             .toString());
   }
