@@ -4,9 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -120,38 +118,25 @@ public final class ModelOptions {
   CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = choose(name, trace);
     TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());
-    return !mayBeFormerlySound(trace.head()) || agrees(chosen, trace)
-        ? chosen
-        : asFormerlySound(chosen, trace, it -> Optional.of(it).filter(_ -> agrees(it, trace)))
-            .orElse(chosen);
-  }
-
-  /// Whether a trace names the protocol `sound`, and the user has not demanded today's repairs.
-  boolean mayBeFormerlySound(TraceHead head) {
-    return protocol == null && protocol(head) == Protocol.SOUND;
-  }
-
-  /// Tries a trace with the repairs that `sound` had in each earlier release, newest first. Returns
-  /// the first result of `attempt`, and prints a note about its repairs.
-  <T> Optional<T> asFormerlySound(
-      CephBinding sound, Trace trace, Function<CephBinding, Optional<T>> attempt) {
-    var name = String.valueOf(sound.head().model());
+    var head = trace.head();
+    if (protocol != null || protocol(head) != Protocol.SOUND || agrees(chosen, trace)) {
+      return chosen;
+    }
+    var model = String.valueOf(chosen.head().model());
     for (var fewer : InForce.formerlySound()) {
-      var head =
-          new TraceHead(
-              name, Protocol.SEED.toString(), fewer, trace.head().set(), trace.head().violates());
       var former =
-          Size.named(name).map(it -> generate(it, head)).orElseGet(() -> choose(name, head));
-      var result = attempt.apply(former);
-      if (result.isPresent()) {
+          choose(
+              model,
+              new TraceHead(model, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
+      if (agrees(former, trace)) {
         note(
             Plain.of(
                 "%s was written when the protocol sound had fewer repairs; reading it as %s"
                     .formatted(trace.file(), former.protocol())));
-        return result;
+        return former;
       }
     }
-    return Optional.empty();
+    return chosen;
   }
 
   private static boolean agrees(CephBinding chosen, Trace trace) {

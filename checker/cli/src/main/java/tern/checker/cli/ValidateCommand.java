@@ -3,9 +3,7 @@ package tern.checker.cli;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,63 +95,38 @@ final class ValidateCommand extends Subcommand {
     if (name == null) {
       throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
     }
-    var run = onKernel(name, log);
-    var result =
-        run.agrees() && run.result.validator().mode() == Mode.SPEC ? onSpec(run, jar) : run.result;
+    var size = Size.named(name);
+    var mode = size.isPresent() ? Mode.GENERATED : kernelOnly ? Mode.KERNEL : Mode.SPEC;
+    var chosen =
+        size.map(it -> models.generate(it, header.head()))
+            .orElseGet(() -> models.choose(name, header));
+    var result = onKernel(name, chosen, log, mode);
+    if (result.mismatch().isEmpty() && mode == Mode.SPEC) {
+      result = onSpec(result, chosen, jar);
+    }
     print(
         json ? List.of(result.json().toString()) : result.lines().stream().map(Plain::of).toList());
     return result.mismatch().isEmpty();
   }
 
-  /// A model, and the result of validating the log on its kernel.
-  private record KernelRun(CephBinding chosen, Validation result) {
-    boolean agrees() {
-      return result.mismatch().isEmpty();
-    }
-  }
-
-  /// Validates the log on the kernel. If the log is of the protocol `sound` and fails, tries the
-  /// repairs of earlier releases, as `tern replay` does.
-  private KernelRun onKernel(String name, LogReader log) {
-    var header = log.header();
-    var head = header.head();
-    var size = Size.named(name);
-    var mode = size.isPresent() ? Mode.GENERATED : kernelOnly ? Mode.KERNEL : Mode.SPEC;
-    if (!models.mayBeFormerlySound(head)) {
-      log.forgetStart();
-    }
-    var chosen =
-        size.map(it -> models.generate(it, head)).orElseGet(() -> models.choose(name, header));
-    var today = onKernel(name, chosen, log, mode);
-    if (today.agrees() || !log.rewind()) {
-      return today;
-    }
-    Function<CephBinding, Optional<KernelRun>> again =
-        former -> log.rewind() ? Optional.of(onKernel(name, former, log, mode)) : Optional.empty();
-    return models
-        .asFormerlySound(chosen, header, again.andThen(run -> run.filter(KernelRun::agrees)))
-        .orElse(today);
-  }
-
-  private static KernelRun onKernel(String name, CephBinding chosen, LogReader log, Mode mode) {
+  private static Validation onKernel(String name, CephBinding chosen, LogReader log, Mode mode) {
     var validator = new Validator(chosen.model(), log, mode);
     try (var progress = new Progress()) {
       var mismatch =
           validator.run(
               steps -> progress.show(() -> "%s: %,d steps".formatted(chosen.protocol(), steps)));
-      return new KernelRun(
-          chosen,
-          new Validation(log.header().file(), name, chosen.protocol(), validator, mismatch, null));
+      return new Validation(
+          log.header().file(), name, chosen.protocol(), validator, mismatch, null);
     }
   }
 
-  private static Validation onSpec(KernelRun run, TlcJar jar) {
-    var config = run.chosen.config();
+  private static Validation onSpec(Validation onKernel, CephBinding chosen, TlcJar jar) {
+    var config = chosen.config();
     var root = RootModule.of(ModelOptions.spec(), null, config.definitions());
     try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
       var warnings = service.warnings().stream().map(Object::toString).toList();
-      return run.result.onSpec(
-          SpecValidator.run(service, run.chosen.model(), run.result.validator().explanation()),
+      return onKernel.onSpec(
+          SpecValidator.run(service, chosen.model(), onKernel.validator().explanation()),
           new Validation.Tlc(jar.version(), warnings));
     } catch (TlcException e) {
       throw new UserError("TLC: " + e.getMessage(), e);

@@ -249,11 +249,10 @@ final class ValidateCommandTest {
   }
 
   @Test
-  void aLogOfAnEarlierSoundIsReadAsReplayReadsIt() throws IOException {
+  void aLogOfSoundMustHaveAllOfTodaysRepairs() throws IOException {
     var log = Files.readString(Path.of("src/test/resources/released/client-back.ndjson"));
-    assertSays(0, "(sound-FlushUnconnected-", validate(log));
-    assertEquals(tern("replay", log), validate(log));
-    assertSays(1, "is not enabled", validate(log, "--protocol", "sound"));
+    assertSays(1, "step 26: ExportGoSynced(r1) is not enabled", validate(log));
+    assertSays(0, "(sound-FlushUnconnected-", tern("replay", log));
   }
 
   /// Returns the initial state of a model as a line of NDJSON, with the given action.

@@ -17,15 +17,14 @@ import tools.jackson.databind.JsonNode;
 /// or any part of their state. A log in NDJSON is streamed, and may have any size; a log in another
 /// format is read whole.
 public final class LogReader {
-  /// The number of bytes after which a log can no longer be read again from its start.
-  private static final int REWINDABLE = 32 << 20;
+  /// The maximum number of bytes that are read, and then read again, to detect the format.
+  private static final int LOOKAHEAD = 32 << 20;
 
   private final String file;
   private final BufferedInputStream in;
   private final TraceSpec spec;
   private final Set<String> ignored;
-  private Pass pass;
-  private boolean rewindable = true;
+  private final Contents contents;
 
   /// A step of a log.
   ///
@@ -33,8 +32,8 @@ public final class LogReader {
   /// @param state the state after the step, as the log has it
   public record Line(int number, @Nullable Call call, @Nullable JsonNode state) {}
 
-  /// One reading of the log from its start.
-  private record Pass(Trace header, Supplier<@Nullable Line> lines) {}
+  /// The header of the log, and the source of its remaining steps.
+  private record Contents(Trace header, Supplier<@Nullable Line> lines) {}
 
   /// Reads the header of a log. The caller must close `in`.
   ///
@@ -45,13 +44,12 @@ public final class LogReader {
     this.in = new BufferedInputStream(in);
     this.spec = spec;
     this.ignored = Set.copyOf(ignored);
-    this.in.mark(REWINDABLE);
-    this.pass = begin();
+    this.contents = begin();
   }
 
   /// Returns the log's name and header, as a trace without steps.
   public Trace header() {
-    return pass.header;
+    return contents.header;
   }
 
   /// Returns the keys that the user wants to be skipped.
@@ -61,35 +59,11 @@ public final class LogReader {
 
   /// Returns the next step, or null at the end of the log.
   public @Nullable Line next() {
-    return pass.lines.get();
+    return contents.lines.get();
   }
 
-  /// Returns to the first step, and returns whether that was possible. It is possible until 32 MiB
-  /// have been read, or [#forgetStart] is called.
-  public boolean rewind() {
-    if (!rewindable || !reset()) {
-      return false;
-    }
-    pass = begin();
-    return true;
-  }
-
-  /// Gives up [#rewind], so that the start of the log need not be kept in memory.
-  public void forgetStart() {
-    rewindable = false;
-    in.mark(0);
-  }
-
-  private boolean reset() {
-    try {
-      in.reset();
-      return true;
-    } catch (IOException _) {
-      return false; // too much has been read
-    }
-  }
-
-  private Pass begin() {
+  private Contents begin() {
+    in.mark(LOOKAHEAD);
     BadTrace problem = null;
     boolean ndjson = false;
     try {
@@ -98,16 +72,19 @@ public final class LogReader {
     } catch (BadTrace e) {
       problem = e;
     }
-    if (!reset()) {
+    try {
+      in.reset();
+    } catch (IOException _) { // only white space can exhaust the lookahead
       throw new BadTrace(file, 1, "the file is empty");
     }
+    in.mark(0); // lets the stream drop what it has read
     return ndjson ? streamed() : whole(problem);
   }
 
-  private Pass streamed() {
+  private Contents streamed() {
     var json = new Tokens();
     var trace = new NdjsonTrace(file, json.tokens, spec, ignored);
-    return new Pass(
+    return new Contents(
         json.read(trace::header),
         () -> json.<@Nullable Line>read(() -> trace.next(json.parser::readValueAsTree, Line::new)));
   }
@@ -115,7 +92,7 @@ public final class LogReader {
   /// Reads a log in another format than NDJSON.
   ///
   /// @param problem the reason why the log is not JSON, if it is not
-  private Pass whole(@Nullable BadTrace problem) {
+  private Contents whole(@Nullable BadTrace problem) {
     String text;
     try {
       text = TraceReader.text(file, in, Runtime.getRuntime().maxMemory());
@@ -125,7 +102,7 @@ public final class LogReader {
     var trace = TraceReader.parseSteps(file, text, spec);
     var form = new Form.RecordOf(new TreeMap<>(spec.variables()));
     var steps = trace.steps().iterator();
-    return new Pass(
+    return new Contents(
         new Trace(file, trace.line(), trace.head(), List.of()),
         () -> steps.hasNext() ? line(steps.next(), form) : null);
   }
