@@ -78,6 +78,8 @@ final class ValidateCommandTest {
         "{'monitor':{'map':{'state':['active','active'],'targets':[[1],[0]]}}}",
         "{'net':[[[],[{'type':'MExportDirDiscover'}]],[[],[]]]}",
         "{'net':{'0':{'1':[{}]}}}",
+        "{'net':{'0':{'1':[{'type':null,'tid':1}]}}}",
+        "{'net':{'0':{'1':[{'type':'MExportDirDiscover','success':null}]}}}",
         "{'net':{'0':{'1':{'1':{'tid':1}}}}}",
         "{'mds':{'0':{'cache':{'/a':{'state':['EXPORTING']},'/':{'state':[]}}}}}",
         "{'mds':{'0':{'cache':{'/a':{'state':{'#set':['EXPORTING']}},'/':{'state':{}}}}}}",
@@ -203,6 +205,25 @@ final class ValidateCommandTest {
     assertSays(2, "(to skip it, add --ignore-key ts)", validate(log));
     assertSays(
         1, "mds[0].rank: 1 vs 0", validate(log.replace(":0}", ":1}"), "--ignore-key", "ts,rank"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'action':'ExportDir','params':{'p':0}}",
+        "{'params':{'d':'/'},'action':'ExportDir'}",
+        "{'state':{'mds':[{'rank':1}]}}",
+      })
+  void aKeyOfTheModelIsNeverSkipped(String line) throws IOException {
+    assertSays(
+        1,
+        "log:3: step 2: ",
+        validate(HEAD + "{}\n" + line, "--ignore-key", "action,params,state,p,d"));
+  }
+
+  @Test
+  void theFirstStateOfAnItfTraceIsNotAStep() throws IOException {
+    assertEquals(ONE_STEP, validate(tern("explain", HEAD + EXPORT, "--format", "itf").out()));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package tern.tla.trace;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,7 +39,8 @@ public final class LogReader {
   /// Reads the header of a log. The caller must close `in`.
   ///
   /// @param file the log's name, for error messages
-  /// @param ignored the keys to skip in the header, in a step and among its parameters
+  /// @param ignored the keys to skip in the header, in a step and among its parameters, unless the
+  ///   format or the action has them
   public LogReader(String file, InputStream in, TraceSpec spec, Set<String> ignored) {
     this.file = file;
     this.in = new BufferedInputStream(in);
@@ -101,10 +103,21 @@ public final class LogReader {
     }
     var trace = TraceReader.parseSteps(file, text, spec);
     var form = new Form.RecordOf(new TreeMap<>(spec.variables()));
-    var steps = trace.steps().iterator();
+    var steps = withInit(trace.steps()).iterator();
     return new Contents(
         new Trace(file, trace.line(), trace.head(), List.of()),
         () -> steps.hasNext() ? line(steps.next(), form) : null);
+  }
+
+  /// Names the first step `Init` if it has no action, because ITF and TLC's text begin with the
+  /// initial state.
+  private static List<Step> withInit(List<Step> steps) {
+    var named = new ArrayList<>(steps);
+    if (!steps.isEmpty() && steps.getFirst().call() == null) {
+      named.set(
+          0, new Step(steps.getFirst().line(), new Call(Call.INIT), steps.getFirst().state()));
+    }
+    return named;
   }
 
   private static Line line(Step step, Form form) {

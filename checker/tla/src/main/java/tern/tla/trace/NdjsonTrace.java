@@ -138,7 +138,8 @@ public final class NdjsonTrace {
     }
     int line = json.line();
     String action = null;
-    Map<String, Value> parameters = Map.of();
+    Map<String, Value> parameters = new LinkedHashMap<>();
+    Map<String, JsonTree> skipped = new LinkedHashMap<>();
     S state = null;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
@@ -147,13 +148,17 @@ public final class NdjsonTrace {
             ? new BadTrace(file, line, JsonTrace.SECOND_TRACE)
             : new IllegalArgumentException(unknown("a step", name, STEP));
       }
-      if (hasValue(name)) {
+      if (json.nextToken() != JsonToken.VALUE_NULL) {
         switch (name) {
           case "action" -> action = action();
-          case "params" -> parameters = parameters();
-          default -> state = states.get();
+          case "params" -> readParameters(parameters, skipped);
+          case "state" -> state = states.get();
+          default -> json.skipChildren();
         }
       }
+    }
+    if (action != null && !skipped.isEmpty()) {
+      restoreDeclared(action, skipped, parameters);
     }
     if (action == null && !parameters.isEmpty()) {
       throw new BadTrace(file, line, "this step has parameters but no action");
@@ -162,13 +167,20 @@ public final class NdjsonTrace {
         line, action == null ? null : new Call(action, ordered(action, parameters)), state);
   }
 
-  /// Advances to the value of `key`. Skips it and returns false if it is null or to be ignored.
-  private boolean hasValue(String key) {
-    if (json.nextToken() == JsonToken.VALUE_NULL || isIgnored(key)) {
-      json.skipChildren();
-      return false;
+  /// Adds the skipped parameters that the action declares to `parameters`. The action may follow
+  /// its parameters in a line, so this cannot be decided while they are read.
+  private void restoreDeclared(
+      String action, Map<String, JsonTree> skipped, Map<String, Value> parameters) {
+    for (String name : spec.parameters().apply(action)) {
+      JsonTree value = skipped.get(name);
+      if (value != null) {
+        parameters.put(
+            name,
+            value.isInt()
+                ? Value.of(value.intValue())
+                : Value.of(value.isString() ? value.text() : value.toString()));
+      }
     }
-    return true;
   }
 
   /// Returns the parameters in the order in which the action declares them, whatever their order in
@@ -195,16 +207,20 @@ public final class NdjsonTrace {
     return name("not a valid action name: ", json.text());
   }
 
-  private Map<String, Value> parameters() {
+  /// Reads the parameters of a step, and puts those with an ignored name into `skipped`.
+  private void readParameters(Map<String, Value> parameters, Map<String, JsonTree> skipped) {
     JsonMember.requireObject(json);
-    Map<String, Value> parameters = new LinkedHashMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
-      if (hasValue(name)) {
+      if (json.nextToken() == JsonToken.VALUE_NULL) {
+        continue;
+      }
+      if (isIgnored(name)) {
+        skipped.put(name, JsonTree.read(json));
+      } else {
         parameters.put(name("not a valid parameter name: ", name), ValueJson.fromTokens(json));
       }
     }
-    return parameters;
   }
 
   /// Returns `name` after checking that it looks like a TLA+ identifier, and is therefore safe to

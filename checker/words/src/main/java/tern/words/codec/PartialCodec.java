@@ -99,6 +99,9 @@ public final class PartialCodec {
   private PartialState fields(RecordCodec codec, JsonNode json) {
     var parts = new ArrayList<PartialState>();
     for (var name : logged(json)) {
+      if (!codec.tag().isNone() && json.get(name).isNull()) {
+        continue; // omitted, even if it is the tag or a field of another kind of record
+      }
       var field = codec.field(name);
       if (field != null) {
         boolean total = codec.equals(cluster) || codec.equals(mdsMap);
