@@ -38,7 +38,7 @@ public final class Units {
   }
 
   /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
-  public static String count(int number, String noun) {
+  public static String count(long number, String noun) {
     return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
   }
 

@@ -176,7 +176,9 @@ final class FuzzReport {
         .addAll(violations);
     lines.addFirst(violations.isEmpty() ? "Nothing found." : "");
     var found = violations.isEmpty() ? "" : ": " + Units.count(violations.size(), "violation");
-    lines.add("%,d events in %,d walks%s%s".formatted(events.getAsLong(), walks, more, found));
+    lines.add(
+        "%,d events in %s%s%s"
+            .formatted(events.getAsLong(), Units.count(walks, "walk"), more, found));
     lines.addAll(notes);
     command.print(command.json ? List.of(json.toString()) : lines);
     return !violations.isEmpty();

@@ -363,6 +363,13 @@ final class ValidateCommandTest {
   }
 
   @Test
+  void aFileThatEndsBeforeItsFormatIsKnownIsNotCalledEmpty() throws IOException {
+    assertSays(2, "log:1: the JSON is cut off", validate("{'tern':1"));
+    assertSays(2, "log:1: not a trace", validate("hello"));
+    assertSays(2, "log:1: the file is empty", validate(" \n"));
+  }
+
+  @Test
   void aHugeStepIsRefused() throws IOException {
     assertSays(
         2,

@@ -100,8 +100,8 @@ final class LogText extends Reader {
         && (buffer[position] == '{' || buffer[position] == '\u001b' || text.length() >= 2 * PIECE);
   }
 
+  /// Leaves the stream open. A parser closes its source at the end of the text, but the log is read
+  /// again once its format is known.
   @Override
-  public void close() throws IOException {
-    in.close();
-  }
+  public void close() {}
 }
