@@ -84,7 +84,6 @@ LOCAL CancelsNothing ==
 (* lock, or a request that waits for the freeze. The importer may release  *)
 (* a lock before its refusal arrives, so in a model with locks an export   *)
 (* in PREPPING is exempt.                                                  *)
-(* Without it: a protocol that cancels every export satisfies all other    *)
-(* properties.                                                             *)
+(* Without it: exports fail without a cause, and no subtree migrates.      *)
 ExportSucceedsProp == [][Undisturbed /\ ~CancelsNothing => ~Undisturbed']_mds
 =============================================================================

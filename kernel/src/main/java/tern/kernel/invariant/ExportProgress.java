@@ -55,7 +55,7 @@ record ExportProgress(
   /// importer may release a lock before its refusal arrives, so in a model with locks an export in
   /// PREPPING is exempt.
   ///
-  /// Without it: a protocol that cancels every export satisfies all other properties.
+  /// Without it: exports fail without a cause, and no subtree migrates.
   static boolean exportSucceedsProp(
       Model model, TreeMap<Rank, ExportProgress> before, TreeMap<Rank, ExportProgress> after) {
     return !isUndisturbed(before)

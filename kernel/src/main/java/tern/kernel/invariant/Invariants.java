@@ -277,7 +277,7 @@ public final class Invariants {
                   + "lock, or a request that waits for the freeze. The importer may release a "
                   + "lock before its refusal arrives, so in a model with locks an export in "
                   + "PREPPING is exempt.",
-              "a protocol that cancels every export satisfies all other properties.",
+              "exports fail without a cause, and no subtree migrates.",
               steps(ExportProgress::of, ExportProgress::exportSucceedsProp)),
           prop(
               "BlacklistProp",

@@ -19,7 +19,7 @@ public final class FindingsText {
     lines.addAll(
         wrapped(
             "Findings are results about Tern's model of subtree migration in Ceph Nautilus "
-                + "(14.2.9); Tern has not reproduced them on a Ceph cluster. They are grouped by "
+                + "(14.2.9); tern ceph reproduce tries them on real Ceph. They are grouped by "
                 + "likelihood in production, which is model-labelled: estimated by a language "
                 + "model, not measured. Each line gives the finding, the Ceph component, and the "
                 + "symptom that an operator would see. Today's Ceph source has the same flaw, "

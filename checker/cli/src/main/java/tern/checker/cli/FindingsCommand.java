@@ -38,8 +38,8 @@ import tern.words.why.Endings;
           + " as estimated by a language model. For each finding it gives the Ceph component, "
           + "the symptom that an operator would see, and the status in later Ceph releases. The"
           + " command then replays each finding's trace, and checks that each repair (Tern's "
-          + "fix for a bug) is necessary. Tern has not reproduced the findings on a Ceph "
-          + "cluster.",
+          + "fix for a bug) is necessary. To try a finding on real Ceph, see tern ceph "
+          + "reproduce.",
       "With NAME, shows the trace of one finding, its preconditions and its estimated likelihood.",
       "Exit code: 0 the results match spec/findings.json; 1 that file claims that a "
           + "repair is necessary, but the check does not confirm it; 2 bad input.",
