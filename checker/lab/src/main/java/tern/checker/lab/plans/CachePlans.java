@@ -4,6 +4,7 @@ import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
+import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
 import static tern.checker.lab.relay.Message.EXPORT_NOTIFY;
 import static tern.checker.lab.relay.Message.RESOLVE;
@@ -33,6 +34,17 @@ final class CachePlans {
                     + " subtree. A bystander trims it before it learns of the new owner.")
             .control(NEWS_FIRST)
             .delays(delivery(EXPORT_NOTIFY, 0, 2).leftPending()),
+        Plan.of("late-expire-returned", CachePlans::lateExpireReturned)
+            .order(
+                "The exporter dies when its export is durable. A bystander's cache expire reaches it only after the subtree has returned.")
+            .control(NEWS_FIRST)
+            .delays(delivery(EXPORT_NOTIFY, 1, 2).leftPending(), delivery(CACHE_EXPIRE, 2, 0)),
+        Plan.of("rejoins-twice", CachePlans::rejoinsTwice)
+            .order(
+                "The exporter dies when its export is durable. Another rank recovers before a bystander learns of the new owner.")
+            .control(NEWS_FIRST)
+            .delays(delivery(EXPORT_NOTIFY, 1, 2).leftPending())
+            .otherMeans("Rank 3 is no bystander, and fails only when rank 0 is active again."),
         Plan.of("laggy-expire", CachePlans::laggyExpire)
             .order("A laggy rank postpones a cache expire until its sender has failed.")
             .control("The rank catches up before the sender fails.")
@@ -52,10 +64,13 @@ final class CachePlans {
             .delays(delivery(SNAP_UPDATE, 1, 2)));
   }
 
-  private static Optional<String> lateExpire(Cluster c, int from, int to) {
+  /// Starts a cluster in which the exporter of `/a` dies when its export is durable, and recovers.
+  /// The bystander, rank 2, does not learn of the new owner, except in the control.
+  private static void recoverBeforeNews(Cluster c, int ranks, int from, int to) {
+    var successor = Character.toString('a' + ranks);
     var exporter = List.of("a", "b").get(from);
     var importer = List.of("a", "b").get(to);
-    c.start(3, 0, "/a/f", "/a/b/f");
+    c.start(ranks, 0, "/a/f", "/a/b/f");
     if (from != 0) {
       c.mds("a").move("/a", from);
     }
@@ -68,16 +83,39 @@ final class CachePlans {
     c.hold(exporter, importer, EXPORT_FINISH);
     c.mds(exporter).export("/a", to);
     durable.await();
-    var resolve = c.hold("d", importer, RESOLVE);
+    var resolve = c.hold(successor, importer, RESOLVE);
     var news = c.hold(importer, "c", EXPORT_NOTIFY);
     c.replace(from);
-    c.awaitSent("c", "d", RESOLVE);
+    c.awaitSent("c", successor, RESOLVE);
     resolve.release();
     news.await();
     releaseInControl(c, news);
     c.awaitState(from, "active");
+  }
+
+  private static Optional<String> lateExpire(Cluster c, int from, int to) {
+    recoverBeforeNews(c, 3, from, to);
     c.mds("c").trimCache();
     return c.abortsIn("d", "handle_cache_expire");
+  }
+
+  private static Optional<String> lateExpireReturned(Cluster c) {
+    recoverBeforeNews(c, 3, 0, 1);
+    // The scatter locks come to rest, or the export would wait for them.
+    c.pass(12);
+    var expire = c.hold("c", "d", CACHE_EXPIRE);
+    c.mds("c").trimCache();
+    expire.await();
+    c.pass(2);
+    c.mds("b").move("/a", 0);
+    expire.release();
+    return c.abortsIn("d", "get_replica_nonce");
+  }
+
+  private static Optional<String> rejoinsTwice(Cluster c) {
+    recoverBeforeNews(c, 4, 0, 1);
+    c.replace(3);
+    return c.abortsIn("c", "rejoin_send_rejoins");
   }
 
   private static Optional<String> laggyExpire(Cluster c) {

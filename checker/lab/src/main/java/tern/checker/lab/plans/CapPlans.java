@@ -4,23 +4,33 @@ import static tern.checker.lab.cluster.Cluster.WATCH;
 import static tern.checker.lab.plans.Delay.capDelivery;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.journal;
+import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
+import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.isPinnedByImport;
+import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.reverseDurableImport;
 import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
 import static tern.checker.lab.plans.Recipes.startWithClientOfRank1;
+import static tern.checker.lab.plans.Recipes.startWithSessionsAtBothRanks;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.relay.Message.CAPS_EXPORT;
 import static tern.checker.lab.relay.Message.CAPS_IMPORT;
 import static tern.checker.lab.relay.Message.EXPORT_ACK;
+import static tern.checker.lab.relay.Message.EXPORT_DIR;
+import static tern.checker.lab.relay.Message.EXPORT_FINISH;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import tern.checker.lab.cluster.Blocked;
 import tern.checker.lab.cluster.Cluster;
+import tools.jackson.databind.JsonNode;
 
 /// Plans in which a migration or a recovery loses, duplicates or misdirects a client's cap.
 final class CapPlans {
+  private static final String DENIES_RECONNECT = "denied reconnect attempt";
+  private static final String MAP_IN_TIME = "The client learns of the recovery before the import.";
+
   private CapPlans() {}
 
   static List<Plan> all() {
@@ -42,6 +52,33 @@ final class CapPlans {
             .order("A rejoin passes a client's cap to a rank with which the client has no session.")
             .control("The client has a session with that rank.")
             .otherMeans("The plan holds no message: the failure of rank 1 is enough."),
+        Plan.of("no-auth-cap", CapPlans::noAuthCap)
+            .order(
+                "A subtree moves to rank 1 and back. Rank 1's messages reach a client only after rank 0 has recovered.")
+            .control("Those messages arrive before rank 0 fails.")
+            .delays(capDelivery(CAPS_IMPORT, 1), capDelivery(CAPS_EXPORT, 1)),
+        Plan.of("overtaken-cap", CapPlans::overtakenCap)
+            .order(
+                "A subtree moves through ranks 1 and 2 and back before a client has connected to either. Rank 2's messages arrive last.")
+            .control("The client connects at once.")
+            .delays(capDelivery(CAPS_IMPORT, 2), capDelivery(CAPS_EXPORT, 2)),
+        Plan.of("late-cap", CapPlans::lateCap)
+            .order(
+                "The exporter's message about a cap reaches a client after the importer has failed and recovered.")
+            .control("That message arrives before the importer fails.")
+            .delays(capDelivery(CAPS_EXPORT, 0))
+            .otherMeans(
+                "The client already has a session with the importer, which therefore does not evict it."),
+        Plan.of("denied-cap", CapPlans::deniedCap)
+            .order(
+                "A client learns of a rank's recovery only during that rank's next import, and its reconnect is denied.")
+            .control(MAP_IN_TIME)
+            .delays(delivery(EXPORT_FINISH, 0, 1)),
+        Plan.of("denied-flush", CapPlans::deniedFlush)
+            .order(
+                "A rank denies a client's late reconnect during an import, and then exports the subtree again.")
+            .control(MAP_IN_TIME)
+            .delays(delivery(EXPORT_FINISH, 0, 1)),
         Plan.of("third-export", CapPlans::thirdExport)
             .order("A subtree moves three times before a client has connected to the other rank.")
             .control("The client connects at once.")
@@ -53,8 +90,7 @@ final class CapPlans {
     long file = c.client("c1").stat("/a/f");
     c.pass(3);
     return symptomIf(
-        Stream.of("b", "c").allMatch(name -> !c.mds(name).inode(file).path("client_caps").isEmpty())
-            && isPinnedByImport(c.mds("b"), file),
+        countsCap(c, "b", file) && countsCap(c, "c", file) && isPinnedByImport(c.mds("b"), file),
         "both ranks count the client's cap on /a/f");
   }
 
@@ -104,8 +140,7 @@ final class CapPlans {
 
   private static Optional<String> thirdExport(Cluster c) {
     c.start(2, 1, "/a/f");
-    c.client("c1").open("/a/f");
-    long file = c.client("c1").stat("/a/f");
+    long file = openFile(c);
     c.refuse("c1", "b", !c.isControl());
     c.mds("a").move("/a", 1);
     c.mds("b").move("/a", 0);
@@ -120,11 +155,136 @@ final class CapPlans {
     c.settle();
     thirdExport.release();
     c.settle();
-    var cache = c.askClient("c1", "dump_cache");
-    return cache.findParents("caps").stream()
-        .filter(inode -> inode.has("ino") && Long.decode(inode.path("ino").asString()) == file)
-        .filter(inode -> !inode.path("caps").isEmpty() && !inode.has("auth_cap"))
+    return lacksAuthCap(c, file);
+  }
+
+  private static Optional<String> noAuthCap(Cluster c) {
+    c.start(2, 1, "/a/f");
+    long file = openFile(c);
+    c.refuse("c1", "b", true);
+    c.mds("a").move("/a", 1);
+    c.mds("b").move("/a", 0);
+    var late = c.hold("b", "c1");
+    c.refuse("c1", "b", false);
+    late.await();
+    releaseInControl(c, late);
+    c.replace(0);
+    c.awaitState(0, "active");
+    c.settle();
+    late.release();
+    c.settle();
+    return lacksAuthCap(c, file);
+  }
+
+  private static Optional<String> overtakenCap(Cluster c) {
+    c.start(3, 1, "/a/f");
+    long file = openFile(c);
+    c.refuse("c1", "b", !c.isControl());
+    c.refuse("c1", "c", !c.isControl());
+    c.mds("a").move("/a", 1);
+    c.mds("b").move("/a", 2);
+    c.mds("c").move("/a", 1);
+    c.mds("b").move("/a", 0);
+    var last = c.hold("c", "c1");
+    c.refuse("c1", "b", false);
+    c.refuse("c1", "c", false);
+    c.awaitSent("c", "c1", CAPS_EXPORT);
+    c.settle();
+    last.release();
+    return hasUnknownCap(c, "b", file);
+  }
+
+  private static Optional<String> lateCap(Cluster c) {
+    startWithSessionsAtBothRanks(c);
+    long file = c.client("c1").stat("/a/f");
+    c.hold("b", "c1", CAPS_IMPORT);
+    var news = c.hold("a", "c1", CAPS_EXPORT);
+    c.mds("a").move("/a", 1);
+    news.await();
+    releaseInControl(c, news);
+    c.replace(1);
+    c.awaitState(1, "active");
+    c.settle();
+    news.release();
+    return hasUnknownCap(c, "c", file);
+  }
+
+  /// Has rank 1 recover and import `/a`, in which `c1` has a file open. The client gets the map of
+  /// that recovery only during the import. Returns the file's inode number.
+  private static long reconnectDuringImport(Cluster c) {
+    c.start(2, 1, "/a/f");
+    long file = openFile(c);
+    var maps = c.hold("mon", "c1");
+    c.replace(1);
+    c.awaitState(1, "active");
+    c.settle();
+    releaseInControl(c, maps);
+    var finish = exportUntil(c, "a", 1, "a", "c", EXPORT_FINISH);
+    c.settle();
+    maps.release();
+    c.pass(3);
+    finish.release();
+    c.settle();
+    return file;
+  }
+
+  private static Optional<String> deniedCap(Cluster c) {
+    long file = reconnectDuringImport(c);
+    return symptomIf(
+        !c.within(WATCH, () -> hasCapAtRank1(c, file) || !countsCap(c, "c", file))
+            && c.mds("c").hasLogged(DENIES_RECONNECT),
+        "rank 1 denies the reconnect, and counts a cap on /a/f that the client has lost");
+  }
+
+  private static Optional<String> deniedFlush(Cluster c) {
+    reconnectDuringImport(c);
+    c.mds("c").export("/a", 0);
+    return hangs(
+        c,
+        () -> c.sent("c", "a", EXPORT_FINISH) > 0,
+        () ->
+            c.mds("c").hasLogged(DENIES_RECONNECT)
+                && c.mds("c").hasLogged("flushmsg")
+                && c.sent("c", "a", EXPORT_DIR) == 0,
+        "/a stays frozen: the client does not answer the exporter's flush");
+  }
+
+  /// Opens `/a/f` at `c1`, and returns its inode number.
+  private static long openFile(Cluster c) {
+    c.client("c1").open("/a/f");
+    return c.client("c1").stat("/a/f");
+  }
+
+  /// Returns the entry for an inode in the cache of `c1`.
+  private static JsonNode cached(Cluster c, long inode) {
+    return c.askClient("c1", "dump_cache").findParents("caps").stream()
+        .filter(it -> it.has("ino") && Long.decode(it.path("ino").asString()) == inode)
         .findFirst()
-        .map(_ -> "the client has a cap on /a/f, but no auth cap");
+        .orElseThrow(() -> new Blocked("the client has dropped an open file from its cache"));
+  }
+
+  private static boolean hasCapAtRank1(Cluster c, long inode) {
+    return cached(c, inode)
+        .path("caps")
+        .valueStream()
+        .anyMatch(cap -> cap.path("mds").asInt() == 1);
+  }
+
+  private static boolean countsCap(Cluster c, String daemon, long inode) {
+    return !c.mds(daemon).inode(inode).path("client_caps").isEmpty();
+  }
+
+  private static Optional<String> lacksAuthCap(Cluster c, long file) {
+    var inode = cached(c, file);
+    return symptomIf(
+        !inode.path("caps").isEmpty() && !inode.has("auth_cap"),
+        "the client has a cap on /a/f, but no auth cap");
+  }
+
+  private static Optional<String> hasUnknownCap(Cluster c, String rank1, long file) {
+    c.settle();
+    return symptomIf(
+        !c.within(WATCH, () -> !hasCapAtRank1(c, file) || countsCap(c, rank1, file)),
+        "the client keeps a cap on /a/f from rank 1, which does not know that cap");
   }
 }
