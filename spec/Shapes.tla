@@ -45,7 +45,7 @@
 (*                                                                         *)
 (* A test compares this module with the kernel's class Shapes.             *)
 (***************************************************************************)
-EXTENDS Integers, Sequences, FiniteSets, TLC
+EXTENDS Integers, Sequences, FiniteSets
 
 (* The default settings. *)
 NoSettings == [exportPins |-> <<>>, thrashExports |-> FALSE, staleFreezes |-> TRUE,
@@ -59,12 +59,6 @@ LOCAL Plain(ranks, parent, owner, holds, exports) ==
      requests |-> {}, settings |-> NoSettings,
      sizing |-> [size |-> [d \in DOMAIN parent |-> 0], maxSize |-> 1, resizes |-> {}]]
 
-(* Whether d begins with a slash, and none of its names is empty, . or ..  *)
-LOCAL IsPath(d) ==
-    LET closed == d \o "/"
-        has(part) == \E i \in 0..(Len(closed) - Len(part)) : SubSeq(closed, i + 1, i + Len(part)) = part
-    IN d # "" /\ SubSeq(d, 1, 1) = "/" /\ ~has("//") /\ ~has("/./") /\ ~has("/../")
-
 (* Builds a topology from the paths of its directories. For example, in    *)
 (*                                                                         *)
 (*   Topology(3, {"/", "/home", "/home/ann"},                              *)
@@ -73,16 +67,12 @@ LOCAL IsPath(d) ==
 (* rank 2 owns /home/ann, rank 0 owns the rest, and the balancer may       *)
 (* request an export of /home to rank 1. Set other fields with EXCEPT:     *)
 (* [Topology(...) EXCEPT !.caps = {"/home"}]. The parent of a directory is *)
-(* its nearest ancestor among the paths. TLC stops with a message if a     *)
-(* path is not valid.                                                      *)
+(* its nearest ancestor among the paths.                                   *)
 Topology(ranks, paths, owner, exports) ==
     LET inside(d, x) == \/ x = "/" /\ d # "/"
                         \/ Len(x) < Len(d) /\ SubSeq(d, 1, Len(x) + 1) = x \o "/"
         above(d) == {x \in paths : inside(d, x)}
-        parent(d) == IF d # "/" /\ ~IsPath(d)
-                     THEN Assert(FALSE, "'" \o d \o "' is not a valid path: write it like /home/ann, "
-                                            \o "without //, . or .., and without / at its end")
-                     ELSE IF above(d) = {} THEN ""
+        parent(d) == IF above(d) = {} THEN ""
                      ELSE CHOOSE x \in above(d) : \A y \in above(d) : Len(y) <= Len(x)
     IN Plain(ranks, [d \in paths |-> parent(d)], owner, [r \in 0..(ranks - 1) |-> {}], exports)
 

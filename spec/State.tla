@@ -104,6 +104,16 @@ Root == "/"
 RootRank == 0     \* the rank that owns the root inode
 NoDir == ""
 
+(* Whether d begins with a slash, and none of its names is empty, . or ..  *)
+LOCAL IsPath(d) ==
+    LET closed == d \o "/"
+        has(part) == \E i \in 0..(Len(closed) - Len(part)) : SubSeq(closed, i + 1, i + Len(part)) = part
+    IN d # "" /\ SubSeq(d, 1, 1) = "/" /\ ~has("//") /\ ~has("/./") /\ ~has("/../")
+
+ASSUME \A d \in Dirs \ {Root} :
+    Assert(IsPath(d), "'" \o d \o "' is not a valid path: write it like /home/ann, "
+                          \o "without //, . or .., and without / at its end")
+
 RECURSIVE Up(_)
 Up(d) == IF d = NoDir THEN {} ELSE {d} \cup Up(Parent[d])
 

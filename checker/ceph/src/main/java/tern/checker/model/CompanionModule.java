@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.model.TlaModule.Definition;
 import tern.checker.tlc.SpecService;
@@ -22,10 +21,6 @@ import tern.tla.config.Excerpt;
 final class CompanionModule {
   /// The maximum length of a quoted TLC error, which may contain whole values.
   private static final int LONGEST = 250;
-
-  /// Matches TLC's report of a failed `Assert`, and captures the assertion's own message.
-  private static final Pattern FAILED_ASSERT =
-      Pattern.compile("The first argument of Assert evaluated to FALSE;[^\"]*\"(.*)\"");
 
   /// The key under which an operator's value is cached: the names of the module and the operator,
   /// and all definitions that the operator may use.
@@ -88,8 +83,7 @@ final class CompanionModule {
     try (SpecService service = SpecService.open(TlcJar.bundled(), root.with(config), 1)) {
       return service.constant(operator);
     } catch (TlcException e) {
-      var problem = FAILED_ASSERT.matcher(e.fault().toString()).replaceFirst("$1");
-      throw new UserError(operator + ": " + Excerpt.of(problem, LONGEST), e);
+      throw new UserError(operator + ": " + Excerpt.of(e.fault().toString(), LONGEST), e);
     } finally {
       Cleanup.delete(root.file().resolveSibling(""));
     }

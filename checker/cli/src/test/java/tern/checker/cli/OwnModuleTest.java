@@ -132,7 +132,7 @@ final class OwnModuleTest {
           Short   | :4: Shape.exports.{<<0, "/a">>}: not a tuple of 3 elements: <<0, "/a">>
           Moved   | :4: Shape.parent: the path of /b must begin with /a/, since it is in /a
           Away    | :4: Shape.owner: the owner of / must be rank 0
-          Slash   | :4: Slash: '/home/' is not a valid path: write it like /home/ann
+          Slash   | :4: Shape: "/home/" is not a valid path: write it like /home/ann
           Wrong   | :4: Wrong: Attempted to apply the operator overridden by the Java method
           Number  | :4: Shape: not a string: 7
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?

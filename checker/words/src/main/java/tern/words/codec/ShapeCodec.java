@@ -68,7 +68,7 @@ final class ShapeCodec {
   }
 
   /// Checks that a directory's path is valid, and begins with its parent's path. The spec orders
-  /// directories by path, and needs each directory to precede its children. TLA+: `Topology`.
+  /// directories by path, and needs each directory to precede its children. TLA+: `IsPath`.
   private static void requirePath(Dir dir, Dir parent) {
     if (dir.equals(Dir.ROOT)) {
       return;
