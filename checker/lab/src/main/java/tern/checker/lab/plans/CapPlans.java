@@ -17,6 +17,7 @@ import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.relay.Message.CAPS_EXPORT;
 import static tern.checker.lab.relay.Message.CAPS_IMPORT;
 import static tern.checker.lab.relay.Message.EXPORT_ACK;
+import static tern.checker.lab.relay.Message.EXPORT_CAPS;
 import static tern.checker.lab.relay.Message.EXPORT_DIR;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
 
@@ -79,6 +80,17 @@ final class CapPlans {
                 "A rank denies a client's late reconnect during an import, and then exports the subtree again.")
             .control(MAP_IN_TIME)
             .delays(delivery(EXPORT_FINISH, 0, 1)),
+        Plan.of("gathered-first", CapPlans::gatheredFirst)
+            .order(
+                "Just after a migration, a new quota makes the importer gather a client's cap from rank 2. Rank 2's message reaches the client first.")
+            .control("The exporter's message reaches the client first.")
+            .delays(capDelivery(CAPS_EXPORT, 0)),
+        Plan.of("late-import", CapPlans::lateImport)
+            .order(
+                "A subtree moves three times before a client has connected to rank 1. A new quota then makes rank 1 gather the client's cap from rank 2.")
+            .control("The client connects before the quota is set.")
+            .otherMeans(
+                "The plan refuses the client's connections to rank 1 instead of holding them."),
         Plan.of("third-export", CapPlans::thirdExport)
             .order("A subtree moves three times before a client has connected to the other rank.")
             .control("The client connects at once.")
@@ -249,6 +261,56 @@ final class CapPlans {
         "/a stays frozen: the client does not answer the exporter's flush");
   }
 
+  /// Starts three ranks. The client `c1` has caps on the directory `/a/d` from rank 0, which owns
+  /// the inode, and from rank 2, which has a replica. Returns the inode's number.
+  private static long startWithCapOnReplica(Cluster c) {
+    c.start(3, 2, "/a/d/f");
+    c.mds("a").move("/a/d", 2);
+    c.client("c1").call("chdir", "/a/d");
+    c.client("c1").create("g");
+    return c.client("c1").stat(".");
+  }
+
+  /// Sets a quota on `/a/d`, which makes the inode's owner gather the caps from rank 2.
+  private static void gatherCaps(Cluster c) {
+    c.client("c2").begin("quota", "/a/d");
+    c.awaitSent("c", "b", EXPORT_CAPS);
+    c.settle();
+  }
+
+  private static Optional<String> gatheredFirst(Cluster c) {
+    long directory = startWithCapOnReplica(c);
+    c.hold("b", "c1", CAPS_IMPORT);
+    var news = c.hold("a", "c1", CAPS_EXPORT);
+    c.mds("a").move("/a", 1);
+    releaseInControl(c, news);
+    gatherCaps(c);
+    news.release();
+    c.settle();
+    return lacksAuthCap(c, directory);
+  }
+
+  private static Optional<String> lateImport(Cluster c) {
+    startWithCapOnReplica(c);
+    c.refuse("c1", "b", true);
+    c.mds("a").move("/a", 1);
+    c.mds("b").move("/a", 0);
+    c.hold("a", "c1", CAPS_EXPORT);
+    c.mds("a").move("/a", 1);
+    if (c.isControl()) {
+      connectToRank1(c);
+    }
+    gatherCaps(c);
+    connectToRank1(c);
+    return c.abortsIn("c1", "add_update_cap");
+  }
+
+  private static void connectToRank1(Cluster c) {
+    c.refuse("c1", "b", false);
+    c.awaitSent("b", "c1", CAPS_IMPORT);
+    c.pass(1);
+  }
+
   /// Opens `/a/f` at `c1`, and returns its inode number.
   private static long openFile(Cluster c) {
     c.client("c1").open("/a/f");
@@ -278,7 +340,7 @@ final class CapPlans {
     var inode = cached(c, file);
     return symptomIf(
         !inode.path("caps").isEmpty() && !inode.has("auth_cap"),
-        "the client has a cap on /a/f, but no auth cap");
+        "the client has a cap on an inode in use, but no auth cap");
   }
 
   private static Optional<String> hasUnknownCap(Cluster c, String rank1, long file) {

@@ -35,8 +35,13 @@ public record Delay(
 
   /// Returns the delivery of a cap message from a rank to the client `c1`.
   static Delay capDelivery(Message message, int from) {
+    return toClient("ClientHandleCaps", message, from);
+  }
+
+  /// Returns the delivery of a message from a rank to the client `c1`.
+  static Delay toClient(String action, Message message, int from) {
     return new Delay(
-        "ClientHandleCaps", List.of("c1", "" + from), List.of(traffic(from, "c1", message)), false);
+        action, List.of("c1", "" + from), List.of(traffic(from, "c1", message)), false);
   }
 
   /// Returns the delivery of a map to a rank.

@@ -15,11 +15,13 @@ import static tern.checker.lab.relay.Message.EXPORT_CANCEL;
 import static tern.checker.lab.relay.Message.EXPORT_DIR;
 import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
+import static tern.checker.lab.relay.Message.EXPORT_PREP;
 import static tern.checker.lab.relay.Message.OSD_REPLY;
 
 import java.util.List;
 import java.util.Optional;
 import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.Held;
 
 /// Plans in which a rank fails during a migration, and the recovery mishandles that migration.
 final class ResolvePlans {
@@ -44,6 +46,17 @@ final class ResolvePlans {
                     + " the same number.")
             .control("The look-up ends before the next export.")
             .otherMeans("Rank 2 exports to rank 3, and the look-up goes to a third rank."),
+        Plan.of("resumed-prep", ResolvePlans::resumedPrep)
+            .order(
+                "An importer's look-up of a nested subtree outlasts the exporter's recovery, and the next export has the same number.")
+            .control("The look-up ends before the next export.")
+            .delays(delivery(DISCOVER_REPLY, 2, 1)),
+        Plan.of("stale-refusal", ResolvePlans::staleRefusal)
+            .order(
+                "An importer's look-up outlasts the exporter's recovery. The importer stops, and its refusal meets a new export that has the same number.")
+            .control("The look-up ends before the new export.")
+            .otherMeans(
+                "Rank 2 exports to rank 3, the look-up goes to a third rank, and the new export waits for a map, not for a lock."),
         Plan.of("early-ack", ResolvePlans::earlyAck)
             .order(
                 "An importer takes the journal's confirmation of a reversed import for that of the"
@@ -83,22 +96,61 @@ final class ResolvePlans {
     return waitsForResolve(c, successor, 0);
   }
 
-  private static Optional<String> resumedDiscover(Cluster c) {
-    c.start(4, 0, "/p/a/f", "/p/f");
+  /// Has rank 2 begin an export of `/p/a` to rank 3, fail and recover as `e`. Returns the hold on
+  /// the reply to rank 3's look-up, which the control has released.
+  private static Held recoverDuringLookUp(Cluster c) {
     c.mds("a").move("/p", 1);
     c.mds("b").move("/p/a", 2);
     var reply = c.hold("b", "d", DISCOVER_REPLY);
     c.mds("c").export("/p/a", 3);
     reply.await();
-    var successor = c.replace(2);
+    c.replace(2);
     c.awaitState(2, "active");
     c.settle();
     releaseInControl(c, reply);
-    successor.export("/p/a", 3);
+    return reply;
+  }
+
+  private static Optional<String> resumedDiscover(Cluster c) {
+    c.start(4, 0, "/p/a/f", "/p/f");
+    var reply = recoverDuringLookUp(c);
+    c.mds("e").export("/p/a", 3);
     c.awaitSent("e", "d", EXPORT_DISCOVER);
     c.settle();
     reply.release();
     return c.abortsIn("d", "handle_export_discover");
+  }
+
+  private static Optional<String> staleRefusal(Cluster c) {
+    c.start(4, 0, "/p/a/f", "/p/f", "/b/f");
+    c.mds("a").move("/b", 3);
+    var reply = recoverDuringLookUp(c);
+    // The export sends no discover until the monitor's map lists rank 3 as its target.
+    c.hold("e", "mon");
+    c.mds("e").export("/p/a", 3);
+    c.mds("e").awaitLog("not yet an export target");
+    // Without its journal, rank 3 cannot give /b back, so it keeps stopping.
+    c.hold("d", "osd");
+    c.set("max_mds", 3);
+    c.awaitState(3, "stopping");
+    c.mds("d").awaitMap();
+    reply.release();
+    return c.abortsIn("e", "handle_export_discover_ack");
+  }
+
+  private static Optional<String> resumedPrep(Cluster c) {
+    c.start(3, 0, "/a/f", "/a/b/f", "/x/f");
+    c.mds("a").move("/a/b", 2);
+    var reply = exportUntil(c, "a", 1, "c", "b", DISCOVER_REPLY);
+    var successor = c.replace(0);
+    c.awaitState(0, "active");
+    c.settle();
+    releaseInControl(c, reply);
+    // The export of /a was the second one of a, and is to be the second one of its successor.
+    successor.move("/x", 2);
+    exportUntil(c, "d", 1, "d", "b", EXPORT_PREP);
+    reply.release();
+    return c.abortsIn("b", "handle_export_prep");
   }
 
   private static Optional<String> earlyAck(Cluster c) {

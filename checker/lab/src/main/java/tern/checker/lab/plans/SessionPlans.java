@@ -4,6 +4,7 @@ import static tern.checker.lab.cluster.Cluster.NONE;
 import static tern.checker.lab.cluster.Cluster.WATCH;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.journal;
+import static tern.checker.lab.plans.Delay.toClient;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
@@ -14,9 +15,13 @@ import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.reverseDurableImport;
 import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
 import static tern.checker.lab.plans.Recipes.startWithSessionsAtBothRanks;
+import static tern.checker.lab.plans.Recipes.symptomIf;
+import static tern.checker.lab.relay.Message.CAPS_EXPORT;
 import static tern.checker.lab.relay.Message.EXPORT_ACK;
 import static tern.checker.lab.relay.Message.EXPORT_DIR;
+import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
+import static tern.checker.lab.relay.Message.SESSION_CLOSE;
 import static tern.checker.lab.relay.Message.SESSION_CLOSE_REQUEST;
 
 import java.util.List;
@@ -54,6 +59,11 @@ final class SessionPlans {
                     + " is durable.")
             .control("The import is durable before the exporter dies.")
             .delays(journal("ImportLoggedStart", 2)),
+        Plan.of("crossed-close", SessionPlans::crossedClose)
+            .order(
+                "A stopping importer closes a client's session just before the import opens a new one. The exporter's message reaches the client first.")
+            .control("The close reaches the client first.")
+            .delays(delivery(EXPORT_DIR, 0, 1), toClient("ClientHandleSession", SESSION_CLOSE, 1)),
         Plan.of("untold-session", SessionPlans::untoldSession)
             .order("The importer dies with a session in its journal that the client does not know.")
             .control("The client already has a session with the importer.")
@@ -133,6 +143,31 @@ final class SessionPlans {
     c.within(5, () -> c.mds("c").hasLogged("terminating all sessions"));
     journal.release();
     return c.abortsIn("c", "finish_force_open_sessions");
+  }
+
+  private static Optional<String> crossedClose(Cluster c) {
+    startWithSessionsAtBothRanks(c);
+    c.mds("b").move("/b", 0);
+    var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
+    var close = c.hold("b", "c1", SESSION_CLOSE);
+    // The stopping rank must not give the subtree back at once.
+    c.hold("b", "a", EXPORT_DISCOVER);
+    c.set("max_mds", 1);
+    close.await();
+    releaseInControl(c, close);
+    int exports = c.sent("a", "c1", CAPS_EXPORT);
+    subtree.release();
+    c.until("caps_export from a to c1", () -> c.sent("a", "c1", CAPS_EXPORT) > exports);
+    c.settle();
+    close.release();
+    c.settle();
+    return symptomIf(
+        !c.within(WATCH, () -> knowsRank1(c))
+            && c.mds("b")
+                .session(c.client("c1"))
+                .filter(it -> it.path("num_caps").asInt() > 0)
+                .isPresent(),
+        "rank 1 has the client's caps in a session that the client never connects to");
   }
 
   private static Optional<String> untoldSession(Cluster c) {

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 public enum Message {
   MDS_MAP(21),
   SESSION_CLOSE_REQUEST(22, 0, 2),
+  SESSION_CLOSE(22, 0, 3),
   SESSION_FLUSH(22, 0, 8),
   CLIENT_RECONNECT(23),
   CLIENT_REQUEST(24),

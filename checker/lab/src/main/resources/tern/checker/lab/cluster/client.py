@@ -53,6 +53,9 @@ class Client:
     def chdir(self, path):
         self.fs.chdir(path)
 
+    def quota(self, path):
+        self.fs.setxattr(path, "ceph.quota.max_files", b"1000", 0)
+
     def sync(self):
         self.fs.sync_fs()
 
