@@ -56,10 +56,12 @@ public record Result<S, E>(
   public String toString() {
     return violations.stream().map(it -> it + "\n").collect(joining())
         + (fairness.isEmpty() ? "" : "Liveness assumes " + fairness + ".\n")
-        + "%,d states, %,d steps, depth %d%s: %s"
+        + "%,d state%s, %,d step%s, depth %d%s: %s"
             .formatted(
                 graph.size(),
+                graph.size() == 1 ? "" : "s",
                 graph.transitions(),
+                graph.transitions() == 1 ? "" : "s",
                 graph.depth(),
                 graph.complete() ? "" : ", incomplete",
                 verdict());

@@ -54,7 +54,8 @@ public record Certificate(
   }
 
   String summary() {
-    return "the same state graph: %,d states, %,d steps".formatted(states, transitions);
+    return "the same state graph: %,d state%s, %,d step%s"
+        .formatted(states, states == 1 ? "" : "s", transitions, transitions == 1 ? "" : "s");
   }
 
   List<String> details() {
