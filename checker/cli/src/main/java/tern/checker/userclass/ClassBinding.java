@@ -36,7 +36,6 @@ import tern.harness.Property.Kind;
 import tern.harness.Walk;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
@@ -232,7 +231,7 @@ public record ClassBinding(
         + '"';
   }
 
-  /// Parses a trace; throws a [BadTrace] unless its states have the variables of this class.
+  /// Parses a trace; throws a `BadTrace` unless its states have the variables of this class.
   public Trace parse(String file, String text) {
     return new ClassTraceFile(this).parse(file, text);
   }
