@@ -30,7 +30,7 @@ final class Replayer<S, E> {
   /// Replays steps on `subject`, and leaves its walk open.
   private final Function<List<String>, Run<S, E>> runner;
 
-  /// What a replay has shown.
+  /// The result of a replay.
   ///
   /// @param length the number of steps, apart from the choice of an initial state
   record Run<S, E>(int length, List<E> events, List<S> states, Supplier<String> diagram) {

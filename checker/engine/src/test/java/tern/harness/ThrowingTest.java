@@ -16,7 +16,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Question;
 import tern.checker.engine.Step;
 
-/// What a user's step or property throws is a violation, and hides no other.
+/// Tests that an exception in a user's step or property is a violation, and hides no other.
 class ThrowingTest {
   private static final class Broken {
     static final int VALUE = Integer.parseInt("none");

@@ -5,8 +5,8 @@ import java.util.List;
 import tern.checker.tlc.TlcWarning;
 import tern.harness.Plain;
 
-/// What a comparison covered beyond states and steps, what it left out, and which TLC evaluated the
-/// spec. No comparison covers fairness or temporal properties.
+/// The scope of a comparison: the properties that it covered or left out, and the TLC that
+/// evaluated the spec. No comparison covers fairness or temporal properties.
 ///
 /// @param tlcVersion the version of TLC; empty if the caller of [Conformance] ran TLC itself
 /// @param compared the properties that were compared in every state

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Difference;
 
-/// What a log says about a state of the kernel, or about a part of one. See [PartialCodec].
+/// The logged parts of a kernel state, or of a value inside one. See [PartialCodec].
 @FunctionalInterface
 public interface PartialState {
   /// The partial state that says nothing, and therefore matches everything.

@@ -26,7 +26,7 @@ public final class CorpusDirectory {
   private static final String SUFFIX = ".corpus";
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /// What a campaign should say about this corpus before it reads the files.
+  /// The notes about this corpus that a campaign reports before it reads the files.
   final List<String> notes = new ArrayList<>();
 
   private final Path directory;

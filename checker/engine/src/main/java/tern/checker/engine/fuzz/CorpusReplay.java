@@ -36,7 +36,7 @@ final class CorpusReplay {
   /// For each file, the entries that have not been replayed yet.
   private final Queue<Queue<Corpus.Entry>> files = new ArrayDeque<>();
 
-  /// Where each stored schedule of the current file leads.
+  /// The outcome of each stored schedule of the current file.
   private final Map<Trail, Position> reached = new HashMap<>();
 
   /// The steps that led to the subject's current state, or null if they are unknown.
