@@ -32,14 +32,20 @@ DisambiguateOtherImports(t) ==
     IN [FoldRanks(one, t, DOMAIN others) EXCEPT !.mds.recovery.otherAmbiguousImports = Empty]
 
 ---------------------------------------------------------------------------
-(* Requests the state active once no rejoin and no ack is missing          *)
-(* (MDSRank::rejoin_done). A rank that had finished stopping when it       *)
-(* failed has no subtree left, and requests the state stopped instead.     *)
+(* Ends the rejoin once no rejoin and no ack is missing, and requests the  *)
+(* state active (MDCache::open_snaprealms, MDSRank::rejoin_done). A rank   *)
+(* that had finished stopping when it failed has no subtree left, and      *)
+(* requests the state stopped instead. If another rank fails and rejoins   *)
+(* before the request is granted, the rejoin ends a second time, and       *)
+(* Nautilus fails an assertion.                                            *)
 LOCAL RejoinMaybeDone(t) ==
     LET m == t.mds
         missing == m.recovery.rejoinGather \cup m.recovery.rejoinAckGather
+        ended == [t EXCEPT !.mds.recovery = Put(@, "rejoinEnded", TRUE)]
     IN IF missing # {} THEN t
-       ELSE AskFor(t, IF m.askedToStop /\ m.rank # RootRank THEN "stopped" ELSE "active")
+       ELSE IF OptionalField(m.recovery, "rejoinEnded", FALSE)
+       THEN Check(t, EndRejoinOnce, "OpenSnaprealmsRejoinDone")
+       ELSE AskFor(ended, IF m.askedToStop /\ m.rank # RootRank THEN "stopped" ELSE "active")
 
 (* Sends each rank in `to` the nonces of its replicas, and the result of   *)
 (* importing its caps, which are in `imports` (MDCache::rejoin_send_acks). *)

@@ -209,6 +209,10 @@ IgnoreLateSnapUpdate == "IgnoreLateSnapUpdate" \in Repairs
 (* restarted since it sent the discover.                                   *)
 MatchDecline == "MatchDecline" \in Repairs
 
+(* A rank that has ended its rejoin does not end it again when another     *)
+(* rank fails and rejoins.                                                 *)
+EndRejoinOnce == "EndRejoinOnce" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -223,5 +227,5 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
-               "IgnoreLateSnapUpdate", "MatchDecline"}
+               "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce"}
 =============================================================================

@@ -270,6 +270,7 @@ FirstMap ==
 (*   rejoinSent       the ranks to which it has sent its rejoin            *)
 (*   rejoinAckSent    the ranks to which it has sent a rejoin ack          *)
 (*   openInos         optional: see module Opening                         *)
+(*   rejoinEnded      optional: whether this rank has ended its own rejoin *)
 (***************************************************************************)
 NoRecovery ==
     [recoverySet |-> {}, resolveGather |-> {}, otherAmbiguousImports |-> Empty,

@@ -378,7 +378,10 @@ public enum Assertion {
       "Client::add_update_cap"),
   HandleSnapUpdateAuth(
       "A snapshot announcement arrives at a rank that has the auth bit of the inode.",
-      "MDCache::handle_snap_update");
+      "MDCache::handle_snap_update"),
+  OpenSnaprealmsRejoinDone(
+      "A recovering rank ends its rejoin a second time, after another rank's recovery.",
+      "MDCache::open_snaprealms");
 
   private final String sentence;
   private final String ceph;

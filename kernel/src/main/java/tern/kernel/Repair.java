@@ -196,7 +196,11 @@ public enum Repair {
   MatchDecline(
       "An importer does not decline a resumed discover if the exporter has restarted since "
           + "it sent the discover.",
-      "handle_export_discover");
+      "handle_export_discover"),
+  EndRejoinOnce(
+      "A rank that has ended its rejoin does not end it again when another rank fails and "
+          + "rejoins.",
+      "MDCache::open_snaprealms");
 
   private final String sentence;
   private final String ceph;

@@ -22,6 +22,7 @@ import tern.kernel.Rank;
 /// @param rejoinAckGather the ranks that have not acknowledged this rank's rejoin message
 /// @param rejoinAckSent the ranks whose rejoin message this rank has acknowledged
 /// @param openInos the searches for files by inode number, by dirfrag
+/// @param rejoinEnded whether this rank has ended its own rejoin phase
 @With
 public record Recovery(
     TreeSet<Rank> recoverySet,
@@ -33,7 +34,8 @@ public record Recovery(
     TreeSet<Rank> rejoinSent,
     TreeSet<Rank> rejoinAckGather,
     TreeSet<Rank> rejoinAckSent,
-    TreeMap<Dir, OpenIno> openInos) {
+    TreeMap<Dir, OpenIno> openInos,
+    boolean rejoinEnded) {
 
   /// The state of a rank that has not yet taken part in a recovery.
   public static final Recovery NONE =
@@ -70,6 +72,32 @@ public record Recovery(
         rejoinAckGather,
         rejoinAckSent,
         TreeMap.empty());
+  }
+
+  /// Creates a recovery state in which the rank has not ended a rejoin phase of its own.
+  public Recovery(
+      TreeSet<Rank> recoverySet,
+      TreeSet<Rank> resolveGather,
+      TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports,
+      boolean resolvesPending,
+      boolean rejoinsPending,
+      TreeSet<Rank> rejoinGather,
+      TreeSet<Rank> rejoinSent,
+      TreeSet<Rank> rejoinAckGather,
+      TreeSet<Rank> rejoinAckSent,
+      TreeMap<Dir, OpenIno> openInos) {
+    this(
+        recoverySet,
+        resolveGather,
+        otherAmbiguousImports,
+        resolvesPending,
+        rejoinsPending,
+        rejoinGather,
+        rejoinSent,
+        rejoinAckGather,
+        rejoinAckSent,
+        openInos,
+        false);
   }
 
   /// Returns the dirfrags for which this rank is still searching for a file's authority. The model

@@ -372,13 +372,20 @@ public final class Rejoins {
 
   /// Ends the rejoin phase if no rejoin message or acknowledgement is outstanding. The rank then
   /// asks the monitor for the state `ACTIVE`, or for `STOPPED` if its previous incarnation had
-  /// already asked to stop. TLA+: `RejoinMaybeDone`. Ceph: `MDSRank::rejoin_done`.
+  /// already asked to stop. If another rank fails and rejoins before that state is granted, the
+  /// phase ends a second time, and Ceph Nautilus fails an assertion. TLA+: `RejoinMaybeDone`. Ceph:
+  /// `MDCache::open_snaprealms`, `MDSRank::rejoin_done`.
   private static Step rejoinMaybeDone(Step t) {
     var m = t.mds();
-    boolean done =
-        m.recovery().rejoinGather().isEmpty() && m.recovery().rejoinAckGather().isEmpty();
+    if (!m.recovery().rejoinGather().isEmpty() || !m.recovery().rejoinAckGather().isEmpty()) {
+      return t;
+    }
+    if (m.recovery().rejoinEnded()) {
+      return t.check(t.rules().repairs(Repair.EndRejoinOnce), Assertion.OpenSnaprealmsRejoinDone);
+    }
     boolean stops = m.askedToStop() && !m.rank().equals(Rank.ROOT);
-    return done ? t.owe(new Effect.Ask(stops ? State.STOPPED : State.ACTIVE)) : t;
+    return with(t, x -> x.withRejoinEnded(true))
+        .owe(new Effect.Ask(stops ? State.STOPPED : State.ACTIVE));
   }
 
   private static Step with(Step t, UnaryOperator<Recovery> change) {

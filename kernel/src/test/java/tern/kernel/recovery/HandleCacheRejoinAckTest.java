@@ -6,15 +6,18 @@ import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
 import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import org.junit.jupiter.api.Test;
+import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
+import tern.kernel.Repair;
 import tern.kernel.Scene;
 
 final class HandleCacheRejoinAckTest {
@@ -24,8 +27,9 @@ final class HandleCacheRejoinAckTest {
 
   /// Returns a scene in which rank 2 is in rejoin, caches only the root, and waits for rank 0 and,
   /// unless `rejoined`, rank 1.
-  private static Scene waits(boolean rejoined) {
-    var scene = Comeback.until(Comeback.booted(Scene.of("bystander"), R2), R2, State.REJOIN);
+  private static Scene waits(boolean rejoined, Repair... repairs) {
+    var scene =
+        Comeback.until(Comeback.booted(Scene.of("bystander", repairs), R2), R2, State.REJOIN);
     var gather = rejoined ? TreeSet.of(R0) : TreeSet.of(R0, R1);
     return scene.with(
         R2,
@@ -56,8 +60,31 @@ final class HandleCacheRejoinAckTest {
             scene
                 .at(R2)
                 .withDirfrag(ROOT, f -> f.withNonce(3))
-                .withRecovery(recovery.withRejoinAckGather(TreeSet.empty())),
+                .withRecovery(recovery.withRejoinAckGather(TreeSet.empty()).withRejoinEnded(true)),
             new Effect.Ask(State.ACTIVE)),
+        Comeback.hears(scene, ACK, TOLD));
+  }
+
+  /// Returns a scene in which rank 2 has ended its rejoin, and waits for rank 0 again.
+  private static Scene waitsAgain(Repair... repairs) {
+    return waits(true, repairs).with(R2, m -> m.withRecovery(m.recovery().withRejoinEnded(true)));
+  }
+
+  @Test
+  void aRejoinThatEndsASecondTimeFailsAnAssertion() {
+    assertEquals(died(Assertion.OpenSnaprealmsRejoinDone), Comeback.hears(waitsAgain(), ACK, TOLD));
+  }
+
+  @Test
+  void withTheRepairTheRankTakesTheAckAndDoesNotAskAgain() {
+    var scene = waitsAgain(Repair.EndRejoinOnce);
+    var recovery = scene.at(R2).recovery();
+    assertEquals(
+        taken(
+            scene
+                .at(R2)
+                .withDirfrag(ROOT, f -> f.withNonce(3))
+                .withRecovery(recovery.withRejoinAckGather(TreeSet.empty()))),
         Comeback.hears(scene, ACK, TOLD));
   }
 
@@ -66,7 +93,10 @@ final class HandleCacheRejoinAckTest {
     var scene =
         waits(true).with(R2, m -> m.withDirfrag(ROOT, f -> f.withAuth(true, TreeMap.empty(), 0)));
     var expected =
-        scene.at(R2).withRecovery(scene.at(R2).recovery().withRejoinAckGather(TreeSet.empty()));
+        scene
+            .at(R2)
+            .withRecovery(
+                scene.at(R2).recovery().withRejoinAckGather(TreeSet.empty()).withRejoinEnded(true));
     assertEquals(taken(expected, new Effect.Ask(State.ACTIVE)), Comeback.hears(scene, ACK, TOLD));
   }
 

@@ -184,7 +184,7 @@ final class HandleMdsMapTest {
         gather.apply(Recovery.NONE.withRecoverySet(TreeSet.of(R1))), seed.next().recovery());
     assertEquals(Vector.empty(), seed.effects());
     var repaired = (Transition.Taken) waits(own, gather, Repair.ForgetStopped);
-    assertEquals(Recovery.NONE, repaired.next().recovery());
+    assertEquals(Recovery.NONE.withRejoinEnded(own == State.REJOIN), repaired.next().recovery());
     assertEquals(effects, repaired.effects());
   }
 

@@ -69,7 +69,7 @@ final class KernelTypes {
       UnaryOperator<Rank> ranks, UnaryOperator<Dir> dirs, UnaryOperator<Client> clients) {
     Function<Value, Rank> rank = value -> ranks.apply(rank(value));
     return new Codecs()
-        .optional(Recovery.class, Map.of("openInos", Value.tuple()))
+        .optional(Recovery.class, Map.of("openInos", Value.tuple(), "rejoinEnded", NO))
         .optional(Session.class, Map.of("closeDeferred", NO))
         .optional(SessionMap.class, Map.of("blacklist", Value.set()))
         .optional(
