@@ -55,7 +55,8 @@ Halt(r) ==
        /\ net' = LoseMail(net, r)
        /\ maps' = [maps EXCEPT ![r] = <<>>]
        /\ calls' = LoseCalls(calls, r)
-       /\ UNCHANGED <<monitor, clients>>
+       /\ monitor' = LoseBeacon(monitor, r)
+       /\ UNCHANGED clients
 
 (***************************************************************************)
 (* SurviveJournal(r)      WHO: the journal of a rank that has halted       *)

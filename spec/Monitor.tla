@@ -10,17 +10,22 @@ EXTENDS Network, Repairing
 Member(r) == monitor.map.state[r] \notin {"stopped", "failed"}
 
 (* Publishes the map to `ranks` under the next epoch. Discards the state   *)
-(* request of each rank whose state changes, and of each failed rank,      *)
-(* whose old incarnation may still make requests.                          *)
+(* request of each rank whose state changes; of each failed rank, whose    *)
+(* old incarnation may still make requests; and of each halted rank, which *)
+(* cannot repeat its request.                                              *)
 PublishTo(ranks, map) ==
     LET next == [map EXCEPT !.epoch = @ + 1]
-        over == {r \in Ranks : map.state[r] # monitor.map.state[r] \/ map.state[r] = "failed"}
+        over == {r \in Ranks : map.state[r] # monitor.map.state[r] \/ map.state[r] = "failed" \/ mds[r].halted}
     IN /\ monitor' = [map |-> next, asked |-> Drop(monitor.asked, over)]
        /\ maps' = [r \in Ranks |-> IF r \in ranks THEN Append(maps[r], next) ELSE maps[r]]
 
-(* Whether rank r has requested this state. MayStop and MayGoOn say when   *)
-(* the monitor grants a request.                                           *)
-LOCAL Wants(r, state) == r \in DOMAIN monitor.asked /\ monitor.asked[r] = state
+(* Whether the monitor hears rank r request this state. A rank repeats its *)
+(* request in every beacon, with the epoch of its map, and the monitor     *)
+(* ignores a beacon with an old epoch (MDSMonitor::preprocess_beacon). So  *)
+(* a request may be granted arbitrarily late, but only after the rank has  *)
+(* seen the newest map. MayStop and MayGoOn say which requests are         *)
+(* granted.                                                                *)
+LOCAL Wants(r, state) == r \in DOMAIN monitor.asked /\ monitor.asked[r] = state /\ ~Behind(r)
 
 MayStop(r) == Wants(r, "stopped") /\ monitor.map.state[r] \in {"stopping", "rejoin"}
 
@@ -82,7 +87,7 @@ PublishStarting(r) ==
 (***************************************************************************)
 (* PublishWanted(r)      WHO: monitor      CEPH: MDSMonitor                *)
 (* The monitor grants a starting or recovering rank the state that it has  *)
-(* requested.                                                              *)
+(* requested, once the rank has seen the newest map.                       *)
 (***************************************************************************)
 PublishWanted(r) ==
     /\ MayGoOn(r)

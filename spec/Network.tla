@@ -46,6 +46,13 @@ LoseCalls(k, r) == [c \in Clients |-> [k[c] EXCEPT ![r].up = <<>>]]
 
 HasCap(k, d, r) == d \in DOMAIN k.caps /\ r \in DOMAIN k.caps[d]
 
+(* Whether rank r runs, and has yet to see the monitor's newest map.       *)
+Behind(r) == ~mds[r].halted /\ mds[r].map.epoch < monitor.map.epoch
+
+(* The monitor's state `now` after rank r has halted. The rank's last      *)
+(* beacon may still arrive, but counts only if it names the newest map.    *)
+LoseBeacon(now, r) == IF Behind(r) THEN [now EXCEPT !.asked = Drop(@, {r})] ELSE now
+
 (* Updates the variables after step t of rank r. n, `before` and k are the *)
 (* channels, the map queues and the client connections, without the input  *)
 (* that the step has consumed.                                             *)
@@ -55,8 +62,8 @@ LOCAL ApplyAll(r, t, n, before, k) ==
     /\ net' = IF t.died # "" THEN n
               ELSE IF t.killed THEN LoseMail(Deliver(n, r, t.out), r) ELSE Deliver(n, r, t.out)
     /\ maps' = IF t.killed THEN [before EXCEPT ![r] = <<>>] ELSE before
-    /\ monitor' = IF t.died # "" \/ t.ask = "" THEN monitor
-                  ELSE [monitor EXCEPT !.asked = Put(@, r, t.ask)]
+    /\ monitor' = LET asked == IF t.ask = "" THEN monitor ELSE [monitor EXCEPT !.asked = Put(@, r, t.ask)]
+                  IN IF t.died # "" THEN monitor ELSE IF t.killed THEN LoseBeacon(asked, r) ELSE asked
     /\ calls' = IF t.died # "" THEN k
                 ELSE IF t.killed THEN LoseCalls(Say(k, r, t.calls), r) ELSE Say(k, r, t.calls)
     /\ UNCHANGED clients

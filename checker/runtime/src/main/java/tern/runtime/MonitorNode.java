@@ -208,6 +208,14 @@ public final class MonitorNode {
             .mapValues(it -> it.wanted().get()));
   }
 
+  /// Returns the ranks whose latest beacon names an old MDS map.
+  private TreeSet<Rank> behind() {
+    return TreeSet.ofAll(
+        TreeMap.ofAll(appointed)
+            .filterValues(it -> it.epoch() > 0 && it.epoch() < last().map().epoch())
+            .keySet());
+  }
+
   private TreeMap<Rank, Instance> instances() {
     return last().lives().map((r, life) -> Tuple.of(r, instance(r, life)));
   }
@@ -244,7 +252,7 @@ public final class MonitorNode {
         || !Mentions.of(Rank.class, at).forAll(last.lives()::containsKey)) {
       return Option.some("the event is a monitor event and names only known ranks");
     }
-    return switch (monitor().step(at, instances(), rules.repairs(Repair.HoldStarting))) {
+    return switch (monitor().step(at, instances(), behind(), rules.repairs(Repair.HoldStarting))) {
       case Monitor.Publication.Disabled(var guard) -> Option.some(guard);
       case Monitor.Publication.Published(Monitor(var map, _), _) -> {
         publish(

@@ -229,7 +229,9 @@ public final class Node {
     return true;
   }
 
-  /// Sends a beacon to the monitor on each tick, and whenever the rank wants a different MDS state.
+  /// Sends a beacon to the monitor on each tick, whenever the rank wants a different MDS state, and
+  /// whenever it has handled a map that does not grant the state that it wants.
+  ///
   /// The first beacon, and any request for a new state, wait until a pending checkpoint is durable.
   /// This ensures that the monitor learns only what the rank's journal has recorded.
   private void beacon() {
@@ -238,9 +240,11 @@ public final class Node {
       opened = true;
       asked = stepper.wanted();
     }
-    if (news || (opened && ticked)) {
+    boolean repeats = asked.isDefined() && shared.mds.map().epoch() != reported.map().epoch();
+    if (news || repeats || (opened && ticked)) {
       shared.reports.add(
-          new Report.Beacon(shared.name(), shared.life, seen, asked, shared.lineage));
+          new Report.Beacon(
+              shared.name(), shared.life, seen, asked, shared.lineage, shared.mds.map().epoch()));
     }
   }
 }

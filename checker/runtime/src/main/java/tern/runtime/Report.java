@@ -15,8 +15,15 @@ public sealed interface Report {
   /// @param seen the number of the latest bulletin that the sender has received
   /// @param wanted the MDS state that the rank asks the monitor for, if any
   /// @param lineage the identity and progress of the rank's journal
-  record Beacon(String member, int life, int seen, Option<State> wanted, Lineage lineage)
+  /// @param epoch the epoch of the latest MDS map that the rank has handled, or 0 if the sender
+  ///   does not say. The monitor ignores `wanted` in a beacon that names an old map.
+  record Beacon(String member, int life, int seen, Option<State> wanted, Lineage lineage, int epoch)
       implements Report {
+    /// Creates a beacon that names no MDS map.
+    public Beacon(String member, int life, int seen, Option<State> wanted, Lineage lineage) {
+      this(member, life, seen, wanted, lineage, 0);
+    }
+
     /// Creates the beacon of a process that has no journal, such as a client.
     public Beacon(String member, int life, int seen, Option<State> wanted) {
       this(member, life, seen, wanted, Lineage.NONE);

@@ -158,6 +158,17 @@ public record Cluster(
     return mds.mapValues(m -> Instance.of(m, monitor.map()));
   }
 
+  /// Returns the running ranks that have yet to see the monitor's newest map.
+  public TreeSet<Rank> behind() {
+    return TreeSet.ofAll(mds.keysIterator().filter(this::isBehind));
+  }
+
+  /// Whether a rank runs, and has yet to see the monitor's newest map. TLA+: `Behind`.
+  private boolean isBehind(Rank r) {
+    var m = mds.get(r).get();
+    return Instance.of(m) == Instance.RUNS && m.map().epoch() < monitor.map().epoch();
+  }
+
   private Outcome atRank(Model model, Event.AtRank event) {
     var r = event.r();
     var before = mds.get(r).get();
@@ -261,7 +272,12 @@ public record Cluster(
   private Monitor asked(Rank r, Vector<Effect> effects) {
     return effects.foldLeft(
         monitor,
-        (now, effect) -> effect instanceof Effect.Ask(var wanted) ? now.ask(r, wanted) : now);
+        (now, effect) ->
+            switch (effect) {
+              case Effect.Ask(var wanted) -> now.ask(r, wanted);
+              case Effect.LoseMail _ when isBehind(r) -> now.loseBeacon(r);
+              default -> now;
+            });
   }
 
   private TreeMap<Rank, Vector<MdsMap>> mapsAfter(Event.AtRank event, Vector<Effect> effects) {
@@ -277,7 +293,7 @@ public record Cluster(
 
   private Outcome atMonitor(Model model, Event.AtMonitor event) {
     boolean holds = model.rules().repairs(Repair.HoldStarting);
-    return switch (monitor.step(event, instances(), holds)) {
+    return switch (monitor.step(event, instances(), behind(), holds)) {
       case Monitor.Publication.Disabled(var guard) -> new Outcome.Disabled(guard);
       case Monitor.Publication.Published(var next, var readers) ->
           new Outcome.Happened(

@@ -32,23 +32,60 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return new Monitor(map, asked.put(r, wanted));
   }
 
-  /// Applies an event to the monitor, with no repair enabled.
+  /// Returns a copy that has forgotten the request of a rank that crashed before it saw the newest
+  /// map. TLA+: `LoseBeacon`.
+  public Monitor loseBeacon(Rank r) {
+    return new Monitor(map, asked.remove(r));
+  }
+
+  /// Applies an event to the monitor, with no repair enabled, when every rank has seen the newest
+  /// map.
   ///
   /// @param instances the status of each rank's daemon
   public Publication step(Event.AtMonitor event, TreeMap<Rank, Instance> instances) {
     return step(event, instances, false);
   }
 
-  /// Applies an event to the monitor.
+  /// Applies an event to the monitor when every rank has seen the newest map.
   ///
   /// @param instances the status of each rank's daemon
   /// @param holdsStarting whether the repair `HoldStarting` is enabled
   public Publication step(
       Event.AtMonitor event, TreeMap<Rank, Instance> instances, boolean holdsStarting) {
+    return step(event, instances, TreeSet.empty(), holdsStarting);
+  }
+
+  /// Applies an event to the monitor.
+  ///
+  /// A rank repeats its request for a state in every beacon, with the epoch of its map, and the
+  /// monitor ignores a beacon with an old epoch. A crashed rank cannot repeat its request, so any
+  /// new map ends it. TLA+: `Wants`, `PublishTo`. Ceph: `MDSMonitor::preprocess_beacon`.
+  ///
+  /// @param instances the status of each rank's daemon
+  /// @param behind the running ranks that have yet to see the newest map
+  /// @param holdsStarting whether the repair `HoldStarting` is enabled
+  public Publication step(
+      Event.AtMonitor event,
+      TreeMap<Rank, Instance> instances,
+      TreeSet<Rank> behind,
+      boolean holdsStarting) {
+    var outcome = decide(event, instances, behind, holdsStarting);
+    if (outcome instanceof Publication.Published(var next, var readers)) {
+      var repeated = next.asked.filterKeys(r -> !instances.get(r).contains(Instance.HALTED));
+      return new Publication.Published(new Monitor(next.map, repeated), readers);
+    }
+    return outcome;
+  }
+
+  private Publication decide(
+      Event.AtMonitor event,
+      TreeMap<Rank, Instance> instances,
+      TreeSet<Rank> behind,
+      boolean holdsStarting) {
     return switch (event) {
-      case Event.PublishStopped(var r) -> publishStopped(r);
+      case Event.PublishStopped(var r) -> publishStopped(r, behind.contains(r));
       case Event.PublishReplay(var r) -> publishReplay(r, instances.get(r).get());
-      case Event.PublishWanted(var r) -> publishWanted(r, holdsStarting);
+      case Event.PublishWanted(var r) -> publishWanted(r, behind.contains(r), holdsStarting);
       case Event.PublishFailed(var r) -> publishFailed(r, instances.get(r).get());
       case Event.PublishTarget(var r, var p) -> publishTarget(r, p);
       case Event.PublishStopping(var r) -> publishStopping(r);
@@ -60,11 +97,11 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
   /// Marks a rank as stopped, at its own request. The rank is normally in `STOPPING`. It can also
   /// be in `REJOIN`, if its previous incarnation had given up everything and asked to stop before
   /// it failed. TLA+: `PublishStopped`.
-  private Publication publishStopped(Rank r) {
+  private Publication publishStopped(Rank r, boolean behind) {
     var now = map.stateOf(r);
     boolean may =
         asked.get(r).contains(State.STOPPED) && (now == State.STOPPING || now == State.REJOIN);
-    return may ? publish(map.withState(r, State.STOPPED)) : new Publication.Disabled("MayStop(r)");
+    return may ? grant(r, State.STOPPED, behind) : new Publication.Disabled("MayStop(r)");
   }
 
   /// Assigns a failed rank to a standby daemon, once the old daemon has halted.
@@ -85,12 +122,16 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
   /// Moves a rank to the next state of recovery or start-up, as the rank has requested. A rank that
   /// recovers alone skips `RESOLVE`. If `holdsStarting` is true, a starting rank must wait while
   /// any rank has failed or is recovering. TLA+: `PublishWanted`.
-  private Publication publishWanted(Rank r, boolean holdsStarting) {
+  private Publication publishWanted(Rank r, boolean behind, boolean holdsStarting) {
     var wanted = asked.get(r).getOrElse(State.STOPPED);
     boolean held = holdsStarting && map.stateOf(r) == State.STARTING && map.isDegraded();
     return follows(wanted, map.stateOf(r)) && !held
-        ? publish(map.withState(r, wanted))
+        ? grant(r, wanted, behind)
         : new Publication.Disabled("MayGoOn(r)");
+  }
+
+  private Publication grant(Rank r, State wanted, boolean behind) {
+    return behind ? new Publication.Disabled("~Behind(r)") : publish(map.withState(r, wanted));
   }
 
   /// Whether a rank in the state `now` may move to the state `wanted` during its recovery or

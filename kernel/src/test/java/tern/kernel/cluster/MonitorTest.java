@@ -1,6 +1,8 @@
 package tern.kernel.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 
@@ -130,6 +132,44 @@ final class MonitorTest {
     }
   }
 
+  /// Rank 1 has failed, and its successor has asked for the state resolve.
+  private static Scene replayed() {
+    return Scene.of("oneWaits")
+        .then(
+            new Event.Halt(R1),
+            new Event.PublishFailed(R1),
+            new Event.PublishReplay(R1),
+            new Event.BootStart(R1, 1));
+  }
+
+  private static boolean grants(Scene scene) {
+    return scene.cluster().enabled(scene.model()).contains(new Event.PublishWanted(R1));
+  }
+
+  @Test
+  void publishWantedWaitsUntilTheRankHasSeenTheNewestMap() {
+    var behind = replayed().then(new Event.PublishEpoch(), new Event.PublishEpoch());
+    assertFalse(grants(behind));
+    assertFalse(grants(behind.then(new Event.HandleMdsMap(R1, 1))));
+    assertTrue(grants(behind.then(new Event.HandleMdsMap(R1, 2))));
+  }
+
+  @Test
+  void publishWantedAnswersTheLastBeaconOfACrashedRankOnlyIfItNamesTheNewestMap() {
+    assertTrue(grants(replayed().then(new Event.Halt(R1))));
+    assertFalse(grants(replayed().then(new Event.Halt(R1), new Event.PublishEpoch())));
+    assertFalse(grants(replayed().then(new Event.PublishEpoch(), new Event.Halt(R1))));
+  }
+
+  @Test
+  void publishStoppedWaitsUntilTheRankHasSeenTheNewestMap() {
+    var asked = in(State.STOPPING, R1).ask(R1, State.STOPPED);
+    var running = TreeMap.of(R0, Instance.RUNS, R1, Instance.RUNS);
+    assertEquals(
+        disabled("~Behind(r)"),
+        asked.step(new Event.PublishStopped(R1), running, TreeSet.of(R1), false));
+  }
+
   @Test
   void publishTargetAddsAnExportTarget() {
     assertEquals(
@@ -254,7 +294,7 @@ final class MonitorTest {
 
   @Test
   void aMapGoesToEveryRankThatWasUpAlsoToTheOneThatItStops() {
-    var scene = Scene.of("one").then(new Event.PublishStopping(R1));
+    var scene = Scene.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
     var asked =
         new Scene(
             scene.model(),
@@ -267,7 +307,7 @@ final class MonitorTest {
                 scene.cluster().calls(),
                 scene.cluster().budget()));
     var after = asked.then(new Event.PublishStopped(R1), new Event.PublishEpoch()).cluster().maps();
-    assertEquals(2, after.get(R1).get().size());
+    assertEquals(1, after.get(R1).get().size());
     assertEquals(3, after.get(R0).get().size());
   }
 }

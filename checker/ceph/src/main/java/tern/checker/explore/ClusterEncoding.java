@@ -90,8 +90,10 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
                   Value.tuple(
                       names.encode(c), clients.encode(k), byRank(called, counts), ranks(down)))
               .toBytes();
-      case Member.AtMonitor(var m, var instances) ->
-          new Tagged(MONITOR, Value.tuple(monitors.encode(m), byRank(instances, lives))).toBytes();
+      case Member.AtMonitor(var m, var instances, var behind) ->
+          new Tagged(
+                  MONITOR, Value.tuple(monitors.encode(m), byRank(instances, lives), ranks(behind)))
+              .toBytes();
     };
   }
 
@@ -112,7 +114,8 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
               byRank(tagged.at(3), counts),
               ranks(tagged.at(4)));
       case MONITOR ->
-          new Member.AtMonitor(monitors.decode(tagged.at(1)), byRank(tagged.at(2), lives));
+          new Member.AtMonitor(
+              monitors.decode(tagged.at(1)), byRank(tagged.at(2), lives), ranks(tagged.at(3)));
       default -> throw tagged.unknown();
     };
   }

@@ -193,12 +193,15 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   }
 
   /// Notifies the monitor, within the same step, if the rank's incarnation has halted, stopped or
-  /// booted.
+  /// booted, or has taken a map.
   private Vector<Effect<Input>> notifyMonitor(Mds before, Mds next) {
     var now = Instance.of(next);
-    return now == Instance.of(before)
-        ? Vector.empty()
-        : Vector.of(new Effect.Tell<>(monitor(), new Note.Lives(next.rank(), now)));
+    Vector<Note> notes =
+        now == Instance.of(before) ? Vector.empty() : Vector.of(new Note.Lives(next.rank(), now));
+    if (now == Instance.RUNS && next.map().epoch() != before.map().epoch()) {
+      notes = notes.append(new Note.Sees(next.rank(), next.map().epoch()));
+    }
+    return notes.map(note -> new Effect.Tell<>(monitor(), note));
   }
 
   private Vector<Effect<Input>> effects(Rank from, tern.kernel.Effect effect) {
@@ -236,7 +239,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
         event instanceof Event.Failing half
             && at.instances().get(half.r()).contains(Instance.HALTED);
     boolean holds = model.rules().repairs(Repair.HoldStarting);
-    return switch (at.monitor().step(event, at.instances(), holds)) {
+    return switch (at.monitor().step(event, at.instances(), at.behind(), holds)) {
       case Monitor.Publication.Disabled _ -> Vector.empty();
       case Monitor.Publication.Published(var next, var readers) ->
           Vector.of(
@@ -361,7 +364,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
       case Member.AtClient _ -> true;
       case Member.AtRank(var m, _, _, _) ->
           m.exports().isEmpty() && m.imports().keySet().forAll(m.ambiguousImports()::containsKey);
-      case Member.AtMonitor(var monitor, _) ->
+      case Member.AtMonitor(var monitor, _, _) ->
           !monitor.map().isDegraded() || hasFailed(monitor.map());
     };
   }

@@ -60,14 +60,22 @@ public sealed interface Member {
   ///
   /// @param monitor the kernel's state of the monitor
   /// @param instances the status of each rank's current incarnation
-  record AtMonitor(Monitor monitor, TreeMap<Rank, Instance> instances) implements Member {
-    /// Returns a copy of this node in which the monitor's state is `next`. If the map in `next`
-    /// gives a rank a new incarnation, the copy marks that incarnation as not yet booted.
+  /// @param behind the running ranks that have yet to see the newest map
+  record AtMonitor(Monitor monitor, TreeMap<Rank, Instance> instances, TreeSet<Rank> behind)
+      implements Member {
+    /// Creates the node of a monitor whose newest map every rank has seen.
+    public AtMonitor(Monitor monitor, TreeMap<Rank, Instance> instances) {
+      this(monitor, instances, TreeSet.empty());
+    }
+
+    /// Returns this node after the monitor has published the map in its state `next`. If that map
+    /// gives a rank a new incarnation, that incarnation is marked as not yet booted.
     AtMonitor with(Monitor next) {
       var begun =
           instances.map(
               (r, instance) -> Tuple.of(r, isSame(r, next) ? instance : Instance.UNBOOTED));
-      return new AtMonitor(next, begun);
+      return new AtMonitor(
+          next, begun, TreeSet.ofAll(begun.filterValues(Instance.RUNS::equals).keySet()));
     }
 
     private boolean isSame(Rank r, Monitor next) {
@@ -77,8 +85,18 @@ public sealed interface Member {
     @Override
     public Member told(Note note) {
       return switch (note) {
-        case Note.AsksFor(var r, var wanted) -> new AtMonitor(monitor.ask(r, wanted), instances);
-        case Note.Lives(var r, var now) -> new AtMonitor(monitor, instances.put(r, now));
+        case Note.AsksFor(var r, var wanted) ->
+            new AtMonitor(monitor.ask(r, wanted), instances, behind);
+        case Note.Lives(var r, var now) ->
+            new AtMonitor(
+                now == Instance.HALTED && behind.contains(r) ? monitor.loseBeacon(r) : monitor,
+                instances.put(r, now),
+                behind.remove(r));
+        case Note.Sees(var r, var epoch) ->
+            new AtMonitor(
+                monitor,
+                instances,
+                epoch < monitor.map().epoch() ? behind.add(r) : behind.remove(r));
         default ->
             throw new IllegalStateException("the monitor does not accept this note: " + note);
       };

@@ -16,6 +16,9 @@ public sealed interface Note {
   /// Notifies the monitor that a rank's incarnation has booted, stopped or halted.
   record Lives(Rank rank, Instance instance) implements Note {}
 
+  /// Notifies the monitor that a running rank has taken the map with this epoch.
+  record Sees(Rank rank, int epoch) implements Note {}
+
   /// Notifies a rank of its new status in the monitor's map: ACTIVE if it is up, otherwise STOPPED
   /// or FAILED.
   record Stands(MdsMap.State standing) implements Note {}

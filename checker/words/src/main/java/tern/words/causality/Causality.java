@@ -39,6 +39,7 @@ public final class Causality {
   private final List<Link> links = new ArrayList<>();
 
   /// The step in which each rank last asked the monitor to change the rank's state in the MDS map.
+  /// A rank repeats its request with each map that it takes.
   private final Map<Node, Integer> asked = new HashMap<>();
 
   /// The step in which each rank's latest incarnation started.
@@ -105,6 +106,9 @@ public final class Causality {
     }
     var requests = after.monitor().asked().reject(before.monitor().asked()::contains);
     requests.keySet().forEach(rank -> asked.put(Node.of(rank), number));
+    if (event instanceof Event.Seeing it && after.monitor().asked().containsKey(it.r())) {
+      asked.put(at, number);
+    }
   }
 
   private void join(BitSet past, int step) {

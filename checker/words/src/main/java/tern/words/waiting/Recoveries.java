@@ -108,7 +108,7 @@ record Recoveries(ClusterView view) {
       return Optional.empty();
     }
     var activity = activity(r, state.name());
-    if (view.standing(r) != state) {
+    if (awaitsMap(r)) {
       return Optional.of(new Task(activity, List.of(ownMap(activity))));
     }
     var grant = view.step(new Event.PublishWanted(r), new Event.PublishStopped(r));
@@ -132,12 +132,22 @@ record Recoveries(ClusterView view) {
             : new Task(activity, waits));
   }
 
-  /// Returns a rank's wait for a newer MDS map. The monitor has given the rank a new state, and the
-  /// rank has yet to receive the map that shows it.
+  /// Whether a rank's state cannot change before it takes a newer map: the monitor has given it
+  /// another state, or ignores its request because its map is old.
+  boolean awaitsMap(Rank r) {
+    var cluster = view.cluster();
+    return view.standing(r) != view.mds(r).state()
+        || (cluster.monitor().asked().containsKey(r) && cluster.behind().contains(r));
+  }
+
+  /// Returns a rank's wait for a newer MDS map, for a reason that [#awaitsMap] gives.
   Wait ownMap(Activity activity) {
+    var standing = view.standing(activity.at());
     return new Wait(
         activity,
-        "the map in which it is " + view.standing(activity.at()),
+        standing == view.mds(activity.at()).state()
+            ? "the newest map, without which the monitor ignores its request"
+            : "the map in which it is " + standing,
         () -> view.nextMap(activity.at(), ""),
         "no map is in flight to the rank");
   }

@@ -34,7 +34,7 @@ record Stops(ClusterView view, Rank r) {
   }
 
   private List<Wait> waits() {
-    if (m().state() != view.standing(r)) {
+    if (new Recoveries(view).awaitsMap(r)) {
       return List.of(new Recoveries(view).ownMap(activity()));
     }
     if (view.cluster().monitor().asked().get(r).contains(State.STOPPED)) {
