@@ -10,6 +10,11 @@ EXTENDS Discovery, Opening
 
 LOCAL Own(m) == {d \in Held(m) : m.cache[d].auth}
 
+LOCAL ReplicatedAt(m, q) == {d \in Own(m) : q \in DOMAIN m.cache[d].replicas}
+
+LOCAL Replicate(t, S, from) ==
+    LET add(x, d) == ReplicateDir(x, d, from) IN FoldDown(add, t, S)
+
 (* The ranks whose rejoin has arrived and has not been answered. *)
 LOCAL Owed(m) == m.recovery.recoverySet \ (m.recovery.rejoinAckSent \cup m.recovery.rejoinGather)
 
@@ -48,17 +53,23 @@ LOCAL RejoinMaybeDone(t) ==
        ELSE AskFor(ended, IF m.askedToStop /\ m.rank # RootRank THEN "stopped" ELSE "active")
 
 (* Sends each rank in `to` the nonces of its replicas, and the result of   *)
-(* importing its caps, which are in `imports` (MDCache::rejoin_send_acks). *)
-(* Only the clients in `met` get a cap.                                    *)
+(* importing its caps, which are in `imports`. Only the clients in `met`   *)
+(* get a cap.                                                              *)
 LOCAL SendAcks(t, to, imports, met) ==
     LET imported == ImportRejoinedCaps(t, imports, met)
-        dirs(q) == {d \in Own(t.mds) : q \in DOMAIN t.mds.cache[d].replicas}
         ack(q) == [type |-> "MMDSCacheRejoinAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                   dirs |-> [d \in dirs(q) |-> t.mds.cache[d].replicas[q]],
+                   dirs |-> [d \in ReplicatedAt(t.mds, q) |-> t.mds.cache[d].replicas[q]],
                    imported |-> RejoinedCaps(imported.mds, imports, q, met)]
         send(x, q) == Send(x, q, ack(q))
     IN FoldRanks(send, imported, to)
 
+(* Raises the nonce of every replica that a rank in `to` holds. An expire  *)
+(* that such a rank has sent since its rejoin is then obsolete.            *)
+LOCAL RaiseNonces(t, to) ==
+    LET raise(x, q) == Replicate(x, ReplicatedAt(x.mds, q), q) IN FoldRanks(raise, t, to)
+
+(* Answers the rejoins that a recovering rank has gathered, with new       *)
+(* nonces (MDCache::rejoin_send_acks).                                     *)
 LOCAL AnswerRejoins(t) ==
     LET r == t.mds.recovery
         rejoin == t.mds.sessionMap.rejoin
@@ -66,7 +77,8 @@ LOCAL AnswerRejoins(t) ==
         settled == [t EXCEPT !.mds.recovery.rejoinAckGather = @ \ {t.mds.rank},
                              !.mds.recovery.rejoinAckSent = @ \cup to,
                              !.mds.sessionMap.rejoin.capImports = Empty]
-        answered == SendAcks(ReconnectCaps(settled, Own(t.mds)), to, rejoin.capImports, rejoin.sessions)
+        answered == SendAcks(RaiseNonces(ReconnectCaps(settled, Own(t.mds)), to), to,
+                             rejoin.capImports, rejoin.sessions)
     IN RejoinMaybeDone(ReissueCaps(answered, Own(t.mds)))
 
 (* Continues after all ranks have declared their replicas                  *)
@@ -159,9 +171,6 @@ HandleOpenInoReply(r, p) == /\ Receive(r, p, "MMDSOpenInoReply", TakeOpenInoRepl
 LOCAL Strike(t, S, from) ==
     LET strike(x, d) == [x EXCEPT !.mds.cache[d].replicas = Drop(@, {from})] IN FoldDown(strike, t, S)
 
-LOCAL Replicate(t, S, from) ==
-    LET add(x, d) == ReplicateDir(x, d, from) IN FoldDown(add, t, S)
-
 LOCAL ClientsOf(caps) == UNION {DOMAIN caps[d] : d \in DOMAIN caps}
 
 LOCAL NoteCaps(t, from, caps) ==
@@ -218,12 +227,21 @@ HandleCacheRejoin(r, p) == /\ Receive(r, p, "MMDSCacheRejoin", HandleRejoin)
 (* HandleCacheRejoinAck(r, p)      WHO: any rank                           *)
 (* CEPH: MDCache::handle_cache_rejoin_ack                                  *)
 (* The authority has recorded this rank's replicas, and sends their        *)
-(* nonces.                                                                 *)
+(* nonces. A replica that this rank has trimmed since its rejoin is        *)
+(* created again, since the authority ignores its expire.                  *)
 (***************************************************************************)
+LOCAL Renew(t, d, nonce, from) ==
+    LET m == t.mds
+        inherits == d # Root /\ InodeAuthority(m, d)[1] = from
+        restored == [t EXCEPT !.mds.inodes = IF d \in DOMAIN @ THEN @ ELSE Put(@, d, {}),
+                              !.mds.cache = Put(@, d, ReplicaDirfrag(IF inherits THEN Inherit ELSE Sole(from), nonce))]
+    IN IF d \in Held(m) THEN (IF m.cache[d].auth THEN t ELSE [t EXCEPT !.mds.cache[d].nonce = nonce])
+       ELSE IF d # Root /\ Parent[d] \notin Held(m) THEN Check(t, FALSE, "HandleCacheRejoinAckIsolated")
+       ELSE restored
+
 LOCAL HandleRejoinAck(t, from, message) ==
-    LET told == {d \in DOMAIN message.dirs : d \in Held(t.mds) /\ ~t.mds.cache[d].auth}
-        take(x, d) == [x EXCEPT !.mds.cache[d].nonce = message.dirs[d]]
-        renewed == ForgetOpenInos(FoldDown(take, t, told), DOMAIN message.imported)
+    LET take(x, d) == Renew(x, d, message.dirs[d], from)
+        renewed == ForgetOpenInos(FoldDown(take, t, DOMAIN message.dirs), DOMAIN message.imported)
         exported == ExportRejoinedCaps(renewed, from, message.imported)
         awaited == Check(exported, from \in t.mds.recovery.rejoinAckGather, "HandleCacheRejoinAckGather")
         taken == Then(awaited, LAMBDA x : [x EXCEPT !.mds.recovery.rejoinAckGather = @ \ {from}])

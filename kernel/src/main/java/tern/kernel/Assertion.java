@@ -381,7 +381,10 @@ public enum Assertion {
       "MDCache::handle_snap_update"),
   OpenSnaprealmsRejoinDone(
       "A recovering rank ends its rejoin a second time, after another rank's recovery.",
-      "MDCache::open_snaprealms");
+      "MDCache::open_snaprealms"),
+  HandleCacheRejoinAckIsolated(
+      "A rejoin acknowledgement names a trimmed replica, but not its trimmed parent.",
+      "MDCache::handle_cache_rejoin_ack");
 
   private final String sentence;
   private final String ceph;

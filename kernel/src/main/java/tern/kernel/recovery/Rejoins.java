@@ -1,6 +1,7 @@
 package tern.kernel.recovery;
 
 import static tern.kernel.cache.Authority.authorityOf;
+import static tern.kernel.cache.Authority.inodeAuthority;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -242,6 +243,8 @@ public final class Rejoins {
         with(t, x -> x.withRejoinAckGather(x.rejoinAckGather().add(t.mds().rank()))));
   }
 
+  /// Acknowledges the rejoin messages that this recovering rank has gathered, with new nonces.
+  /// TLA+: `AnswerRejoins`. Ceph: `MDCache::rejoin_send_acks`.
   private static Step answerRejoins(Step t) {
     var rejoin = t.mds().sessionMap().rejoin();
     var to = unanswered(t);
@@ -253,8 +256,20 @@ public final class Rejoins {
                     .withRejoinAckSent(x.rejoinAckSent().addAll(to)));
     var own = own(t.mds());
     var claimed = RejoinedCaps.reconnectCaps(RejoinedCaps.told(settled), own);
-    return RejoinedCaps.reissueCaps(answer(claimed, to, rejoin, rejoin.sessions()), own)
+    return RejoinedCaps.reissueCaps(
+            answer(raiseNonces(claimed, to), to, rejoin, rejoin.sessions()), own)
         .then(Rejoins::rejoinMaybeDone);
+  }
+
+  /// Raises the nonce (version number) of every replica that a rank in `to` holds. An expire that
+  /// such a rank has sent since its rejoin message is then obsolete. TLA+: `RaiseNonces`.
+  private static Step raiseNonces(Step t, TreeSet<Rank> to) {
+    return to.foldLeft(
+        t,
+        (x, q) ->
+            x.foldDown(
+                TreeSet.ofAll(nonces(x.mds(), q).keySet()),
+                (y, d) -> Discovery.replicateDir(y, d, q)));
   }
 
   private static TreeSet<Rank> unanswered(Step t) {
@@ -265,7 +280,7 @@ public final class Rejoins {
   /// Imports the caps from rejoin messages (`came`), and sends an acknowledgement to each rank in
   /// `to`. An acknowledgement lists the nonces (version numbers) of that rank's replicas, and the
   /// caps imported from it. Only the caps of the clients in `met`, which have a session here, are
-  /// imported. TLA+: `SendAcks`. Ceph: `MDCache::rejoin_send_acks`.
+  /// imported. TLA+: `SendAcks`.
   private static Step answer(Step t, TreeSet<Rank> to, Rejoin came, TreeSet<Client> met) {
     var imported = RejoinedCaps.importRejoinedCaps(t, came, met);
     return to.foldLeft(
@@ -353,8 +368,9 @@ public final class Rejoins {
     var renewed =
         t.foldDown(
             TreeSet.ofAll(message.dirs().keySet()),
-            (x, d) -> renew(x, d, message.dirs().get(d).get()));
-    return RejoinedCaps.exportRejoinedCaps(renewed, from, message.imported())
+            (x, d) -> renew(x, d, message.dirs().get(d).get(), from));
+    return renewed
+        .then(x -> RejoinedCaps.exportRejoinedCaps(x, from, message.imported()))
         .check(
             t.mds().recovery().rejoinAckGather().contains(from),
             Assertion.HandleCacheRejoinAckGather)
@@ -364,10 +380,23 @@ public final class Rejoins {
         .then(x -> x.mds().state() == State.REJOIN ? rejoinMaybeDone(x) : x);
   }
 
-  private static Step renew(Step t, Dir d, int nonce) {
-    return t.mds().cache().get(d).exists(f -> !f.auth())
-        ? t.with(m -> m.withDirfrag(d, f -> f.withNonce(nonce)))
-        : t;
+  /// Gives the replica of `d` the nonce that its authority `from` has sent. A replica that this
+  /// rank has trimmed since its rejoin message is created again, because the authority ignores its
+  /// expire. TLA+: `Renew`.
+  private static Step renew(Step t, Dir d, int nonce, Rank from) {
+    var m = t.mds();
+    if (m.holds(d)) {
+      return m.dirfrag(d).auth() ? t : t.with(x -> x.withDirfrag(d, f -> f.withNonce(nonce)));
+    }
+    boolean root = d.equals(Dir.ROOT);
+    if (!root && !m.holds(t.tree().parentOf(d))) {
+      return t.die(Assertion.HandleCacheRejoinAckIsolated);
+    }
+    boolean inherits = !root && inodeAuthority(t.tree(), m, d).first().equals(from);
+    var replica = Dirfrag.replica(inherits ? DirAuth.INHERIT : DirAuth.sole(from), nonce);
+    return t.with(x ->
+        x.withInodes(x.inodes().put(d, x.inodes().getOrElse(d, TreeSet.empty())))
+            .withCache(x.cache().put(d, replica)));
   }
 
   /// Ends the rejoin phase if no rejoin message or acknowledgement is outstanding. The rank then

@@ -1,7 +1,9 @@
 package tern.kernel.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static tern.kernel.Scene.A;
+import static tern.kernel.Scene.B;
 import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
@@ -19,17 +21,18 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
 import tern.kernel.Scene;
+import tern.kernel.Transition;
+import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Dirfrag;
 
 final class HandleCacheRejoinAckTest {
   private static final Event.Delivery ACK = new Event.HandleCacheRejoinAck(R2, R0);
-  private static final Message TOLD =
-      new Message.MMDSCacheRejoinAck(0, 0, 0, TreeMap.of(ROOT, 3, A, 9));
+  private static final Message TOLD = new Message.MMDSCacheRejoinAck(0, 0, 0, TreeMap.of(ROOT, 3));
 
-  /// Returns a scene in which rank 2 is in rejoin, caches only the root, and waits for rank 0 and,
-  /// unless `rejoined`, rank 1.
+  /// Returns a scene in which rank 2 is in rejoin, owns /a/b, and waits for rank 0 and, unless
+  /// `rejoined`, rank 1.
   private static Scene waits(boolean rejoined, Repair... repairs) {
-    var scene =
-        Comeback.until(Comeback.booted(Scene.of("bystander", repairs), R2), R2, State.REJOIN);
+    var scene = Comeback.until(Comeback.booted(Scene.of("bound", repairs), R2), R2, State.REJOIN);
     var gather = rejoined ? TreeSet.of(R0) : TreeSet.of(R0, R1);
     return scene.with(
         R2,
@@ -86,6 +89,41 @@ final class HandleCacheRejoinAckTest {
                 .withDirfrag(ROOT, f -> f.withNonce(3))
                 .withRecovery(recovery.withRejoinAckGather(TreeSet.empty()))),
         Comeback.hears(scene, ACK, TOLD));
+  }
+
+  @Test
+  void aReplicaTrimmedAfterTheRejoinReturnsAndItsExpireIsObsolete() {
+    var declared =
+        Comeback.failed(Scene.of("bystander"), R0)
+            .until(R2, m -> m.recovery().rejoinSent().contains(R0));
+    var answered =
+        declared
+            .until(R0, m -> m.recovery().rejoinAckSent().contains(R2))
+            .then(new Event.TrimInode(R2, A));
+    assertFalse(answered.at(R2).holds(A));
+    var scene = answered.rest();
+    assertEquals(Dirfrag.replica(DirAuth.INHERIT, 2), scene.at(R2).dirfrag(A));
+    assertEquals(TreeSet.of(ROOT, A), scene.at(R2).inodes().keySet());
+    assertEquals(TreeMap.of(R2, 2), scene.at(R0).dirfrag(A).replicas());
+  }
+
+  @Test
+  void aReplicaThatReturnsIsASubtreeRootIfAnotherRankOwnsItsInode() {
+    var scene =
+        Comeback.failed(Scene.of("bound"), R2)
+            .until(R0, m -> m.recovery().rejoinSent().contains(R2))
+            .with(R0, m -> m.withCache(m.cache().remove(B)));
+    var ack = new Message.MMDSCacheRejoinAck(0, 0, 0, TreeMap.of(B, 2));
+    var taken =
+        (Transition.Taken) Comeback.hears(scene, new Event.HandleCacheRejoinAck(R0, R2), ack);
+    assertEquals(Dirfrag.replica(DirAuth.sole(R2), 2), taken.next().dirfrag(B));
+  }
+
+  @Test
+  void aReplicaCannotReturnWithoutItsParent() {
+    var scene = waits(true).with(R2, m -> m.withCache(m.cache().remove(B).remove(A)));
+    var ack = new Message.MMDSCacheRejoinAck(0, 0, 0, TreeMap.of(B, 2));
+    assertEquals(died(Assertion.HandleCacheRejoinAckIsolated), Comeback.hears(scene, ACK, ack));
   }
 
   @Test

@@ -95,13 +95,22 @@ final class HandleCacheRejoinTest {
     var recovery = both.at(R0).recovery();
     var expected =
         both.at(R0)
-            .withDirfrag(ROOT, f -> f.withReplicas(TreeMap.of(R1, 1)))
+            .withDirfrag(ROOT, f -> f.withReplicas(TreeMap.of(R1, 2)))
             .withRecovery(
                 recovery.withRejoinGather(TreeSet.empty()).withRejoinAckSent(TreeSet.of(R1)));
     var epoch = both.at(R0).map().epoch();
     assertEquals(
-        taken(expected, send(R1, new Message.MMDSCacheRejoinAck(epoch, 2, 1, TreeMap.of(ROOT, 1)))),
+        taken(expected, send(R1, new Message.MMDSCacheRejoinAck(epoch, 2, 1, TreeMap.of(ROOT, 2)))),
         hears(both, R0, R1, WEAK));
+  }
+
+  @Test
+  void aRecoveringRankRaisesTheNonceOfEveryReplicaInItsAck() {
+    var result = (Transition.Taken) hears(rejoining("one", R0, R0), R0, R1, STRONG);
+    assertEquals(TreeMap.of(R1, 8), result.next().dirfrag(ROOT).replicas());
+    assertEquals(TreeMap.of(R1, 6), result.next().dirfrag(A).replicas());
+    var ack = (Message.MMDSCacheRejoinAck) ((Effect.Send) result.effects().head()).message();
+    assertEquals(TreeMap.of(ROOT, 8, A, 6), ack.dirs());
   }
 
   @Test
