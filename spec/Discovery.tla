@@ -6,9 +6,33 @@
 (***************************************************************************)
 EXTENDS Freezing, Network
 
+LOCAL SendDiscover(t, to, request) ==
+    Send(t, to, [type |-> "MDiscover", epoch |-> 0, sender |-> 0, receiver |-> 0] @@ request)
+
+LOCAL AskedOf(m, q) == OptionalField(Discovers(m), q, <<>>)
+
+LOCAL WithAskedOf(t, q, requests) ==
+    LET all == WithOptionalField(Discovers(t.mds), q, requests, <<>>)
+    IN Then(t, LAMBDA x : [x EXCEPT !.mds = WithOptionalField(@, "discovers", all, Empty)])
+
+(* Sends a discover, and records it until its reply arrives                *)
+(* (MDCache::_create_discover). It is recorded even if `to` is down.       *)
 LOCAL Ask(t, to, base, wantsBaseDir, want) ==
-    Send(t, to, [type |-> "MDiscover", epoch |-> 0, sender |-> 0, receiver |-> 0, base |-> base,
-                 wantsBaseDir |-> wantsBaseDir, want |-> want])
+    LET request == [base |-> base, wantsBaseDir |-> wantsBaseDir, want |-> want]
+    IN SendDiscover(WithAskedOf(t, to, Append(AskedOf(t.mds, to), request)), to, request)
+
+(* Removes the oldest pending discover that the reply answers. There may   *)
+(* be none, since a repeated discover can be answered twice.               *)
+LOCAL Answered(t, from, reply) ==
+    LET asked == AskedOf(t.mds, from)
+        request == [base |-> reply.base, wantsBaseDir |-> reply.wantsBaseDir, want |-> reply.want]
+        same == {i \in DOMAIN asked : asked[i] = request}
+        i == CHOOSE i \in same : \A j \in same : i <= j
+    IN IF same = {} THEN t
+       ELSE WithAskedOf(t, from, SubSeq(asked, 1, i - 1) \o SubSeq(asked, i + 1, Len(asked)))
+
+(* Asks rank `to` for a replica of d (MDCache::discover_dir_frag). *)
+DiscoverDirFrag(t, to, d) == Ask(t, to, d, TRUE, NoDir)
 
 (* Records that rank `to` gets a replica of d, with a fresh nonce          *)
 (* (MDCache::replicate_dir).                                               *)
@@ -75,7 +99,7 @@ OpenRemoteDirfrags(t, dirs, context) ==
         ask(x, d) ==
             LET checked == Check(x, ~IsInodeAuth(m, d), "OpenRemoteDirfragInodeAuth")
             IN IF Waits(m, "Dir", d) THEN checked
-               ELSE Ask(checked, InodeAuthority(m, d)[1], d, TRUE, NoDir)
+               ELSE DiscoverDirFrag(checked, InodeAuthority(m, d)[1], d)
     IN WaitFor(FoldDown(ask, t, dirs), "Dir", dirs, context)
 
 ---------------------------------------------------------------------------
@@ -154,7 +178,7 @@ LOCAL AskForDirAgain(t, d, hint) ==
         to == IF hint >= 0 /\ hint # m.rank THEN hint ELSE InodeAuthority(m, d)[1]
     IN IF ~Waits(m, "Dir", d) THEN t
        ELSE IF IsInodeAuth(m, d) \/ d \in Held(m) THEN Wake(t, "Dir", d)
-       ELSE Ask(t, to, d, TRUE, NoDir)
+       ELSE DiscoverDirFrag(t, to, d)
 
 LOCAL RetryPath(d, want) == [kind |-> "RetryDiscoverPath", dir |-> d, want |-> want]
 
@@ -183,7 +207,7 @@ LOCAL AskForDentryAgain(t, d, want) ==
 LOCAL HandleDiscoverReplyMessage(t, from, message) ==
     LET base == message.base
         needsDir == message.inodes # {} /\ ~message.wantsBaseDir
-        present == Check(Check(t, base \in DOMAIN t.mds.inodes, "HandleDiscoverReplyInode"),
+        present == Check(Check(Answered(t, from, message), base \in DOMAIN t.mds.inodes, "HandleDiscoverReplyInode"),
                          needsDir => base \in Held(t.mds), "HandleDiscoverReplyDir")
         add(x, d) ==
             LET inode == IF d \in message.inodes THEN AddReplicaInode(x, d) ELSE x
@@ -195,24 +219,11 @@ LOCAL HandleDiscoverReplyMessage(t, from, message) ==
 
 HandleDiscoverReply(r, p) == /\ Receive(r, p, "MDiscoverReply", HandleDiscoverReplyMessage)
 
-(***************************************************************************)
-(* Repeats pending discovers after the ranks in `back` have recovered,     *)
-(* since requests to their predecessors may be lost                        *)
-(* (MDCache::kick_discovers). Ceph repeats only the requests that it had   *)
-(* sent to those ranks. The model knows the receiver only for the root,    *)
-(* which never migrates; it repeats every other request to the current     *)
-(* authority.                                                              *)
-(***************************************************************************)
+(* Repeats the pending discovers that were sent to the ranks in `back`,    *)
+(* which can answer again (MDCache::kick_discovers).                       *)
 KickDiscovers(t, back) ==
-    LET m == t.mds
-        dirs == {d \in Dirs : Waits(m, "Dir", d) /\ d \in DOMAIN m.inodes \ Held(m)}
-        dentries == {d \in Dirs \ {Root} :
-                        Waits(m, "Dentry", d) /\ d \notin DOMAIN m.inodes /\ Parent[d] \in Held(m)}
-        ask(x, to, d, isDir, want) ==
-            IF to \in Ranks \ {m.rank} /\ (d = Root => RootRank \in back) THEN Ask(x, to, d, isDir, want) ELSE x
-        dir(x, d) == ask(x, InodeAuthority(m, d)[1], d, TRUE, NoDir)
-        dentry(x, d) == ask(x, AuthorityOf(m, Parent[d])[1], Parent[d], FALSE, d)
-    IN FoldDown(dentry, FoldDown(dir, t, dirs), dentries)
+    LET kick(x, q) == FoldSeq(LAMBDA y, request : SendDiscover(y, q, request), x, AskedOf(t.mds, q))
+    IN FoldRanks(kick, t, back)
 
 (***************************************************************************)
 (* RetryDiscoverPath(r)      WHO: requester                                *)

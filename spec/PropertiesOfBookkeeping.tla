@@ -96,8 +96,9 @@ AttemptsInv ==
                   m.imports[d].bystanders \cap {r, m.imports[d].peer} = {}
 
 (* Every object that an export's request refers to is cached, even after   *)
-(* the export has ended. An export holds no auth pin inside the subtree    *)
-(* that it has frozen. The parts of a split export lie inside its subtree. *)
+(* the export has ended. So is the inode at which a pending discover       *)
+(* starts. An export holds no auth pin inside the subtree that it has      *)
+(* frozen. The parts of a split export lie inside its subtree.             *)
 (* Without it: a request uses a trimmed object, or the wrong subtree is    *)
 (* queued again.                                                           *)
 ReferencesInv ==
@@ -105,6 +106,7 @@ ReferencesInv ==
         LET m == mds[r]
             q == m.exportQueue
         IN /\ \A d \in Dirs : (KeepsDirfrag(m, d) => d \in Held(m)) /\ (KeepsInode(m, d) => d \in DOMAIN m.inodes)
+           /\ DiscoverBases(m) \subseteq DOMAIN m.inodes
            /\ \A d \in ExportsOf(m, {"LOCKING", "DISCOVERING"}) :
                   m.exports[d].remote.asked \subseteq DOMAIN m.inodes
            /\ \A d \in ExportsOf(m, Late) : \A x \in m.exports[d].pins : d \notin Path[x]

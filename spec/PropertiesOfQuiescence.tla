@@ -116,8 +116,10 @@ NoncesInv ==
 (* In a quiescent state, no rank waits for a resolve, a rejoin or a        *)
 (* client's reconnect, and no rank still records caps that were reported   *)
 (* during a recovery. Missing rejoin acks are exempt, since they matter    *)
-(* only to a rank in rejoin.                                               *)
-(* Without it: the next recovery waits for a message that never arrives.   *)
+(* only to a rank in rejoin. A discover is pending only if the rank that   *)
+(* was asked has stopped.                                                  *)
+(* Without it: the next recovery waits for a message that never arrives,   *)
+(* or an inode stays pinned forever.                                       *)
 QuietRecoveryInv ==
     Quiet =>
         \A r \in Up_ :
@@ -127,4 +129,5 @@ QuietRecoveryInv ==
                /\ ~recovery.resolvesPending /\ ~recovery.rejoinsPending /\ OpenInos(mds[r]) = Empty
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
                /\ sessions.rejoin = NoRejoin
+               /\ \A q \in DOMAIN Discovers(mds[r]) : ~IsUp(mds[r], q)
 =============================================================================

@@ -354,6 +354,12 @@ KeepsDirfrag(m, d) ==
 KeepsInode(m, d) ==
     \E tid \in DOMAIN m.remoteRequests.aborted : d \in m.remoteRequests.aborted[tid].remote.asked
 
+(* The discovers that m has sent and that have no reply yet                *)
+(* (MDCache::discovers): rank -> the requests to it, oldest first, each    *)
+(* [base, wantsBaseDir, want]. A request pins the inode of its base.       *)
+Discovers(m) == OptionalField(m, "discovers", Empty)
+DiscoverBases(m) == UNION {{Discovers(m)[q][i].base : i \in DOMAIN Discovers(m)[q]} : q \in DOMAIN Discovers(m)}
+
 (* The state of one rank, here with an empty cache and no sessions.        *)
 (*   map               the last map that the rank has handled              *)
 (*   cache             dirfrag -> its record; see AuthDirfrag              *)
@@ -379,6 +385,7 @@ KeepsInode(m, d) ==
 (*                     in the dirfrag waits for a second auth pin          *)
 (*   halted            whether this incarnation has died                   *)
 (*   assertion         the name of the failed assertion, or ""             *)
+(*   discovers         optional: see Discovers                             *)
 Blank(r) ==
     [ rank |-> r,
       incarnation |-> 1,

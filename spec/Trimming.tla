@@ -19,6 +19,10 @@ LOCAL IsAwaited(m, d) ==
         names(entry) == entry.kind \in {"ExportGo", "EImportStart"} /\ entry.dir = d
     IN (\E f \in owed : f.dir = d) \/ (\E i \in DOMAIN m.journal : names(m.journal[i]))
 
+(* Whether a migration, a lock or a pending discover pins the inode of d.  *)
+(* That keeps the dirfrag d in the cache too.                              *)
+LOCAL IsInodePinned(m, d) == m.inodes[d] # {} \/ d \in DOMAIN m.locked \/ d \in DiscoverBases(m)
+
 LOCAL Unused(m, d) ==
     /\ m.cache[d].state \cap {"EXPORTBOUND", "IMPORTING", "IMPORTBOUND"} = {}
     /\ m.cache[d].freeze # d
@@ -52,7 +56,7 @@ MayTrimDirfrag(m, d) ==
     /\ ~m.cache[d].auth
     /\ ~IsInodeAuth(m, d)
     /\ m.cache[d].dirAuth[1] \notin m.recovery.rejoinAckGather
-    /\ m.inodes[d] = {} /\ d \notin DOMAIN m.locked
+    /\ ~IsInodePinned(m, d)
     /\ Unused(m, d)
 
 TrimDirfragNow(t, d) == Remove(SendExpire(t, d, d), d)
@@ -63,7 +67,7 @@ MayTrimInode(m, d) ==
     /\ d # Root
     /\ d \in DOMAIN m.inodes
     /\ ~IsInodeAuth(m, d)
-    /\ m.inodes[d] = {} /\ d \notin DOMAIN m.locked
+    /\ ~IsInodePinned(m, d)
     /\ ~Waits(m, "Dir", d) /\ ~KeepsInode(m, d)
     /\ d \in Held(m) => ~IsSubtreeRoot(m, d) /\ ~m.cache[d].auth /\ Unused(m, d)
 

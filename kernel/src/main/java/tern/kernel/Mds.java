@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import lombok.With;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.cache.Dirfrag;
+import tern.kernel.cache.PendingDiscover;
 import tern.kernel.cache.Pin;
 import tern.kernel.cache.Tree;
 import tern.kernel.exporting.Export;
@@ -63,6 +64,8 @@ import tern.kernel.session.SessionMap;
 ///   and the auth pins granted to other ranks' exports
 /// @param halted whether the rank's daemon has crashed and no other has started
 /// @param assertion the assertion that the rank has failed, or null (the spec's "")
+/// @param discovers the requests for replicas that have no reply yet, oldest first, by the rank
+///   that was asked
 public record Mds(
     Rank rank,
     int incarnation,
@@ -94,7 +97,76 @@ public record Mds(
     @With TreeMap<Dir, Rank> requests,
     @With RemoteRequests remoteRequests,
     boolean halted,
-    @With @Nullable Assertion assertion) {
+    @With @Nullable Assertion assertion,
+    @With TreeMap<Rank, Vector<PendingDiscover>> discovers) {
+
+  /// Creates the state of a rank that has no pending request for replicas.
+  public Mds(
+      Rank rank,
+      int incarnation,
+      MdsMap map,
+      TreeMap<Dir, Dirfrag> cache,
+      TreeMap<Dir, TreeSet<Pin>> inodes,
+      TreeMap<Dir, Export> exports,
+      ExportQueue exportQueue,
+      TreeMap<Dir, Import> imports,
+      TreeMap<Dir, TreeSet<Dir>> ambiguousImports,
+      Recovery recovery,
+      Vector<Context> contexts,
+      boolean draining,
+      Vector<Waiter> waiting,
+      Vector<Entry> journal,
+      TreeMap<Dir, Standing> durable,
+      TreeSet<Dir> durableImports,
+      @Nullable Assertion durableError,
+      TreeMap<Dir, Vector<Late>> delayedExpires,
+      TreeSet<Flush> flushes,
+      TreeSet<Dir> clientPins,
+      TreeMap<Dir, Boolean> locked,
+      TreeSet<Dir> uncommitted,
+      int lastTid,
+      int importing,
+      SessionMap sessionMap,
+      boolean askedToStop,
+      boolean readonly,
+      TreeMap<Dir, Rank> requests,
+      RemoteRequests remoteRequests,
+      boolean halted,
+      @Nullable Assertion assertion) {
+    this(
+        rank,
+        incarnation,
+        map,
+        cache,
+        inodes,
+        exports,
+        exportQueue,
+        imports,
+        ambiguousImports,
+        recovery,
+        contexts,
+        draining,
+        waiting,
+        journal,
+        durable,
+        durableImports,
+        durableError,
+        delayedExpires,
+        flushes,
+        clientPins,
+        locked,
+        uncommitted,
+        lastTid,
+        importing,
+        sessionMap,
+        askedToStop,
+        readonly,
+        requests,
+        remoteRequests,
+        halted,
+        assertion,
+        TreeMap.empty());
+  }
 
   /// Rebuilds the state of a crashed rank from its journal alone. The rank stays halted until the
   /// event `BootStart` starts its next incarnation. The size limit of an export is set to the
@@ -170,6 +242,12 @@ public record Mds(
   /// Whether some continuation waits for the condition `on` at dirfrag `d`. TLA+: `Waits`.
   public boolean waits(Waiter.On on, Dir d) {
     return waiting.exists(w -> w.waits(on, d));
+  }
+
+  /// Returns the directories whose inodes are pinned by pending requests for replicas. TLA+:
+  /// `DiscoverBases`.
+  public TreeSet<Dir> discoverBases() {
+    return TreeSet.ofAll(discovers.valuesIterator().flatMap(it -> it.map(PendingDiscover::base)));
   }
 
   /// Returns a copy with one cached dirfrag changed. TLA+: `[m EXCEPT !.cache[d] = ...]`.

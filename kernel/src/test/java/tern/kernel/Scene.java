@@ -6,6 +6,7 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import tern.kernel.cache.PendingDiscover;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Calls;
@@ -210,6 +211,13 @@ public record Scene(Model model, Cluster cluster) {
   /// Returns the outcome of an event at its rank.
   public Transition step(Event.AtRank event) {
     return Kernel.step(model.rules(), at(event.r()), event, cluster.input(event));
+  }
+
+  /// Returns `m` with one more pending discover to rank `to`.
+  public static Mds asking(Mds m, Rank to, Dir base, boolean wantsBaseDir, Dir want) {
+    var before = m.discovers().getOrElse(to, Vector.empty());
+    return m.withDiscovers(
+        m.discovers().put(to, before.append(new PendingDiscover(base, wantsBaseDir, want))));
   }
 
   /// Returns the expected outcome of an event that happens, with the next state and the effects.

@@ -4,6 +4,7 @@ import static tern.kernel.cache.Authority.authorityOf;
 import static tern.kernel.cache.Authority.inodeAuthority;
 import static tern.kernel.cache.Authority.isInodeAuth;
 import static tern.kernel.cache.Authority.subtreeRoot;
+import static tern.kernel.cache.Discovers.ask;
 
 import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
@@ -92,7 +93,7 @@ public final class Discovery {
     }
     var next = t.tree().toward(d, want);
     var asked =
-        m.waits(On.Dentry, next) ? t : t.send(auth.first(), new Message.MDiscover(d, false, want));
+        m.waits(On.Dentry, next) ? t : ask(t, auth.first(), new PendingDiscover(d, false, want));
     return asked.waitFor(On.Dentry, TreeSet.of(next), context);
   }
 
@@ -106,7 +107,7 @@ public final class Discovery {
       var root = subtreeRoot(t.tree(), m, t.tree().parentOf(d));
       return t.waitFor(On.SingleAuth, TreeSet.of(root), context);
     }
-    var asked = m.waits(On.Dir, d) ? t : t.send(auth.first(), new Message.MDiscover(d, true, want));
+    var asked = m.waits(On.Dir, d) ? t : ask(t, auth.first(), new PendingDiscover(d, true, want));
     return asked.waitFor(On.Dir, TreeSet.of(d), context);
   }
 
@@ -122,11 +123,13 @@ public final class Discovery {
     var checked = t.check(!isInodeAuth(t.tree(), m, d), Assertion.OpenRemoteDirfragInodeAuth);
     return m.waits(On.Dir, d)
         ? checked
-        : checked.then(x -> askForDir(x, inodeAuthority(x.tree(), m, d).first(), d));
+        : checked.then(x -> discoverDirFrag(x, inodeAuthority(x.tree(), m, d).first(), d));
   }
 
-  private static Step askForDir(Step t, Rank to, Dir d) {
-    return t.send(to, new Message.MDiscover(d, true, Dir.NONE));
+  /// Asks rank `to` for a replica of dirfrag `d`, whose inode must be cached. TLA+:
+  /// `DiscoverDirFrag`. Ceph: `MDCache::discover_dir_frag`.
+  public static Step discoverDirFrag(Step t, Rank to, Dir d) {
+    return ask(t, to, new PendingDiscover(d, true, Dir.NONE));
   }
 
   /// Handles the reply to a request for replicas. Caches the replicas, parents first, and wakes the
@@ -138,7 +141,8 @@ public final class Discovery {
     var base = message.base();
     boolean needsDir = !message.inodes().isEmpty() && !message.wantsBaseDir();
     var present =
-        t.check(m.inodes().containsKey(base), Assertion.HandleDiscoverReplyInode)
+        Discovers.answered(t, from, message)
+            .check(m.inodes().containsKey(base), Assertion.HandleDiscoverReplyInode)
             .check(!needsDir || m.holds(base), Assertion.HandleDiscoverReplyDir);
     var came = message.inodes().addAll(message.dirs().keySet());
     var added = present.foldDown(came, (x, d) -> addReplicas(x, d, from, message));
@@ -169,7 +173,7 @@ public final class Discovery {
       return t.wake(On.Dir, d);
     }
     boolean helps = hint.isSomebody() && !hint.equals(m.rank());
-    return askForDir(t, helps ? hint : inodeAuthority(t.tree(), m, d).first(), d);
+    return discoverDirFrag(t, helps ? hint : inodeAuthority(t.tree(), m, d).first(), d);
   }
 
   /// Repeats the request for the next inode on the path from `d` to `want`, if a continuation still
@@ -197,7 +201,7 @@ public final class Discovery {
             On.SingleAuth,
             TreeSet.of(subtreeRoot(t.tree(), m, d)),
             new Context.RetryDiscoverPath(d, want))
-        : t.send(auth.first(), new Message.MDiscover(d, false, want));
+        : ask(t, auth.first(), new PendingDiscover(d, false, want));
   }
 
   /// Sends a request for replicas that was put off while the authority of the path's first dirfrag

@@ -41,8 +41,7 @@ public final class Trimming {
         && !m.dirfrag(d).auth()
         && !isInodeAuth(tree, m, d)
         && !m.recovery().rejoinAckGather().contains(m.dirfrag(d).dirAuth().first())
-        && m.pins(d).isEmpty()
-        && !m.locked().containsKey(d)
+        && !isInodePinned(m, d)
         && isUnused(tree, m, d);
   }
 
@@ -60,8 +59,7 @@ public final class Trimming {
     return !d.equals(Dir.ROOT)
         && m.inodes().containsKey(d)
         && !isInodeAuth(tree, m, d)
-        && m.pins(d).isEmpty()
-        && !m.locked().containsKey(d)
+        && !isInodePinned(m, d)
         && !m.waits(On.Dir, d)
         && !m.remoteRequests().keepsInode(d)
         && (!m.holds(d)
@@ -74,6 +72,12 @@ public final class Trimming {
     var dropped =
         t.mds().holds(d) ? remove(sendExpire(t, subtreeRoot(t.tree(), t.mds(), d), d), d) : t;
     return dropped.with(m -> m.withInodes(m.inodes().remove(d)));
+  }
+
+  /// Whether a migration, a lock or a pending request for replicas pins the inode of `d`. That
+  /// keeps the dirfrag `d` in the cache too. TLA+: `IsInodePinned`.
+  private static boolean isInodePinned(Mds m, Dir d) {
+    return !m.pins(d).isEmpty() || m.locked().containsKey(d) || m.discoverBases().contains(d);
   }
 
   /// Whether nothing keeps the dirfrag `d` in the cache. A migration, a cached child, a cap or a

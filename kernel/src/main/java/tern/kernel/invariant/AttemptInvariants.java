@@ -31,9 +31,9 @@ final class AttemptInvariants {
     return !twice && !entry.peer().equals(m.rank());
   }
 
-  /// Every object that an export's request refers to is cached, even after the export has ended. An
-  /// export holds no auth pin inside the subtree that it has frozen. The parts of a split export
-  /// lie inside its subtree.
+  /// Every object that an export's request refers to is cached, even after the export has ended. So
+  /// is the inode at which a pending discover starts. An export holds no auth pin inside the
+  /// subtree that it has frozen. The parts of a split export lie inside its subtree.
   ///
   /// Without it: a request uses a trimmed object, or the wrong subtree is queued again.
   static boolean referencesInv(Model model, Mds m) {
@@ -43,6 +43,7 @@ final class AttemptInvariants {
             .aborted()
             .values()
             .forAll(it -> m.holds(it.dir()) && isCached(m, it.remote()))
+        && m.discoverBases().forAll(m.inodes()::containsKey)
         && m.exports()
             .values()
             .forAll(e -> !(e instanceof Export.Requested it) || isCached(m, it.remote()))

@@ -107,9 +107,10 @@ public final class Invariants {
               eachUp(AttemptInvariants::attemptsInv)),
           inv(
               "ReferencesInv",
-              "Every object that an export's request refers to is cached, even after the "
-                  + "export has ended. An export holds no auth pin inside the subtree that it "
-                  + "has frozen. The parts of a split export lie inside its subtree.",
+              "Every object that an export's request refers to is cached, even after "
+                  + "the export has ended. So is the inode at which a pending discover "
+                  + "starts. An export holds no auth pin inside the subtree that it has "
+                  + "frozen. The parts of a split export lie inside its subtree.",
               "a request uses a trimmed object, or the wrong subtree is queued again.",
               eachUp(AttemptInvariants::referencesInv)),
           inv(
@@ -225,11 +226,13 @@ public final class Invariants {
               new Check.OfRankAtRest(RestInvariants::stopEndsInv)),
           inv(
               "QuietRecoveryInv",
-              "In a quiescent state, no rank waits for a resolve, a rejoin or a client's "
-                  + "reconnect, and no rank still records caps that were reported during a "
-                  + "recovery. Missing rejoin acks are exempt, since they matter only to a rank "
-                  + "in rejoin.",
-              "the next recovery waits for a message that never arrives.",
+              "In a quiescent state, no rank waits for a resolve, a rejoin or a "
+                  + "client's reconnect, and no rank still records caps that were reported "
+                  + "during a recovery. Missing rejoin acks are exempt, since they matter "
+                  + "only to a rank in rejoin. A discover is pending only if the rank that "
+                  + "was asked has stopped.",
+              "the next recovery waits for a message that never arrives, or an inode "
+                  + "stays pinned forever.",
               quiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),
           inv(
               "NoncesInv",

@@ -133,9 +133,11 @@ public final class QuietInvariants {
 
   /// In a quiescent state, no rank waits for a resolve, a rejoin or a client's reconnect, and no
   /// rank still records caps that were reported during a recovery. Missing rejoin acks are exempt,
-  /// since they matter only to a rank in rejoin.
+  /// since they matter only to a rank in rejoin. A discover is pending only if the rank that was
+  /// asked has stopped.
   ///
-  /// Without it: the next recovery waits for a message that never arrives.
+  /// Without it: the next recovery waits for a message that never arrives, or an inode stays pinned
+  /// forever.
   static boolean quietRecoveryInv(Model model, TreeMap<Rank, Boolean> recovered) {
     return !recovered.containsValue(false);
   }
@@ -152,7 +154,8 @@ public final class QuietInvariants {
             && recovery.openInos().isEmpty()
             && sessions.reconnectGather().isEmpty()
             && sessions.reconnected().isEmpty()
-            && sessions.rejoin().equals(Rejoin.NONE));
+            && sessions.rejoin().equals(Rejoin.NONE)
+            && !m.discovers().keySet().exists(m.map()::isUp));
   }
 
   /// In a quiescent state, every dirfrag has an owner, and no dirfrag is frozen or freezing.

@@ -7,6 +7,7 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
+import tern.kernel.cache.Discovers;
 import tern.kernel.pinning.RemotePinning;
 import tern.kernel.session.Reconnecting;
 import tern.kernel.session.RejoinedCaps;

@@ -8,6 +8,7 @@ import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
 import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Scene.asking;
 import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.send;
 import static tern.kernel.Scene.taken;
@@ -115,17 +116,23 @@ final class HandleDiscoverReplyTest {
   @Test
   void whoIsNamedIsAskedForADirfrag() {
     var scene = waiting("bound", On.Dir, B).mail(R0, R1, hint(B, true, Dir.NONE, R2, false));
-    assertEquals(taken(scene.at(R1), send(R2, ask(B, true, Dir.NONE))), scene.step(REPLY));
+    assertEquals(
+        taken(asking(scene.at(R1), R2, B, true, Dir.NONE), send(R2, ask(B, true, Dir.NONE))),
+        scene.step(REPLY));
   }
 
   @Test
   void theInodesOwnerIsAskedWhenTheAskerItselfOrNobodyIsNamed() {
     var itself = waiting("bound", On.Dir, B).mail(R2, R1, hint(B, true, Dir.NONE, R1, false));
     var reply = new Event.HandleDiscoverReply(R1, R2);
-    assertEquals(taken(itself.at(R1), send(R0, ask(B, true, Dir.NONE))), itself.step(reply));
+    assertEquals(
+        taken(asking(itself.at(R1), R0, B, true, Dir.NONE), send(R0, ask(B, true, Dir.NONE))),
+        itself.step(reply));
     var nobody =
         waiting("bound", On.Dir, B).mail(R2, R1, hint(B, true, Dir.NONE, Rank.UNKNOWN, true));
-    assertEquals(taken(nobody.at(R1), send(R0, ask(B, true, Dir.NONE))), nobody.step(reply));
+    assertEquals(
+        taken(asking(nobody.at(R1), R0, B, true, Dir.NONE), send(R0, ask(B, true, Dir.NONE))),
+        nobody.step(reply));
   }
 
   @Test
@@ -151,7 +158,9 @@ final class HandleDiscoverReplyTest {
   @Test
   void aPathIsAskedForWhereTheAskerBelievesItsOwnerToBe() {
     var scene = waitingForPath(hint(A, false, B, R1, false));
-    assertEquals(taken(scene.at(R1), send(R0, ask(A, false, B))), scene.step(REPLY));
+    assertEquals(
+        taken(asking(scene.at(R1), R0, A, false, B), send(R0, ask(A, false, B))),
+        scene.step(REPLY));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static tern.kernel.Scene.A;
 import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Scene.asking;
 import static tern.kernel.Scene.send;
 import static tern.kernel.Scene.taken;
 
@@ -34,7 +35,9 @@ final class RetryDiscoverPathTest {
   @Test
   void theOnlyAuthorityIsAsked() {
     assertEquals(
-        taken(drained(single()), send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
+        taken(
+            asking(drained(single()), R0, ROOT, false, A),
+            send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
         single().step(RETRY));
   }
 

@@ -7,6 +7,7 @@ import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
 import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Scene.asking;
 import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.send;
 import static tern.kernel.Scene.taken;
@@ -64,7 +65,7 @@ final class HandleExportDiscoverTest {
   void anInodeThatIsMissingIsAskedForWhereTheDirfragAboveItIs() {
     assertEquals(
         taken(
-            waiting(asked(), On.Dentry, A),
+            asking(waiting(asked(), On.Dentry, A), R0, ROOT, false, A),
             send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
         asked().step(DISCOVER));
   }
@@ -79,10 +80,15 @@ final class HandleExportDiscoverTest {
     var resume = new Context.ResumeExportDiscover(R0, message);
     assertEquals(
         taken(
-            scene
-                .at(R1)
-                .withImport(B, new Import.Discovering(R0, 1))
-                .withWaiting(Vector.of(new Waiter(On.Dir, TreeSet.of(A), resume))),
+            asking(
+                scene
+                    .at(R1)
+                    .withImport(B, new Import.Discovering(R0, 1))
+                    .withWaiting(Vector.of(new Waiter(On.Dir, TreeSet.of(A), resume))),
+                R0,
+                A,
+                true,
+                B),
             send(R0, new Message.MDiscover(1, 1, 1, A, true, B))),
         scene.step(DISCOVER));
   }
@@ -126,7 +132,8 @@ final class HandleExportDiscoverTest {
     var seed = Scene.of("bystander").mail(R0, R1, ASKED).with(R1, m -> m.withMap(failed));
     assertEquals(
         taken(
-            waiting(seed, On.Dentry, A), send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
+            asking(waiting(seed, On.Dentry, A), R0, ROOT, false, A),
+            send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
         seed.step(DISCOVER));
     var repaired =
         Scene.of("bystander", Repair.DeclineWhileDegraded)

@@ -7,6 +7,7 @@ import static tern.kernel.Scene.C;
 import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
+import static tern.kernel.Scene.asking;
 import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.send;
 import static tern.kernel.Scene.taken;
@@ -89,7 +90,9 @@ final class HandleExportPrepTest {
             .withImport(A, new Import.Prepping(R0, 1, TreeSet.of(B), TreeSet.empty()))
             .withWaiting(Vector.of(new Waiter(On.Dir, TreeSet.of(B), resume)));
     assertEquals(
-        taken(expected, send(R0, new Message.MDiscover(1, 1, 1, B, true, Dir.NONE))),
+        taken(
+            asking(expected, R0, B, true, Dir.NONE),
+            send(R0, new Message.MDiscover(1, 1, 1, B, true, Dir.NONE))),
         scene.step(PREP));
   }
 

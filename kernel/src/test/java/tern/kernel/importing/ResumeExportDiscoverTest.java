@@ -6,6 +6,7 @@ import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
 import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Scene.asking;
 import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.disabled;
 import static tern.kernel.Scene.send;
@@ -58,10 +59,15 @@ final class ResumeExportDiscoverTest {
     var scene = found().with(R1, m -> m.withInodes(m.inodes().remove(A)));
     assertEquals(
         taken(
-            resumed(scene)
-                .withWaiting(
-                    Vector.of(
-                        new Waiter(On.Dentry, TreeSet.of(A), scene.at(R1).contexts().head()))),
+            asking(
+                resumed(scene)
+                    .withWaiting(
+                        Vector.of(
+                            new Waiter(On.Dentry, TreeSet.of(A), scene.at(R1).contexts().head()))),
+                R0,
+                ROOT,
+                false,
+                A),
             send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
         scene.step(RESUME));
   }

@@ -7,6 +7,7 @@ import static tern.kernel.Scene.B;
 import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
+import static tern.kernel.Scene.asking;
 import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.send;
 import static tern.kernel.Scene.taken;
@@ -64,7 +65,7 @@ final class ResumeExportPrepTest {
     var again = new Waiter(On.Dir, TreeSet.of(B), scene.at(R1).contexts().head());
     assertEquals(
         taken(
-            resumed(scene).withWaiting(Vector.of(again)),
+            asking(resumed(scene).withWaiting(Vector.of(again)), R0, B, true, Dir.NONE),
             send(R0, new Message.MDiscover(1, 1, 1, B, true, Dir.NONE))),
         scene.step(RESUME));
   }

@@ -11,6 +11,7 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
+import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -309,6 +310,11 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
                             NOTHING,
                             new Remote(TreeMap.empty(), TreeSet.of(B), NOBODY, false)))),
         broken(
+            "ReferencesInv",
+            "the inode at which a pending discover starts is trimmed",
+            1,
+            m -> Scene.asking(m.withInodes(m.inodes().remove(B)), rank(0), B, true, Dir.NONE)),
+        broken(
             "LocksExclusiveInv",
             "a request has a lock above a tree that is exported",
             0,
@@ -434,6 +440,11 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             "a resolve is still to come though no rank recovers",
             1,
             m -> m.withRecovery(m.recovery().withResolveGather(TreeSet.of(rank(0))))),
+        broken(
+            "QuietRecoveryInv",
+            "a discover to an active rank is lost",
+            1,
+            m -> Scene.asking(m, rank(0), Dir.ROOT, false, A)),
         broken(
             "QuietRecoveryInv",
             "a rejoin still waits for resolves",

@@ -315,50 +315,6 @@ final class FollowTest {
   }
 
   @Test
-  void whatWasAskedARankThatHasFailedIsAskedAgain() {
-    var scene = Scene.of("lookup");
-    var bound = new Context.RetryDiscoverPath(A, B);
-    UnaryOperator<Mds> waits =
-        m ->
-            m.withMap(m.map().withState(R0, State.RESOLVE))
-                .withCache(m.cache().remove(A))
-                .withWaiting(
-                    Vector.of(
-                        new Waiter(On.Dir, TreeSet.of(A), bound),
-                        new Waiter(On.Dir, TreeSet.of(A), bound)));
-    var asking =
-        scene
-            .with(R1, waits)
-            .published(R1, scene.at(R1).map().withState(R0, State.REJOIN).nextEpoch());
-    var after = asking.then(new Event.HandleMdsMap(R1, 1));
-    assertEquals(
-        Vector.of(new Message.MDiscover(2, 1, 1, A, true, Dir.NONE)),
-        after.channel(R1, R0).filter(Message.MDiscover.class::isInstance));
-  }
-
-  @Test
-  void anInodeThatWasAskedForIsAskedForAgain() {
-    var scene = Scene.of("one");
-    var bound = new Context.RetryDiscoverPath(ROOT, A);
-    var asking =
-        scene
-            .with(
-                R1,
-                m ->
-                    m.withMap(m.map().withState(R0, State.RESOLVE))
-                        .withWaiting(Vector.of(new Waiter(On.Dentry, TreeSet.of(A), bound))))
-            .published(R1, scene.at(R1).map().withState(R0, State.REJOIN).nextEpoch());
-    var after = asking.then(new Event.HandleMdsMap(R1, 1));
-    assertEquals(new Message.MDiscover(2, 1, 1, ROOT, false, A), after.channel(R1, R0).last());
-    var other = asking.with(R1, m -> m.withMap(m.map().withState(R0, State.ACTIVE)));
-    assertFalse(
-        other
-            .then(new Event.HandleMdsMap(R1, 1))
-            .channel(R1, R0)
-            .exists(Message.MDiscover.class::isInstance));
-  }
-
-  @Test
   void whatComesBackIsWhatWasThere() {
     for (var r : Vector.of(R0, R1, R2)) {
       var after = Comeback.failed(Scene.of("bound"), r).rest();

@@ -70,6 +70,7 @@ final class KernelTypes {
     Function<Value, Rank> rank = value -> ranks.apply(rank(value));
     return new Codecs()
         .optional(Recovery.class, Map.of("openInos", Value.tuple(), "rejoinEnded", NO))
+        .optional(Mds.class, Map.of("discovers", Value.tuple()))
         .optional(Session.class, Map.of("closeDeferred", NO))
         .optional(SessionMap.class, Map.of("blacklist", Value.set()))
         .optional(

@@ -36,9 +36,10 @@ final class RankChanges extends Changes<Mds> {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
   /// The fields of a rank's state that are left out when changes are printed field by field.
-  /// `contexts` changes in most steps, `draining` is bookkeeping, and a change to `askedToStop` is
-  /// already described as a request to the monitor.
-  private static final List<String> OMITTED = List.of("contexts", "draining", "askedToStop");
+  /// `contexts` changes in most steps, `draining` is bookkeeping, `discovers` follows from the
+  /// messages, and a change to `askedToStop` is already described as a request to the monitor.
+  private static final List<String> OMITTED =
+      List.of("contexts", "draining", "discovers", "askedToStop");
 
   private RankChanges(Mds before, Mds after) {
     super(before, after);

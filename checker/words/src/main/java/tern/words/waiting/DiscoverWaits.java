@@ -6,6 +6,7 @@ import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.cache.PendingDiscover;
 
 /// Describes the replicas that a rank has requested with `MDiscover` and is still waiting for.
 record DiscoverWaits(ClusterView view) {
@@ -47,6 +48,19 @@ record DiscoverWaits(ClusterView view) {
         activity,
         "a replica of " + d,
         () -> discover(r, request, reply).or(() -> new Recoveries(view).beforeRejoin(r)),
+        "no discover request or reply is in flight");
+  }
+
+  /// Returns the wait for the reply to a pending discover.
+  Wait reply(Activity activity, Rank from, PendingDiscover pending) {
+    var r = activity.at();
+    Predicate<Message.MDiscover> request = m -> m.stamped(0, 0, 0).equals(pending.message());
+    return new Wait(
+        activity,
+        "r" + from + "'s reply to a discover that starts at " + pending.base(),
+        () ->
+            discover(r, request, pending::isAnsweredBy)
+                .or(() -> new Recoveries(view).beforeRejoin(r)),
         "no discover request or reply is in flight");
   }
 

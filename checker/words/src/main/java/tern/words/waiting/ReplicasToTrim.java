@@ -91,6 +91,11 @@ record ReplicasToTrim(Stops stop) {
           .forEach(
               x -> waits.add(new ContextWaits(view).condition(stop.activity(), waiter.on(), x)));
     }
+    for (var asked : m.discovers()) {
+      for (var pending : asked._2.filter(it -> it.base().equals(d))) {
+        waits.add(new DiscoverWaits(view).reply(stop.activity(), asked._1, pending));
+      }
+    }
     return waits;
   }
 
