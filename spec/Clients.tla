@@ -100,7 +100,8 @@ ClientHandleSession(c, r) ==
 (* The client learns that a cap has moved to another rank (CapExport) or   *)
 (* has arrived from another rank (CapImport). The two messages may arrive  *)
 (* in either order, with the same result. If the cap came from a replica   *)
-(* holder, the client releases it there.                                   *)
+(* holder, the client releases it there. A change of a cap's permissions   *)
+(* (CapGrant) only sets its seq, whatever its id.                          *)
 (*                                                                         *)
 (* Replaced_: whether the incarnation that the message names as the cap's  *)
 (* peer has been replaced. Its successor restarts the cap ids.             *)
@@ -160,9 +161,15 @@ LOCAL CapImport(k, r, message) ==
         auth == IF counts THEN [added EXCEPT !.authCap = Put(@, d, r)] ELSE added
     IN IF HasExported(k, message) THEN RemoveCap(auth, d, message.peer.rank) ELSE auth
 
+LOCAL CapGrant(k, r, message) ==
+    LET d == message.dir
+    IN IF HasCap(k, d, r) THEN AddCap(k, d, r, [k.caps[d][r] EXCEPT !.seq = message.seq]) ELSE k
+
 LOCAL Capped(k, r, message) ==
     IF r \notin DOMAIN k.sessions THEN k
-    ELSE IF message.type = "CapExport" THEN CapExport(k, r, message) ELSE CapImport(k, r, message)
+    ELSE CASE message.type = "CapExport" -> CapExport(k, r, message)
+           [] message.type = "CapImport" -> CapImport(k, r, message)
+           [] message.type = "CapGrant" -> CapGrant(k, r, message)
 
 (* Whether the client releases the cap that a replica holder had issued.   *)
 (* The rank compares the cap's seq, but not its mseq.                      *)
@@ -203,12 +210,12 @@ ClientHandleCaps(c, r) ==
         leaves == known /\ IsUnmounting(k)
         p == message.peer.rank
         next == Capped(k, r, message)
-        opens == p \in DOMAIN next.sessions /\ p \notin DOMAIN k.sessions
+        opens == DOMAIN next.sessions # DOMAIN k.sessions
         dies == AboutOtherCap(k, r, message) \/ (opens /\ HasNoAddress(p) /\ ~OpenWhenUp)
         aborted == IF opens THEN [k EXCEPT !.sessions = Put(@, p, "OpenMdsSessionAddress")]
                    ELSE [k EXCEPT !.sessions = Put(@, r, "AddUpdateCapId")]
         asked == IF opens THEN Speak(Take(c, r), c, p, [type |-> "RequestOpen"]) ELSE Take(c, r)
-    IN /\ Takes(c, r, {"CapExport", "CapImport"})
+    IN /\ Takes(c, r, {"CapExport", "CapImport", "CapGrant"})
        /\ ~Awaits(k, message)
        /\ clients' = [clients EXCEPT ![c] = IF leaves THEN k ELSE IF dies THEN aborted ELSE next]
        /\ calls' = IF leaves THEN AnswerUnmounting(c, k, r, message)

@@ -309,6 +309,7 @@ Environment ==
     \/ \E c \in Clients : BlacklistClient(c)
     \/ \E c \in Clients, r \in Ranks : ResetSession(c, r)
     \/ \E r \in Ranks, d \in Dirs : GatherCaps(r, d)
+    \/ \E r \in Ranks : ReissueCaps(r)
     \/ \E r \in Ranks, d \in Dirs : SendSnapUpdate(r, d)
 
 (* Faults. A failure is two steps in either order: the daemon halts, and   *)

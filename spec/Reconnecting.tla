@@ -7,7 +7,7 @@
 (* rejoin. An owner that is also in rejoin records them, and opens         *)
 (* sessions for their clients before it answers.                           *)
 (***************************************************************************)
-EXTENDS Sessions
+EXTENDS Freezing, Sessions
 
 (* The session map after replay: every session in the journal is open,     *)
 (* whether or not its client knows of it.                                  *)
@@ -90,40 +90,46 @@ ReconnectTick(r, c) ==
        /\ UNCHANGED budget
 
 ---------------------------------------------------------------------------
-(* Reissues a cap under its old id, unless the client already has a cap    *)
-(* here (CInode::reconnect_cap).                                           *)
+(* Recreates a cap under its old id (CInode::reconnect_cap). If the client *)
+(* already has a cap here, the two merge, which raises its seq.            *)
 LOCAL Reclaim(t, d, c, capId) ==
     LET caps == CapsOn(t.mds, d)
         fresh == [capId |-> capId, seq |-> 0, mseq |-> 0, importing |-> FALSE]
-    IN IF c \in DOMAIN caps THEN t
+    IN IF c \in DOMAIN caps THEN WithCaps(t, d, [caps EXCEPT ![c].seq = @ + 1])
        ELSE [WithCaps(t, d, Put(caps, c, fresh)) EXCEPT !.mds.sessionMap.lastCapId = @ + 1]
-
-LOCAL TellImport(t, d, c, cap, peer) ==
-    TellCounted(WithCaps(t, d, Put(CapsOn(t.mds, d), c, cap)), c,
-                [type |-> "CapImport", dir |-> d, capId |-> cap.capId, seq |-> cap.seq, mseq |-> cap.mseq,
-                 peer |-> peer, release |-> FALSE])
-
-(* Reissues the reconnected caps on the dirfrags `own`, which this rank    *)
-(* owns (Server::handle_client_reconnect).                                 *)
-ReconnectCaps(t, own) ==
-    LET reconnected == t.mds.sessionMap.reconnected
-        one(x, d) == LET next(y, c) == Reclaim(y, d, c, reconnected[d][c])
-                     IN FoldClients(next, x, DOMAIN reconnected[d])
-    IN FoldDown(one, t, DOMAIN reconnected \cap own)
-
-(* The `peer` field of a message about a cap that has not moved. *)
-LOCAL Nowhere == [capId |-> 0, seq |-> 0, mseq |-> 0, rank |-> NoRank, instance |-> 0]
 
 LOCAL Forget(t, d) == [t EXCEPT !.mds.sessionMap.reconnected = Drop(@, {d})]
 
-(* Sends the clients their reconnected caps on the dirfrags `own` again    *)
-(* (MDCache::reissue_all_caps).                                            *)
-ReissueCaps(t, own) ==
+(* Recreates the reconnected caps on the dirfrags `own`, which this rank   *)
+(* owns (Server::handle_client_reconnect). The clients get no message.     *)
+ReconnectCaps(t, own) ==
     LET reconnected == t.mds.sessionMap.reconnected
-        tell(x, d, c) == TellImport(x, d, c, [CapsOn(x.mds, d)[c] EXCEPT !.seq = @ + 1], Nowhere)
-        one(x, d) == LET next(y, c) == tell(y, d, c)
+        one(x, d) == LET next(y, c) == Reclaim(y, d, c, reconnected[d][c])
                      IN Forget(FoldClients(next, x, DOMAIN reconnected[d]), d)
     IN FoldDown(one, t, DOMAIN reconnected \cap own)
+
+(***************************************************************************)
+(* ReissueCaps(r)      WHO: a recovered rank                               *)
+(* CEPH: MDCache::reissue_all_caps, Locker::issue_caps                     *)
+(* The rank serves again, and grants or revokes permissions of the caps    *)
+(* that clients have reconnected. Ceph does so only if the permissions     *)
+(* change, which is not modelled, so this step may never happen. It skips  *)
+(* subtrees that are freezing or frozen.                                   *)
+(***************************************************************************)
+LOCAL Unissued(m, d) ==
+    LET caps == CapsOn(m, d)
+    IN {c \in DOMAIN caps : caps[c].seq = 0 /\ ~caps[c].importing /\ MayFindIdle(m, c)}
+
+ReissueCaps(r) ==
+    LET m == mds[r]
+        dirs == {d \in DOMAIN m.sessionMap.caps \cap Held(m) : CanAuthPin(m, d) /\ Unissued(m, d) # {}}
+        grant(x, d, c) == TellCounted([x EXCEPT !.mds.sessionMap.caps[d][c].seq = 1], c,
+                                      [type |-> "CapGrant", dir |-> d, seq |-> 1])
+        in(x, d) == LET next(y, c) == grant(y, d, c) IN FoldClients(next, x, Unissued(m, d))
+    IN /\ dirs # {}
+       /\ ServesClients(r)
+       /\ Act(r, FoldDown(in, Begin(m), dirs))
+       /\ UNCHANGED budget
 
 (* The reconnected caps on the dirfrags `theirs` of another rank, which    *)
 (* the rejoin to that rank carries.                                        *)
@@ -155,9 +161,11 @@ LOCAL ImportCap(t, d, c, from, capId) ==
     LET made == Reclaim(t, d, c, capId)
         cap == CapsOn(made.mds, d)[c]
         sent == IF cap.seq = 0 THEN [cap EXCEPT !.seq = 1, !.mseq = @ + 1] ELSE cap
-    IN TellImport(made, d, c, sent,
-                  [capId |-> capId, seq |-> 0, mseq |-> 0, rank |-> from,
-                   instance |-> t.mds.map.incarnation[from]])
+        peer == [capId |-> capId, seq |-> 0, mseq |-> 0, rank |-> from,
+                 instance |-> t.mds.map.incarnation[from]]
+    IN TellCounted(WithCaps(made, d, Put(CapsOn(made.mds, d), c, sent)), c,
+                   [type |-> "CapImport", dir |-> d, capId |-> sent.capId, seq |-> sent.seq,
+                    mseq |-> sent.mseq, peer |-> peer, release |-> FALSE])
 
 ImportRejoinedCaps(t, imports, met) ==
     LET one(x, d, c) == LET next(y, q) == ImportCap(y, d, c, q, imports[d][c][q])

@@ -79,7 +79,7 @@ LOCAL AnswerRejoins(t) ==
                              !.mds.sessionMap.rejoin.capImports = Empty]
         answered == SendAcks(RaiseNonces(ReconnectCaps(settled, Own(t.mds)), to), to,
                              rejoin.capImports, rejoin.sessions)
-    IN RejoinMaybeDone(ReissueCaps(answered, Own(t.mds)))
+    IN RejoinMaybeDone(answered)
 
 (* Continues after all ranks have declared their replicas                  *)
 (* (MDCache::rejoin_gather_finish). Before it answers them, this rank      *)

@@ -423,6 +423,10 @@ public sealed interface Event {
   /// caps that it has issued on the file. Ceph: `MDCache::broadcast_quota_to_client`.
   record GatherCaps(Rank r, Dir d) implements AtRank, Environment {}
 
+  /// A recovered rank grants or revokes permissions of the caps that clients have reconnected.
+  /// Ceph: `MDCache::reissue_all_caps`.
+  record ReissueCaps(Rank r) implements AtRank, Environment {}
+
   /// A rank announces a new, durable snapshot of a directory to all other ranks. Ceph:
   /// `MDCache::send_snap_update`.
   record SendSnapUpdate(Rank r, Dir d) implements AtRank, Environment {}

@@ -34,6 +34,7 @@ import tern.kernel.session.Blacklisting;
 import tern.kernel.session.CapExports;
 import tern.kernel.session.CapReleases;
 import tern.kernel.session.Reconnecting;
+import tern.kernel.session.RejoinedCaps;
 import tern.kernel.session.Sessions;
 import tern.kernel.stopping.Maps;
 import tern.kernel.stopping.Shutdown;
@@ -184,6 +185,7 @@ public final class Kernel {
       case Event.TrimInode(_, var d) -> Wishes.trimInode(turn, d);
       case Event.TrimEmptyImport(_, var d) -> Wishes.trimEmptyImport(turn, d);
       case Event.GatherCaps(_, var d) -> CapExports.gatherCaps(turn, d);
+      case Event.ReissueCaps _ -> RejoinedCaps.reissueCaps(turn);
       case Event.SendSnapUpdate(_, var d) -> Snapshots.sendSnapUpdate(turn, d);
       case Event.StartSegment _ -> Segment.startSegment(turn);
       case Event.Halt _ -> Halting.halt(turn, input);

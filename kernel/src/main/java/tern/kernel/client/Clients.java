@@ -55,8 +55,8 @@ public final class Clients {
         : NO_MESSAGE;
   }
 
-  /// Handles a rank's message that a cap has moved to or from another rank. TLA+:
-  /// `ClientHandleCaps`. Ceph: `Client::handle_caps`.
+  /// Handles a rank's message that a cap has moved to or from another rank, or has other
+  /// permissions. TLA+: `ClientHandleCaps`. Ceph: `Client::handle_caps`.
   private static Reaction clientHandleCaps(
       Rules rules, ClientState k, Rank r, @Nullable Call call, TreeSet<Rank> down) {
     if (!(call instanceof Call.OfCap said)) {
@@ -218,6 +218,8 @@ public final class Clients {
           isAboutOtherCap(k, r, message)
               ? new Reaction.Died(k.with(r, Standing.OTHER_CAP))
               : new Reaction.Taken(capImport(rules, k, r, message), givenBack(rules, k, message));
+      case Call.CapGrant(var d, var seq) ->
+          taken(k.has(d, r) ? k.put(d, r, k.cap(d, r).withSeq(seq)) : k);
     };
   }
 

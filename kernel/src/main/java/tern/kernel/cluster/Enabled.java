@@ -349,6 +349,9 @@ public final class Enabled {
     if (budget.gathers() > 0) {
       all = all.appendAll(each(m.cache().keySet(), d -> new Event.GatherCaps(r, d)));
     }
+    if (m.incarnation() > 1 && !m.sessionMap().caps().isEmpty()) {
+      all = all.append(new Event.ReissueCaps(r));
+    }
     if (budget.snapshots() > 0) {
       all = all.appendAll(each(m.inodes().keySet(), d -> new Event.SendSnapUpdate(r, d)));
     }

@@ -256,8 +256,7 @@ public final class Rejoins {
                     .withRejoinAckSent(x.rejoinAckSent().addAll(to)));
     var own = own(t.mds());
     var claimed = RejoinedCaps.reconnectCaps(RejoinedCaps.told(settled), own);
-    return RejoinedCaps.reissueCaps(
-            answer(raiseNonces(claimed, to), to, rejoin, rejoin.sessions()), own)
+    return answer(raiseNonces(claimed, to), to, rejoin, rejoin.sessions())
         .then(Rejoins::rejoinMaybeDone);
   }
 

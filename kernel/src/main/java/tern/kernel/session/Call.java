@@ -51,6 +51,10 @@ public sealed interface Call {
     }
   }
 
+  /// A rank's notice that the permissions of a cap have changed. The model omits the permissions.
+  /// Ceph: `CEPH_CAP_OP_GRANT`, `CEPH_CAP_OP_REVOKE`.
+  record CapGrant(Dir dir, int seq) implements OfCap {}
+
   /// A client's request to open a session, on a new connection. Ceph: `CEPH_SESSION_REQUEST_OPEN`.
   record RequestOpen() implements FromClient {}
 

@@ -22,8 +22,8 @@ public record Cap(int capId, int seq, int mseq, boolean importing) {
   }
 
   /// Returns this cap as it is after being imported from another rank's rejoin message. A new cap
-  /// counts one migration and one message to the client. A cap that this rank has already sent to
-  /// the client is returned unchanged. TLA+: `sent` of `ImportCap`.
+  /// counts one migration and one message to the client. A cap that the client already had at this
+  /// rank is returned unchanged. TLA+: `sent` of `ImportCap`.
   Cap migrated() {
     return seq == 0 ? new Cap(capId, 1, mseq + 1, importing) : this;
   }

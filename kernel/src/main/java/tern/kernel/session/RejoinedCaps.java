@@ -1,10 +1,10 @@
 package tern.kernel.session;
 
+import static tern.kernel.cache.Freezing.canAuthPin;
 import static tern.kernel.session.Sessions.fold;
 import static tern.kernel.session.Sessions.tellCounted;
 import static tern.kernel.session.Sessions.with;
 
-import io.vavr.Function4;
 import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -15,6 +15,8 @@ import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
+import tern.kernel.Transition;
+import tern.kernel.Turn;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap.Imported;
 import tern.kernel.session.Cap.Peer;
@@ -24,51 +26,65 @@ import tern.kernel.session.Cap.Peer;
 ///
 /// TLA+: module `Reconnecting`. Ceph: `MDCache`.
 public final class RejoinedCaps {
-  /// The placeholder for the previous rank (`peer`) in a cap import message, used when the cap has
-  /// not moved between ranks.
-  private static final Peer NOWHERE = new Peer(0, 0, 0, Rank.NONE, 0);
-
   private RejoinedCaps() {}
 
   /// Recreates the caps that reconnecting clients have reported on `own`, the dirfrags that this
-  /// rank owns. TLA+: `ReconnectCaps`. Ceph: `Server::handle_client_reconnect`.
+  /// rank owns, and forgets those reports. The clients get no message. TLA+: `ReconnectCaps`. Ceph:
+  /// `Server::handle_client_reconnect`.
   public static Step reconnectCaps(Step t, TreeSet<Dir> own) {
-    return eachOwn(t, own, RejoinedCaps::reclaim);
-  }
-
-  /// Sends reconnecting clients the caps that this rank has recreated for them in `own`, the
-  /// dirfrags that it owns. The rank then forgets which caps the clients had reported in those
-  /// dirfrags. TLA+: `ReissueCaps`. Ceph: `MDCache::reissue_all_caps`.
-  public static Step reissueCaps(Step t, TreeSet<Dir> own) {
-    return back(t, own)
-        .foldLeft(
-            eachOwn(t, own, (x, d, c, _) -> tell(x, d, c, capOf(x, d, c).sent(), NOWHERE)),
-            RejoinedCaps::forget);
-  }
-
-  private static TreeSet<Dir> back(Step t, TreeSet<Dir> own) {
-    return own.filter(t.mds().sessionMap().reconnected()::containsKey);
-  }
-
-  private static Step eachOwn(
-      Step t, TreeSet<Dir> own, Function4<Step, Dir, Client, Integer, Step> next) {
+    var reconnected = t.mds().sessionMap().reconnected();
     return t.foldDown(
-        back(t, own),
+        own.filter(reconnected::containsKey),
         (x, d) -> {
-          var caps = x.mds().sessionMap().reconnected().get(d).get();
-          return fold(x, caps.keySet(), (y, c) -> next.apply(y, d, c, caps.get(c).get()));
+          var caps = reconnected.get(d).get();
+          return forget(fold(x, caps.keySet(), (y, c) -> reclaim(y, d, c, caps.get(c).get())), d);
         });
+  }
+
+  /// Grants or revokes permissions of the caps that clients have reconnected, outside freezing and
+  /// frozen subtrees. Ceph does so only if the permissions change, so this event may never happen.
+  /// TLA+: `ReissueCaps`. Ceph: `MDCache::reissue_all_caps`, `Locker::issue_caps`.
+  public static Transition reissueCaps(Turn turn) {
+    return turn.serving()
+        .when("dirs # {}", m -> !reissuable(m).isEmpty())
+        .act(t -> reissueCaps(t, reissuable(t.mds())));
+  }
+
+  /// Sends a grant for each cap in `dirs` that has not been sent since its client reconnected.
+  public static Step reissueCaps(Step t, TreeSet<Dir> dirs) {
+    return t.foldDown(dirs, (x, d) -> fold(x, unissued(x.mds(), d), (y, c) -> grant(y, d, c)));
+  }
+
+  private static TreeSet<Dir> reissuable(Mds m) {
+    return TreeSet.ofAll(m.sessionMap().caps().keySet())
+        .filter(d -> m.holds(d) && canAuthPin(m, d) && !unissued(m, d).isEmpty());
+  }
+
+  /// Returns the clients with an open session whose caps on the file in `d` have not been sent
+  /// since they reconnected. TLA+: `Unissued`.
+  private static TreeSet<Client> unissued(Mds m, Dir d) {
+    return TreeSet.ofAll(
+        m.sessionMap()
+            .capsOn(d)
+            .filter((c, cap) -> cap.seq() == 0 && !cap.importing() && Sessions.isOpen(m, c))
+            .keySet());
+  }
+
+  private static Step grant(Step t, Dir d, Client c) {
+    var cap = capOf(t, d, c).sent();
+    return tellCounted(store(t, d, c, cap), c, new Call.CapGrant(d, cap.seq()));
   }
 
   private static Step forget(Step t, Dir d) {
     return with(t, map -> map.withoutReconnected(d));
   }
 
-  /// Recreates a cap with the id that its client has reported, unless the client already has a cap
-  /// on that file at this rank. TLA+: `Reclaim`. Ceph: `CInode::reconnect_cap`.
+  /// Recreates a cap with the id that its client has reported. If the client already has a cap on
+  /// that file at this rank, the two merge, which raises its sequence number. TLA+: `Reclaim`.
+  /// Ceph: `CInode::reconnect_cap`.
   private static Step reclaim(Step t, Dir d, Client c, int capId) {
     return t.mds().sessionMap().capsOn(d).containsKey(c)
-        ? t
+        ? store(t, d, c, capOf(t, d, c).sent())
         : with(t, map -> map.withReclaimed(d, c, new Cap(capId, 0, 0, false), true));
   }
 
@@ -76,13 +92,8 @@ public final class RejoinedCaps {
     return t.mds().sessionMap().capsOn(d).get(c).get();
   }
 
-  /// Stores a cap, and sends its client a message that this rank has imported the cap. TLA+:
-  /// `TellImport`. Ceph: `MDCache::do_cap_import`.
-  private static Step tell(Step t, Dir d, Client c, Cap cap, Peer peer) {
-    return tellCounted(
-        with(t, map -> map.withReclaimed(d, c, cap, false)),
-        c,
-        new Call.CapImport(d, cap.capId(), cap.seq(), cap.mseq(), peer));
+  private static Step store(Step t, Dir d, Client c, Cap cap) {
+    return with(t, map -> map.withReclaimed(d, c, cap, false));
   }
 
   /// Returns the caps that reconnecting clients have reported on `theirs`, a set of dirfrags that
@@ -169,11 +180,13 @@ public final class RejoinedCaps {
   }
 
   /// Imports one cap from a rejoin message, or reuses the client's existing cap, and sends the
-  /// client an import message. TLA+: `ImportCap`.
+  /// client an import message. TLA+: `ImportCap`. Ceph: `MDCache::do_cap_import`.
   private static Step importCap(Step t, Dir d, Client c, Rank from, int capId) {
     var peer = new Peer(capId, 0, 0, from, t.mds().map().incarnationOf(from));
     var made = reclaim(t, d, c, capId);
-    return tell(made, d, c, capOf(made, d, c).migrated(), peer);
+    var cap = capOf(made, d, c).migrated();
+    return tellCounted(
+        store(made, d, c, cap), c, new Call.CapImport(d, cap.capId(), cap.seq(), cap.mseq(), peer));
   }
 
   /// Returns the caps imported from the rejoin message of rank `from`, in the form in which the

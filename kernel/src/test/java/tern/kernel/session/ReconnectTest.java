@@ -16,12 +16,14 @@ import tern.kernel.Event;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Repair;
 import tern.kernel.Scene;
+import tern.kernel.Step;
 import tern.kernel.client.ClientState.Held;
 import tern.kernel.journal.Entry;
 
 /// Tests how clients reconnect to a rank that has restarted.
 final class ReconnectTest {
   private static final Cap.Peer FROM_R0 = new Cap.Peer(1, 1, 0, R0, 1);
+  private static final Event.AtRank REISSUE = new Event.ReissueCaps(R0);
   private static final Vector<Call> OUTBOX = Vector.of(new Call.SessionOpen());
 
   /// Returns a scene in which rank 0, which had the client's session and cap, has restarted and
@@ -87,8 +89,59 @@ final class ReconnectTest {
   @Test
   void aCapOnWhatTheRankOwnsGoesOnUnderItsNumber() {
     var scene = waiting().rest();
+    assertEquals(TreeMap.of(C1, new Cap(1, 0, 0, false)), scene.at(R0).sessionMap().capsOn(A));
+    assertEquals(TreeMap.of(A, TreeMap.of(R0, new Held(1, 0, 0))), scene.at(C1).caps());
+    assertEquals(0, scene.at(R0).sessionMap().session(C1).pushSeq(), "no cap message");
+  }
+
+  @Test
+  void reissueCapsSendsOneGrantForAReconnectedCap() {
+    var scene = waiting().rest().then(REISSUE);
+    assertEquals(Vector.of(new Call.CapGrant(A, 1)), scene.line(C1, R0).down());
     assertEquals(TreeMap.of(C1, new Cap(1, 1, 0, false)), scene.at(R0).sessionMap().capsOn(A));
-    assertEquals(TreeMap.of(A, TreeMap.of(R0, new Held(1, 1, 0))), scene.at(C1).caps());
+    assertEquals(1, scene.at(R0).sessionMap().session(C1).pushSeq());
+    assertEquals(Scene.disabled("dirs # {}"), scene.step(REISSUE));
+    assertEquals(
+        TreeMap.of(A, TreeMap.of(R0, new Held(1, 1, 0))),
+        scene.then(new Event.ClientHandleCaps(C1, R0)).at(C1).caps());
+  }
+
+  @Test
+  void reissueCapsWaitsUntilTheRankIsActive() {
+    var scene = waiting().until(R0, m -> !m.sessionMap().caps().isEmpty());
+    assertEquals(State.REJOIN, scene.at(R0).state());
+    assertFalse(scene.cluster().enabled(scene.model()).contains(REISSUE));
+    assertTrue(scene.rest().cluster().enabled(scene.model()).contains(REISSUE));
+  }
+
+  @Test
+  void reissueCapsSkipsAFreezingSubtreeAndAStaleSession() {
+    var scene = waiting().rest();
+    var freezing = scene.then(new Event.ExportDir(R0, A, R1));
+    var stale = scene.then(new Event.ClientGone(C1), new Event.FindIdleSessions(R0, C1));
+    assertEquals(Scene.disabled("dirs # {}"), freezing.step(REISSUE));
+    assertEquals(Scene.disabled("dirs # {}"), stale.step(REISSUE));
+  }
+
+  @Test
+  void aGrantForACapThatTheClientLacksChangesNothing() {
+    var scene = Scene.of("clientKnown");
+    assertEquals(
+        scene.at(C1),
+        scene
+            .tells(R1, C1, new Call.CapGrant(A, 1))
+            .then(new Event.ClientHandleCaps(C1, R1))
+            .at(C1));
+  }
+
+  @Test
+  void aCapFromARejoinMergesWithAReconnectedCapWithoutCountingAMigration() {
+    var scene = waiting().rest();
+    var came = Rejoin.of(R1, TreeMap.of(A, TreeMap.of(C1, 7)));
+    var step =
+        RejoinedCaps.importRejoinedCaps(
+            Step.begin(scene.model().rules(), scene.at(R0)), came, TreeSet.of(C1));
+    assertEquals(TreeMap.of(C1, new Cap(1, 1, 0, false)), step.mds().sessionMap().capsOn(A));
   }
 
   @Test

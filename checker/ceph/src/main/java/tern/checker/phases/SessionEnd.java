@@ -103,6 +103,7 @@ public final class SessionEnd {
     return switch (call) {
       case Call.CapExport it -> Set.of(it.dir());
       case Call.CapImport it -> Set.of(it.dir());
+      case Call.CapGrant it -> Set.of(it.dir());
       case Call.OfSession _, Call.Reconnect _, Call.FromClient _ -> k.caps().keySet().toJavaSet();
     };
   }

@@ -433,7 +433,7 @@ public final class Labels {
       case Event.ClientHandleCaps _ ->
           action(
               "Note where the cap is",
-              "The client learns that one of its caps has moved, and records which rank issues it now.");
+              "The client learns that one of its caps has moved or has other permissions, and records which rank issues it.");
       case Event.ClientReconnect _ ->
           action(
               "Reconnect to {r}",
@@ -543,6 +543,10 @@ public final class Labels {
           action(
               "Gather the caps on {d}",
               "A quota has changed, so the authority asks for the caps that other ranks have issued on replicas.");
+      case Event.ReissueCaps _ ->
+          action(
+              "Reissue the reconnected caps",
+              "The rank has recovered, and grants or revokes permissions of the caps that its clients have reconnected.");
       case Event.SendSnapUpdate _ ->
           action(
               "Announce a snapshot of {d}",
@@ -643,6 +647,7 @@ public final class Labels {
               m.capId(),
               "I now issue your cap on @",
               peer(m.peer(), " was %s", ", as before") + (m.release() ? ", to be released" : ""));
+      case Call.CapGrant m -> label(m, m.dir(), "Your cap on @ has other permissions");
       case Call.RequestOpen m -> label(m, Dir.NONE, "A session, please");
       case Call.RequestClose m -> numbered(m, m.seq(), "Close my session, please");
       case Call.FlushMsgAck m -> numbered(m, m.seq(), "I have all your messages");
