@@ -118,12 +118,18 @@ RunContext(r, kind, Handle(_, _)) ==
        IN Apply(r, ThenDrain(t), net, maps)
     /\ UNCHANGED budget
 
-(* The oldest submitted journal entry becomes durable, and rank r runs its *)
-(* completion handler.                                                     *)
+(* Rank r runs the completion handler of its oldest journal entry, which   *)
+(* becomes durable, or of its oldest sync. A sync waits for all earlier    *)
+(* entries. An entry need not wait for an earlier sync, because            *)
+(* MDLog::wait_for_safe queues the sync's completion a second time.        *)
 Complete(r, kinds, Handle(_, _)) ==
     /\ mds[r].journal # <<>>
-    /\ Head(mds[r].journal).kind \in kinds
-    /\ Act(r, Handle(Begin([mds[r] EXCEPT !.journal = Tail(@)]), Head(mds[r].journal)))
+    /\ LET journal == mds[r].journal
+           passed(k) == k < Len(journal) /\ journal[k].kind \in {"ExportGo"} \ kinds
+           i == CHOOSE k \in DOMAIN journal : ~passed(k) /\ \A j \in 1..(k - 1) : passed(j)
+           rest == SubSeq(journal, 1, i - 1) \o SubSeq(journal, i + 1, Len(journal))
+       IN /\ journal[i].kind \in kinds
+          /\ Act(r, Handle(Begin([mds[r] EXCEPT !.journal = rest]), journal[i]))
     /\ UNCHANGED budget
 
 (***************************************************************************)

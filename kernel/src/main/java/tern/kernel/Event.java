@@ -23,7 +23,8 @@ public sealed interface Event {
   /// An event that runs the first continuation ([Context]) in a rank's queue.
   sealed interface RunsContext extends AtRank {}
 
-  /// An event in which a rank's oldest pending journal entry becomes durable.
+  /// An event in which a rank's oldest pending journal entry becomes durable, or its oldest sync of
+  /// the journal ends.
   sealed interface Completes extends AtRank {}
 
   /// An event in which a rank consumes the first message from a client.

@@ -148,20 +148,20 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
             .with(m -> m.withDraining(!m.contexts().isEmpty())));
   }
 
-  /// Makes the oldest pending journal entry durable and runs `handler` as its callback, if the
-  /// entry has the given type. TLA+: `Complete`.
+  /// Completes a journal entry of the given type that is due ([Entry#due]), and runs `handler` as
+  /// its callback. TLA+: `Complete`.
   public <E extends Entry> Transition complete(Class<E> kind, BiFunction<Step, E, Step> handler) {
     return complete(kind::isInstance, (t, entry) -> handler.apply(t, kind.cast(entry)));
   }
 
-  /// Makes the oldest pending journal entry durable and runs `handler` as its callback, if the
-  /// entry satisfies the predicate `kind`.
+  /// Completes a journal entry that is due and satisfies the predicate `kind`, and runs `handler`
+  /// as its callback.
   public Transition complete(Predicate<Entry> kind, BiFunction<Step, Entry, Step> handler) {
+    var due = Entry.due(mds.journal()).find(kind);
     return when("mds[r].journal # <<>>", m -> !m.journal().isEmpty())
-        .when("Head(mds[r].journal).kind \\in kinds", m -> kind.test(m.journal().head()))
+        .when("journal[i].kind \\in kinds", _ -> due.isDefined())
         .act(t ->
-            handler.apply(
-                t.with(m -> m.withJournal(m.journal().tail())), t.mds().journal().head()));
+            handler.apply(t.with(m -> m.withJournal(m.journal().remove(due.get()))), due.get()));
   }
 
   /// Drops the first message from rank `p`, if it is stale. TLA+: `DropStale`. Ceph:

@@ -115,11 +115,30 @@ final class JournalQueue {
     return head != null && (saved > 0 || !isWritten(head.record())) ? head.record() : null;
   }
 
-  /// Applies the oldest pending journal record to the storage, and runs the record's callback. The
-  /// record must be durable. If it holds one of the kernel's journal entries, the kernel must
-  /// already have taken the step in which that entry becomes durable.
-  void commit() {
-    var head = pending.remove();
+  /// Whether the kernel may complete a journal entry that is due. An entry that is written may
+  /// complete before an older `ExportGo`.
+  boolean isDurable(Entry entry) {
+    var next = next(entry);
+    return next.record() instanceof Logged && (saved > 0 || !isWritten(next.record()));
+  }
+
+  /// Returns the oldest pending record that `entry` cannot overtake, which may be its own.
+  private Pending next(Entry entry) {
+    return pending.stream()
+        .filter(it -> entry instanceof Entry.ExportGo || isWritten(it.record()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /// Applies the record of a durable journal entry, which the kernel has just completed.
+  void commit(Entry entry) {
+    var next = next(entry);
+    pending.remove(next);
+    commit(next);
+  }
+
+  /// Applies a durable record to the storage, and runs the record's callback.
+  private void commit(Pending head) {
     saved -= isWritten(head.record()) ? 1 : 0;
     if (isWritten(head.record()) && !(head.record() instanceof Checkpoint)) {
       shared.lineage = shared.lineage.grown(1);
@@ -138,7 +157,7 @@ final class JournalQueue {
   /// before a checkpoint becomes due.
   void advance() {
     while (durable() != null && !(durable() instanceof Logged)) {
-      commit();
+      commit(pending.remove());
     }
     var m = shared.mds;
     due |= room < (m.exports().isEmpty() && m.imports().isEmpty() ? 0 : -16 * GROWTH);

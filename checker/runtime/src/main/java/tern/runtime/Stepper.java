@@ -50,15 +50,11 @@ final class Stepper {
   /// Takes one step. Returns empty on success, or else the precondition that does not hold.
   Option<String> take(Event.AtRank event) {
     var before = shared.mds;
-    boolean completes =
-        before
-            .journal()
-            .headOption()
-            .exists(entry -> Enabled.complete(before.rank(), entry).equals(event));
+    var completed = Enabled.completedBy(before, event);
     if (shared.end.isDefined()) {
       return shared.end;
     }
-    if (completes && !(journalQueue.durable() instanceof Logged)) {
+    if (!completed.forAll(journalQueue::isDurable)) {
       return Option.some("the entry is durable");
     }
     switch (Kernel.step(Node.allowing(shared.rules, event), before, event, inbox.input(event))) {
@@ -75,7 +71,7 @@ final class Stepper {
       case Transition.Taken(var next, var effects) -> {
         shared.mds = next;
         consume(event);
-        journal(before, completes);
+        journal(before, completed);
         wanted = next.state() == before.state() ? wanted : Option.none();
         effects.forEach(this::perform);
       }
@@ -115,12 +111,10 @@ final class Stepper {
     inbox.consume(event);
   }
 
-  private void journal(Mds before, boolean completes) {
+  private void journal(Mds before, Option<Entry> completed) {
     var next = shared.mds;
-    var old = before.journal().drop(completes ? 1 : 0);
-    if (completes) {
-      journalQueue.commit();
-    }
+    var old = completed.map(before.journal()::remove).getOrElse(before.journal());
+    completed.forEach(journalQueue::commit);
     int kept = next.halted() ? old.count(entry -> !(entry instanceof Entry.ExportGo)) : old.size();
     for (var entry : next.journal().drop(kept)) {
       TreeMap<Dir, Bytes> contents = null;

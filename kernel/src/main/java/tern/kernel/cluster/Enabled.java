@@ -5,6 +5,7 @@ import io.vavr.collection.Traversable;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import io.vavr.control.Option;
 import java.util.function.Function;
 import tern.kernel.Context;
 import tern.kernel.Dir;
@@ -87,7 +88,7 @@ public final class Enabled {
     return m.contexts()
         .take(1)
         .map(c -> run(r, c))
-        .appendAll(m.journal().take(1).map(entry -> complete(r, entry)))
+        .appendAll(Entry.due(m.journal()).map(entry -> complete(r, entry)))
         .appendAll(
             each(
                 m.flushes().iterator().map(Flush::dir).distinct(),
@@ -131,8 +132,7 @@ public final class Enabled {
     };
   }
 
-  /// Returns the event in which `entry`, the oldest pending journal entry of rank `r`, becomes
-  /// durable.
+  /// Returns the event in which `entry`, a journal entry that is due at rank `r`, completes.
   public static Event.AtRank complete(Rank r, Entry entry) {
     return switch (entry) {
       case Entry.ExportGo _ -> new Event.ExportGoSynced(r);
@@ -143,6 +143,11 @@ public final class Enabled {
       case Entry.ESessions _ -> new Event.LoggedImportCaps(r);
       case Entry.ERejoinSessions _ -> new Event.RejoinOpenSessionsFinish(r);
     };
+  }
+
+  /// Returns the journal entry of rank `m` that `event` would complete, if any.
+  public static Option<Entry> completedBy(Mds m, Event event) {
+    return Entry.due(m.journal()).find(entry -> complete(m.rank(), entry).equals(event));
   }
 
   private static Vector<Event.AtRank> shutdown(Mds m) {

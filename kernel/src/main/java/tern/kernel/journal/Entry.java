@@ -2,6 +2,7 @@ package tern.kernel.journal;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.journal.Replay.Standing;
@@ -12,8 +13,16 @@ import tern.kernel.session.Client;
 ///
 /// TLA+: a record of `journal`, whose `kind` is the name of the Java type. Ceph: `LogEvent`.
 public sealed interface Entry {
-  /// A flush of the journal before an exporter sends a subtree's data. It writes nothing itself.
-  /// Ceph: `export_go`.
+  /// Returns the entries of a pending journal that may complete next: the oldest one and, if that
+  /// is an [ExportGo], the oldest one that is not. TLA+: `Complete`. Ceph: `MDLog::wait_for_safe`.
+  static Vector<Entry> due(Vector<Entry> journal) {
+    return !journal.isEmpty() && journal.head() instanceof ExportGo
+        ? journal.take(1).appendAll(journal.find(entry -> !(entry instanceof ExportGo)))
+        : journal.take(1);
+  }
+
+  /// A flush of the journal before an exporter sends a subtree's data. It writes nothing itself,
+  /// and later entries may complete before it. Ceph: `export_go`.
   record ExportGo(Dir dir, int tid) implements Entry {}
 
   /// The start of an import, which may still be reversed. The entry also opens the sessions of the

@@ -8,6 +8,7 @@ import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
 import static tern.kernel.Scene.ROOT;
 import static tern.kernel.Scene.died;
+import static tern.kernel.Scene.disabled;
 import static tern.kernel.Scene.send;
 import static tern.kernel.Scene.taken;
 
@@ -20,11 +21,15 @@ import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Scene;
+import tern.kernel.Transition;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cluster.Enabled;
 import tern.kernel.journal.Entry;
 
 final class ExportGoSyncedTest {
   private static final Event.AtRank SYNCED = new Event.ExportGoSynced(R0);
+  private static final Event.AtRank SAFE = new Event.JournalSafe(R0);
+  private static final Transition NOT_DUE = disabled("journal[i].kind \\in kinds");
 
   private static Scene warned(String shape) {
     return Scene.of(shape)
@@ -62,6 +67,24 @@ final class ExportGoSyncedTest {
     var scene = warned("nested").then(SYNCED);
     var tree = (Message.MExportDir) scene.channel(R0, R1).last();
     assertEquals(TreeMap.of(A, TreeMap.of(R1, 1), B, TreeMap.empty()), tree.replicas());
+  }
+
+  @Test
+  void laterEntriesMayCompleteBeforeTheSyncButOnlyInOrder() {
+    var sync = new Entry.ExportGo(A, 1);
+    var map = new Entry.ESubtreeMap(warned("one").at(R0).durable(), TreeSet.empty());
+    var export = new Entry.EExport(A, TreeSet.empty());
+    var scene = warned("one").with(R0, m -> m.withJournal(Vector.of(sync, map, export)));
+    assertEquals(Vector.of(SYNCED, SAFE), Enabled.tasks(scene.at(R0)).take(2));
+    assertEquals(taken(scene.at(R0).withJournal(Vector.of(sync, export))), scene.step(SAFE));
+    assertEquals(NOT_DUE, scene.step(new Event.ExportLoggedFinish(R0)));
+  }
+
+  @Test
+  void theSyncWaitsForEarlierEntries() {
+    var map = new Entry.ESubtreeMap(warned("one").at(R0).durable(), TreeSet.empty());
+    var scene = warned("one").with(R0, m -> m.withJournal(m.journal().prepend(map)));
+    assertEquals(NOT_DUE, scene.step(SYNCED));
   }
 
   @Test

@@ -42,6 +42,6 @@ final class JournalSafeTest {
         Scene.of("bound")
             .then(new Event.ExportDir(R0, A, R1))
             .until(R1, m -> !m.journal().isEmpty());
-    assertEquals(disabled("Head(mds[r].journal).kind \\in kinds"), scene.step(SAFE));
+    assertEquals(disabled("journal[i].kind \\in kinds"), scene.step(SAFE));
   }
 }

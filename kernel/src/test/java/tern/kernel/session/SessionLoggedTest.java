@@ -86,6 +86,6 @@ final class SessionLoggedTest {
     assertEquals(disabled("mds[r].journal # <<>>"), Scene.of("client").step(LOGGED));
     var other =
         Scene.of("client").with(R0, m -> m.withJournal(Vector.of(new Entry.ExportGo(Scene.A, 1))));
-    assertEquals(disabled("Head(mds[r].journal).kind \\in kinds"), other.step(LOGGED));
+    assertEquals(disabled("journal[i].kind \\in kinds"), other.step(LOGGED));
   }
 }

@@ -169,14 +169,8 @@ public final class Lead {
     int epoch = 0;
     if (event instanceof Event.AtRank at) {
       epoch = cluster.input(at) instanceof Input.Published(var map) ? map.epoch() : 0;
-      if (cluster
-          .mds()
-          .get(at.r())
-          .get()
-          .journal()
-          .headOption()
-          .exists(entry ->
-              !(entry instanceof Entry.ExportGo) && Enabled.complete(at.r(), entry).equals(at))) {
+      if (Enabled.completedBy(cluster.mds().get(at.r()).get(), at)
+          .exists(entry -> !(entry instanceof Entry.ExportGo))) {
         save(to, 1);
       }
     }

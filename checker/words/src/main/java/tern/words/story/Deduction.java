@@ -12,6 +12,7 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Enabled;
+import tern.kernel.journal.Entry;
 import tern.kernel.session.Call.Accept;
 import tern.kernel.session.Call.FromClient;
 import tern.kernel.session.Call.OfCap;
@@ -90,16 +91,17 @@ final class Deduction {
     if (is.halted()) {
       return was.halted() ? new Event.SurviveJournal(is.rank()) : new Event.Halt(is.rank());
     }
-    if (lostHead(was.contexts(), is.contexts())) {
+    if (was.contexts().take(1).exists(head -> lost(head, was.contexts(), is.contexts()))) {
       return Enabled.run(is.rank(), was.contexts().head());
     }
-    return lostHead(was.journal(), is.journal())
-        ? Enabled.complete(is.rank(), was.journal().head())
-        : null;
+    return Entry.due(was.journal())
+        .find(entry -> lost(entry, was.journal(), is.journal()))
+        .map(entry -> Enabled.complete(is.rank(), entry))
+        .getOrNull();
   }
 
-  private static <T> boolean lostHead(Vector<T> was, Vector<T> is) {
-    return !is.startsWith(was) && is.startsWith(was.tail());
+  private static <T> boolean lost(T item, Vector<T> was, Vector<T> is) {
+    return !is.startsWith(was) && is.startsWith(was.remove(item));
   }
 
   private static Event atClient(

@@ -11,6 +11,7 @@ import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Waiter;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
 import tern.kernel.journal.Entry;
 import tern.kernel.queue.Dentry;
 import tern.kernel.session.Call;
@@ -878,7 +879,8 @@ public final class Labels {
           at + " runs " + brief(at.mds(state).contexts().head()) + ", which is queued";
       case Event.ExportGoSynced _ ->
           "the journal of " + at + " is flushed, so that the subtree can be sent";
-      case Event.Completes _ -> brief(at.mds(state).journal().head()) + " becomes durable at " + at;
+      case Event.Completes it ->
+          brief(Enabled.completedBy(at.mds(state), it).get()) + " becomes durable at " + at;
       case Event.ExportSessionsFlushed it ->
           "the clients of " + at + " acknowledge the flush for " + it.d();
       case Event.AuthUnpin it -> "the client's request at " + at + " that pins " + it.d() + " ends";

@@ -169,11 +169,10 @@ record ClusterView(Model model, Cluster cluster, History history) {
     if (place < 0) {
       return Optional.empty();
     }
-    var fact =
-        place == 0
-            ? ""
-            : Labels.brief(journal.get(place)) + " is behind other entries in the journal";
-    return step(fact, List.of(Enabled.complete(r, journal.head()))).or(() -> busy(r));
+    var entry = journal.get(place);
+    boolean due = Entry.due(journal).contains(entry);
+    var fact = due ? "" : Labels.brief(entry) + " is behind other entries in the journal";
+    return step(fact, List.of(Enabled.complete(r, due ? entry : journal.head()))).or(() -> busy(r));
   }
 
   /// If a message that matches `wanted` is in flight on a channel, returns the next step toward its

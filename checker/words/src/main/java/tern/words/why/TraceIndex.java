@@ -6,11 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import tern.checker.engine.Path;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.journal.Entry;
 import tern.tla.trace.Fields;
 import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
@@ -124,7 +127,7 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
       case Event _ when dir != null -> new Dir(Fields.text(dir));
       case Event.Delivery _ -> message(step).map(it -> it.label().dir()).orElse(Dir.NONE);
       case Event.RunsContext it -> Labels.dir(before(it, step).contexts().head());
-      case Event.Completes it -> Labels.of(before(it, step).journal().head()).dir();
+      case Event.Completes it -> Labels.of(Enabled.completedBy(before(it, step), it).get()).dir();
       default -> Dir.NONE;
     };
   }
@@ -142,17 +145,23 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
     if (!(event(step) instanceof Event.Completes event)) {
       return Optional.empty();
     }
+    var entry = Enabled.completedBy(before(event, step), event).get();
+    // Syncs complete in order, and so do the other entries.
+    IntFunction<Vector<Entry>> queue =
+        at ->
+            before(event, at)
+                .journal()
+                .filter(it -> (it instanceof Entry.ExportGo) == (entry instanceof Entry.ExportGo));
     int place = 0;
     for (int written = step - 1; written > 0; written--) {
-      var earlier = before(event, written).journal();
-      while (!before(event, written + 1).journal().startsWith(earlier)) {
+      var earlier = queue.apply(written);
+      while (!queue.apply(written + 1).startsWith(earlier)) {
         earlier = earlier.tail();
       }
       if (place >= earlier.size()) {
-        var entry = before(event, step).journal().head();
         return Optional.of(new Written(Labels.of(entry).title(), written));
       }
-      place += before(event, written).journal().size() - earlier.size();
+      place += queue.apply(written).size() - earlier.size();
     }
     return Optional.empty();
   }
