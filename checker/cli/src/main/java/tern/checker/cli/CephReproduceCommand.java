@@ -113,12 +113,7 @@ final class CephReproduceCommand extends Subcommand {
     return names.stream()
         .map(name -> findings.named(name).name())
         .distinct()
-        .map(name ->
-            Plans.of(name)
-                .orElseThrow(() ->
-                    new UserError(
-                        "%1$s has no plan for real Ceph; tern findings %1$s shows it in the model"
-                            .formatted(name))))
+        .map(name -> Plans.of(name).orElseThrow(() -> new UserError(noPlan(name))))
         .toList();
   }
 
@@ -141,9 +136,15 @@ final class CephReproduceCommand extends Subcommand {
         findings.all().stream().map(Finding::name).filter(it -> Plans.of(it).isEmpty()).toList();
     if (json) {
       missing.forEach(name -> print(Reproduction.withoutPlan(name).toString()));
-    } else if (!missing.isEmpty()) {
-      printWrapped("Not tried, since they have no plan: " + String.join(", ", missing));
+    } else {
+      missing.forEach(name -> printWrapped(noPlan(name)));
     }
+  }
+
+  private static String noPlan(String finding) {
+    return "%1$s has no plan for real Ceph; tern findings %1$s shows it in the model"
+            .formatted(finding)
+        + Plans.whyNoPlan(finding).map(". "::concat).orElse("");
   }
 
   private void printWrapped(String text) {

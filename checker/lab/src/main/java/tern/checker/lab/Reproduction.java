@@ -3,6 +3,7 @@ package tern.checker.lab;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.lab.plans.Plan;
+import tern.checker.lab.plans.Plans;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -40,7 +41,11 @@ public record Reproduction(Plan plan, Run run, Run control) {
 
   /// Returns the JSON for a finding that was not tried because it has no plan.
   public static ObjectNode withoutPlan(String finding) {
-    return JsonMapper.shared().createObjectNode().put("finding", finding).put("verdict", "no plan");
+    return JsonMapper.shared()
+        .createObjectNode()
+        .put("finding", finding)
+        .put("verdict", "no plan")
+        .put("reason", Plans.whyNoPlan(finding).orElse(null));
   }
 
   public ObjectNode json() {

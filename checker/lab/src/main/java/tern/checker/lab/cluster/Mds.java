@@ -105,6 +105,12 @@ public final class Mds {
     return ask("dump inode", Map.of("number", number));
   }
 
+  /// Whether a request that another rank has begun is in progress here.
+  public boolean hasRequestOf(int rank) {
+    return ask("ops", Map.of()).findValues("reqid").stream()
+        .anyMatch(id -> id.asString("").startsWith("mds." + rank + ":"));
+  }
+
   /// Whether a directory in the cache is the root of a freezing subtree.
   public boolean isFreezing(String path) {
     return ask("dump tree", Map.of("root", path, "depth", 0)).findValues("dirfrags").stream()

@@ -4,9 +4,11 @@ import static tern.checker.lab.cluster.Cluster.NONE;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
 import static tern.checker.lab.plans.Recipes.exportUntil;
+import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.relay.Message.BEACON_STOPPED;
 import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
+import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
 import static tern.checker.lab.relay.Message.EXPORT_CANCEL;
 import static tern.checker.lab.relay.Message.EXPORT_DIR;
 import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
@@ -53,6 +55,12 @@ final class CancelPlans {
             .otherMeans(
                 "Rank 1 exports to rank 2, and rank 0 owns the inode. With the trace's roles, the"
                     + " split waits for a lock message that is behind the late answer."),
+        Plan.of("cancelled-other", CancelPlans::cancelledOther)
+            .order(
+                "The late cancel of a declined export arrives while the importer looks up the directory for another rank's export.")
+            .control(NO_CANCEL)
+            .otherMeans(
+                "Rank 2 cancels, and rank 0 exports. The importer declines the first export before it gets the second."),
         Plan.of("cancelled-prep", c -> cancelOvertakes(c, EXPORT_PREP, "handle_export_prep"))
             .order(
                 "The late cancel of a declined export ends another rank's export before its prep.")
@@ -171,6 +179,21 @@ final class CancelPlans {
     c.awaitSent("b", "c", CACHE_EXPIRE);
     c.mds("c").move("/a", 0);
     return cancel;
+  }
+
+  private static Optional<String> cancelledOther(Cluster c) {
+    var cancel = declineAndCancel(c);
+    c.mds("b").trimCache();
+    c.pass(3);
+    var reply = exportUntil(c, "a", 1, "a", "b", DISCOVER_REPLY);
+    cancel.release();
+    c.settle();
+    reply.release();
+    return hangs(
+        c,
+        () -> c.mds("b").owns("/a"),
+        () -> c.mds("b").hasLogged("dropping obsolete message") && c.mds("a").isFreezing("/a"),
+        "/a keeps freezing: the importer has dropped the discover, and never answers it");
   }
 
   private static Optional<String> cancelOvertakes(Cluster c, Message message, String handler) {

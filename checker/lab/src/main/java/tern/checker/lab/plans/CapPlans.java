@@ -8,6 +8,8 @@ import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.isPinnedByImport;
+import static tern.checker.lab.plans.Recipes.losesCaps;
+import static tern.checker.lab.plans.Recipes.mountAtRank1;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.reverseDurableImport;
 import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
@@ -18,6 +20,7 @@ import static tern.checker.lab.relay.Message.CAPS_EXPORT;
 import static tern.checker.lab.relay.Message.CAPS_IMPORT;
 import static tern.checker.lab.relay.Message.EXPORT_ACK;
 import static tern.checker.lab.relay.Message.EXPORT_CAPS;
+import static tern.checker.lab.relay.Message.EXPORT_CAPS_ACK;
 import static tern.checker.lab.relay.Message.EXPORT_DIR;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
 
@@ -91,6 +94,17 @@ final class CapPlans {
             .control("The client connects before the quota is set.")
             .otherMeans(
                 "The plan refuses the client's connections to rank 1 instead of holding them."),
+        Plan.of("late-caps-ack", CapPlans::lateCapsAck)
+            .order(
+                "Rank 1 gathers a cap from rank 2. Its ack arrives after the subtree has moved through rank 0 to rank 2.")
+            .control("The ack arrives before the subtree moves.")
+            .delays(delivery(EXPORT_CAPS_ACK, 1, 2)),
+        Plan.of("reused-cap", CapPlans::reusedCap)
+            .order(
+                "Rank 0 gathers a cap from rank 1, which recovers, imports the subtree and reuses the cap's id. Rank 0's message reaches the client last.")
+            .control(
+                "The client has a newer cap from rank 1, which therefore does not reuse the id.")
+            .delays(capDelivery(CAPS_IMPORT, 0)),
         Plan.of("third-export", CapPlans::thirdExport)
             .order("A subtree moves three times before a client has connected to the other rank.")
             .control("The client connects at once.")
@@ -144,10 +158,7 @@ final class CapPlans {
     }
     c.replace(1);
     c.awaitState(1, "active");
-    c.awaitSent("c", "c1", CAPS_EXPORT);
-    return symptomIf(
-        !c.within(WATCH, () -> c.sent("a", "c1", CAPS_IMPORT) > 0),
-        "rank 1 takes caps from the client, and rank 0 grants none in their place");
+    return losesCaps(c, "a", "c");
   }
 
   private static Optional<String> thirdExport(Cluster c) {
@@ -171,7 +182,7 @@ final class CapPlans {
   }
 
   private static Optional<String> noAuthCap(Cluster c) {
-    c.start(2, 1, "/a/f");
+    c.start(2, 2, "/a/f");
     long file = openFile(c);
     c.refuse("c1", "b", true);
     c.mds("a").move("/a", 1);
@@ -182,6 +193,8 @@ final class CapPlans {
     releaseInControl(c, late);
     c.replace(0);
     c.awaitState(0, "active");
+    // A writer makes rank 0 revoke part of the cap, which raises the cap's sequence number.
+    c.client("c2").call("open", "/a/f", "w");
     c.settle();
     late.release();
     c.settle();
@@ -305,6 +318,60 @@ final class CapPlans {
     return c.abortsIn("c1", "add_update_cap");
   }
 
+  private static Optional<String> lateCapsAck(Cluster c) {
+    startWithCapOnReplica(c);
+    // Rank 2 keeps its replica only for the client's cap.
+    c.mds("c").move("/a/d", 0);
+    c.mds("c").flushJournal();
+    // A rank acknowledges only the caps of clients that have not connected to it.
+    c.refuse("c1", "b", true);
+    c.mds("a").move("/a", 1);
+    var ack = c.hold("b", "c", EXPORT_CAPS_ACK);
+    gatherCaps(c);
+    ack.await();
+    releaseInControl(c, ack);
+    c.kill("c1");
+    c.mds("c").evict(c.client("c1"));
+    c.until("the eviction at rank 2", () -> c.mds("c").session(c.client("c1")).isEmpty());
+    c.mds("c").trimCache();
+    c.pass(3);
+    c.mds("b").move("/a", 0);
+    c.mds("a").move("/a", 2);
+    ack.release();
+    return c.abortsIn("c", "handle_export_caps_ack");
+  }
+
+  private static Optional<String> reusedCap(Cluster c) {
+    c.start(2, 2, "/a/b/f");
+    c.client("c1").call("unmount");
+    c.mds("a").move("/a/b", 1);
+    // Rank 1 numbers the caps on /, /a and /a/b in a row, and the client reconnects only the first.
+    // The import then gives the next two numbers to the caps of c2 and c1 on /a/b.
+    var client = mountAtRank1(c, "/a/b");
+    c.refuse("c1", "a", true);
+    client.call("chdir", "/a/b");
+    long directory = client.stat(".");
+    if (c.isControl()) {
+      client.open("f");
+    }
+    c.client("c2").call("chdir", "/a/b");
+    c.client("c2").call("quota", "/a/b");
+    c.awaitSent("b", "c1", CAPS_EXPORT);
+    c.pass(1);
+    c.replace(1);
+    c.awaitState(1, "active");
+    c.settle();
+    c.mds("a").move("/a", 1);
+    var late = c.hold("a", "c1");
+    c.refuse("c1", "a", false);
+    late.await();
+    c.settle();
+    late.release();
+    // The client sends its releases every few seconds.
+    c.within(WATCH, () -> !countsCap(c, "c", directory));
+    return hasUnknownCap(c, "c", directory);
+  }
+
   private static void connectToRank1(Cluster c) {
     c.refuse("c1", "b", false);
     c.awaitSent("b", "c1", CAPS_IMPORT);
@@ -332,8 +399,13 @@ final class CapPlans {
         .anyMatch(cap -> cap.path("mds").asInt() == 1);
   }
 
+  /// Whether a daemon counts a cap of `c1` on an inode.
   private static boolean countsCap(Cluster c, String daemon, long inode) {
-    return !c.mds(daemon).inode(inode).path("client_caps").isEmpty();
+    return c.mds(daemon)
+        .inode(inode)
+        .path("client_caps")
+        .valueStream()
+        .anyMatch(cap -> cap.required("client_id").asLong() == c.client("c1").id());
   }
 
   private static Optional<String> lacksAuthCap(Cluster c, long file) {
@@ -343,10 +415,10 @@ final class CapPlans {
         "the client has a cap on an inode in use, but no auth cap");
   }
 
-  private static Optional<String> hasUnknownCap(Cluster c, String rank1, long file) {
+  private static Optional<String> hasUnknownCap(Cluster c, String rank1, long inode) {
     c.settle();
     return symptomIf(
-        !c.within(WATCH, () -> !hasCapAtRank1(c, file) || countsCap(c, rank1, file)),
-        "the client keeps a cap on /a/f from rank 1, which does not know that cap");
+        !c.within(WATCH, () -> !hasCapAtRank1(c, inode) || countsCap(c, rank1, inode)),
+        "the client keeps a cap from rank 1, which does not know that cap");
   }
 }

@@ -4,6 +4,7 @@ import static tern.checker.lab.cluster.Cluster.NONE;
 import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.map;
 import static tern.checker.lab.plans.Recipes.symptomIf;
+import static tern.checker.lab.plans.Recipes.waitsForResolve;
 import static tern.checker.lab.relay.Message.BEACON_ACTIVE;
 import static tern.checker.lab.relay.Message.BEACON_RESOLVE;
 import static tern.checker.lab.relay.Message.BEACON_STOPPED;
@@ -37,7 +38,12 @@ final class MapPlans {
             .delays(grant(BEACON_ACTIVE, 1), grant(BEACON_RESOLVE, 0))
             .otherMeans(
                 "Rank 1 aborts, not rank 0. The trace needs the monitor to activate a rank that has"
-                    + " not seen the newest map, which Ceph's monitor refuses."));
+                    + " not seen the newest map, which Ceph's monitor refuses."),
+        Plan.of("starts-in-resolve", MapPlans::startsInResolve)
+            .order(
+                "Rank 0 fails while rank 1 starts, and rank 1 becomes active when rank 0 is in the state resolve.")
+            .control("Rank 1 is active before rank 0 fails.")
+            .delays(grant(BEACON_ACTIVE, 1)));
   }
 
   private static Optional<String> stopsTwice(Cluster c, boolean seesFirstStop) {
@@ -77,13 +83,30 @@ final class MapPlans {
                 "b reports an invalid state transition, and respawns"));
   }
 
-  private static Optional<String> startsWhileFailing(Cluster c) {
+  /// Has rank 1 start, and returns the hold on its request to be active. The control lets the rank
+  /// become active.
+  private static Held startRank1Late(Cluster c) {
     var active = restartRank1(c);
     if (c.isControl()) {
       active.release();
       c.awaitState(1, "active");
     }
     c.settle();
+    return active;
+  }
+
+  private static Optional<String> startsInResolve(Cluster c) {
+    var active = startRank1Late(c);
+    var successor = c.replace(0);
+    c.until("the replay of rank 0", () -> !c.state(0).matches("none|replay"));
+    c.settle();
+    active.release();
+    c.awaitState(1, "active");
+    return waitsForResolve(c, successor, 0);
+  }
+
+  private static Optional<String> startsWhileFailing(Cluster c) {
+    var active = startRank1Late(c);
     var replayed = c.hold("c", "mon", BEACON_RESOLVE);
     c.replace(0);
     replayed.await();

@@ -1,10 +1,11 @@
 package tern.checker.lab.plans;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// All plans, by finding.
+/// All plans by finding, and the reasons why the other findings have none.
 public final class Plans {
   private static final List<Plan> ALL =
       Stream.of(
@@ -20,6 +21,12 @@ public final class Plans {
           .flatMap(List::stream)
           .toList();
 
+  private static final Map<String, String> REASONS =
+      Map.of(
+          "lost-flush",
+          "It needs a reset of the messenger's session. The relay can only cut a connection, after"
+              + " which libcephfs resumes the session and the flush is sent again.");
+
   private Plans() {}
 
   public static List<Plan> all() {
@@ -28,5 +35,15 @@ public final class Plans {
 
   public static Optional<Plan> of(String finding) {
     return ALL.stream().filter(plan -> plan.finding().equals(finding)).findFirst();
+  }
+
+  /// Returns the sentences that say how a finding's plan departs from its trace, if it does.
+  public static Optional<String> otherMeans(String finding) {
+    return of(finding).map(Plan::otherMeans).filter(text -> !text.isEmpty());
+  }
+
+  /// Returns the sentences that say why a finding cannot have a plan, if it cannot.
+  public static Optional<String> whyNoPlan(String finding) {
+    return Optional.ofNullable(REASONS.get(finding));
   }
 }

@@ -1,6 +1,8 @@
 package tern.checker.lab.plans;
 
 import static tern.checker.lab.relay.Message.BEACON_BOOT;
+import static tern.checker.lab.relay.Message.CAPS_EXPORT;
+import static tern.checker.lab.relay.Message.CAPS_IMPORT;
 import static tern.checker.lab.relay.Message.EXPORT_ACK;
 import static tern.checker.lab.relay.Message.EXPORT_DIR;
 
@@ -102,17 +104,32 @@ final class Recipes {
   static Client startWithClientOfRank1(Cluster c) {
     c.start(2, 0, "/a/b/f");
     c.mds("a").move("/a/b", 1);
+    return mountAtRank1(c, "/a/b/f");
+  }
+
+  /// Mounts `c1` and has it look a path up, without a session with rank 0.
+  static Client mountAtRank1(Cluster c, String path) {
     var client = c.client("c1");
     // A client sends its first request to a random rank.
     for (int attempt = 0; attempt < MOUNT_ATTEMPTS; attempt++) {
       client.mount();
-      client.stat("/a/b/f");
+      client.stat(path);
       if (c.mds("a").session(client).isEmpty()) {
         return client;
       }
       client.call("unmount");
     }
     throw new Blocked("every mount has opened a session with rank 0");
+  }
+
+  /// Returns the symptom if rank 1 takes caps from `c1`, and rank 0 has no session to grant them
+  /// in.
+  static Optional<String> losesCaps(Cluster c, String rank0, String rank1) {
+    c.awaitSent(rank1, "c1", CAPS_EXPORT);
+    return symptomIf(
+        !c.within(Cluster.WATCH, () -> c.sent(rank0, "c1", CAPS_IMPORT) > 0)
+            && c.mds(rank0).session(c.client("c1")).isEmpty(),
+        "rank 1 takes caps from the client, and rank 0 grants none in their place");
   }
 
   /// Waits until a recovering rank is past the state reconnect. Lets the rank's timeout expire only

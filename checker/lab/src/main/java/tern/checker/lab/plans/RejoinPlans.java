@@ -5,6 +5,7 @@ import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.hangs;
+import static tern.checker.lab.plans.Recipes.losesCaps;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.startWithClientOfRank1;
 import static tern.checker.lab.relay.Message.BEACON_ACTIVE;
@@ -34,6 +35,10 @@ final class RejoinPlans {
             .otherMeans(
                 "Ranks 1 and 2 fail, and rank 0 stays up. With two ranks, the recovery waits for"
                     + " rank 0's snapshot table, which is behind the late resolve."),
+        Plan.of("rejoin-ends-twice", RejoinPlans::rejoinEndsTwice)
+            .order("Rank 0 has asked to become active when rank 1 fails and rejoins.")
+            .control("Rank 0 is active before rank 1 fails.")
+            .delays(grant(BEACON_ACTIVE, 0).leftPending()),
         Plan.of("served-early", RejoinPlans::servedEarly)
             .order("A rank becomes active while it journals sessions for another rank's rejoin.")
             .control("The rank is active before the other rank fails.")
@@ -47,6 +52,11 @@ final class RejoinPlans {
             .order("Both ranks recover. Rank 1 fails again in rejoin, and its client dies.")
             .control("The client lives, and reconnects.")
             .delays(delivery(CACHE_REJOIN, 1, 0)),
+        Plan.of("unmet-cap", RejoinPlans::unmetCap)
+            .order(
+                "Rank 1 fails while the rejoining rank 0 journals its sessions. The next rejoin passes on the caps of a client that rank 0 does not know.")
+            .control("Rank 1 fails before rank 0 journals its sessions.")
+            .delays(journal("RejoinOpenSessionsFinish", 0)),
         Plan.of("unanswered-rejoin", RejoinPlans::unansweredRejoin)
             .order("Rank 0 becomes active between the rejoins of two other ranks.")
             .control("Rank 0 is active before those ranks fail.")
@@ -84,6 +94,14 @@ final class RejoinPlans {
       c.awaitState(0, "active");
     }
     return active;
+  }
+
+  private static Optional<String> rejoinEndsTwice(Cluster c) {
+    c.start(2, 0, "/a/f");
+    recoverRank0(c, "c");
+    c.replace(1);
+    c.awaitSent("d", "c", CACHE_REJOIN);
+    return c.abortsIn("c", "open_snaprealms");
   }
 
   private static Optional<String> servedEarly(Cluster c) {
@@ -143,6 +161,32 @@ final class RejoinPlans {
     return c.diesWith("e", "map::at")
         .filter(_ -> last.hasLogged("handle_cache_rejoin_ack"))
         .map(death -> death + " in handle_cache_rejoin_ack");
+  }
+
+  private static Optional<String> unmetCap(Cluster c) {
+    startWithClientOfRank1(c).call("chdir", "/a/b");
+    // Rank 0 opens a session in its rejoin for each client that has reconnected.
+    c.client("c2").mount();
+    c.client("c2").create("/f");
+    var rejoin = c.hold("b", "c", CACHE_REJOIN);
+    var rank0 = c.replace(0);
+    rejoin.await();
+    c.awaitSent("c", "b", CACHE_REJOIN);
+    c.pass(1);
+    var journal = c.hold("c", "osd");
+    if (!c.isControl()) {
+      rejoin.release();
+      rank0.awaitLog(JOURNALS_SESSION);
+    }
+    c.kill("b");
+    c.fail(1);
+    rank0.awaitMap();
+    journal.release();
+    c.pass(1);
+    c.standby();
+    c.awaitState(0, "active");
+    c.awaitState(1, "active");
+    return losesCaps(c, "c", "d");
   }
 
   private static Optional<String> unansweredRejoin(Cluster c) {

@@ -1,6 +1,7 @@
 package tern.checker.lab.plans;
 
 import static tern.checker.lab.cluster.Cluster.NONE;
+import static tern.checker.lab.cluster.Cluster.WATCH;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Recipes.exportUntil;
@@ -8,6 +9,7 @@ import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.killsEachStandby;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.retire;
+import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.plans.Recipes.waitsForResolve;
 import static tern.checker.lab.relay.Message.BEACON_RESOLVE;
 import static tern.checker.lab.relay.Message.BEACON_STOPPED;
@@ -17,6 +19,8 @@ import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
 import static tern.checker.lab.relay.Message.EXPORT_ACK;
 import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
+import static tern.checker.lab.relay.Message.LOCK;
+import static tern.checker.lab.relay.Message.PEER_REQUEST;
 
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +61,11 @@ final class StopPlans {
             .otherMeans(
                 "Rank 1 exports to rank 0, which owns the inode. With the trace's roles, the export"
                     + " waits for a lock before it warns any rank."),
+        Plan.of("kept-pin", StopPlans::keptPin)
+            .order(
+                "A stopping rank's export takes an auth pin at rank 0, which sees the stop before the release of that pin.")
+            .control("The release arrives first.")
+            .delays(delivery("HandleExportRequestFinish", PEER_REQUEST, 2, 0).leftPending()),
         Plan.of("stopped-in-recovery", StopPlans::stoppedInRecovery)
             .order("Rank 1 finishes its stop while rank 0 replays its journal.")
             .control("Rank 1 has stopped before rank 0 fails.")
@@ -164,6 +173,33 @@ final class StopPlans {
         create::isDone,
         () -> c.mds("b").hasLogged("mds.2 not up, dropping export_notify"),
         "the exporter warns the stopped rank 2, and /a stays frozen; a create in it waits");
+  }
+
+  private static Optional<String> keptPin(Cluster c) {
+    c.start(3, 1, "/a/b/f");
+    c.mds("a").move("/a", 1);
+    c.mds("b").move("/a/b", 2);
+    retire(c, "c");
+    // An export pins the dentry of an ancestor only if it is locked, as it is during this rmdir.
+    c.client("c1").stat("/a");
+    c.pass(1);
+    var locking = c.hold("b", "a", LOCK);
+    c.client("c1").begin("rmdir", "/a");
+    locking.await();
+    var unpin = c.hold("c", "a", PEER_REQUEST, 1);
+    c.set("max_mds", 2);
+    boolean pinned = c.within(WATCH, () -> c.mds("a").hasRequestOf(2));
+    locking.release();
+    if (pinned) {
+      unpin.await();
+      releaseInControl(c, unpin);
+    }
+    c.awaitState(2, NONE);
+    c.mds("a").awaitMap();
+    unpin.release();
+    return symptomIf(
+        !c.within(WATCH, () -> !c.mds("a").hasRequestOf(2)),
+        "rank 0 keeps the request of the stopped rank 2, and its auth pin");
   }
 
   private static Optional<String> stoppedInRecovery(Cluster c) {

@@ -35,6 +35,9 @@ class Client:
     def mkdir(self, path):
         self.fs.mkdir(path, 0o755)
 
+    def rmdir(self, path):
+        self.fs.rmdir(path)
+
     def create(self, path):
         self.fs.close(self.fs.open(path, "w", 0o644))
 

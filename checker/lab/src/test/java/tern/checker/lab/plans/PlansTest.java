@@ -33,6 +33,14 @@ final class PlansTest {
   }
 
   @Test
+  void eachFindingHasEitherAPlanOrAReasonWhyNot() {
+    for (var finding : FINDINGS.all()) {
+      var name = finding.name();
+      assertEquals(Plans.of(name).isEmpty(), Plans.whyNoPlan(name).isPresent(), name);
+    }
+  }
+
+  @Test
   void eachPlanNamesDelayedStepsOrItsOtherMeans() {
     for (var plan : Plans.all()) {
       assertFalse(plan.delays().isEmpty() && plan.otherMeans().isEmpty(), plan.finding());
