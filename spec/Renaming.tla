@@ -40,6 +40,8 @@ FailExportDiscover(r, p) ==
 (* MDCache::dispatch_fragment_dir                                          *)
 (* The exporter has cancelled, and has split the dirfrag or merged it with *)
 (* others. The importer's ack then names a dirfrag that no longer exists.  *)
+(* A split waits for the lock of the inode, so the ack can be that late    *)
+(* only if the lock needs no message that is behind the ack.               *)
 (***************************************************************************)
 LOCAL AckAfterSplit(t, from, message) ==
     Check(t, IgnoreAckForMissingDir, IF message.type = "MExportDirPrepAck" THEN "HandleExportPrepAckDir"
@@ -50,9 +52,18 @@ LOCAL MaySplit(m, d) ==
     /\ d \in Held(m) /\ CanAuthPin(m, d) /\ d \notin DOMAIN m.exports
     /\ ~m.readonly /\ ~Degraded(m)
 
+(* Whether m can lock the inode of d for a split while it leaves p's       *)
+(* messages unread. The inode's authority grants the lock once every       *)
+(* replica holder has answered, so m must need no message from p for it. A *)
+(* rank that holds the inode also holds its parent dirfrag.                *)
+LOCAL LocksWithout(m, d, p) ==
+    LET owner == InodeAuthority(m, d)
+    IN p \notin {owner[1], owner[2]} \cup DOMAIN m.cache[Parent[d]].replicas
+
 HandleAckAfterSplit(r, p) ==
     /\ Tree.settings.renames
     /\ net[p][r] # <<>> /\ Head(net[p][r]).type \in {"MExportDirDiscoverAck", "MExportDirPrepAck"}
     /\ MaySplit(mds[r], Head(net[p][r]).dir)
+    /\ LocksWithout(mds[r], Head(net[p][r]).dir, p)
     /\ Receive(r, p, Head(net[p][r]).type, AckAfterSplit)
 =============================================================================

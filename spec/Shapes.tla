@@ -174,6 +174,8 @@ Shapes ==
                              {<<1, "/a", 2>>}),
       awayRenames  |-> [Plain(3, OneDir, AwayAt(1), Nobody3, {<<1, "/a", 2>>}) EXCEPT
                            !.settings.renames = TRUE],
+      awaySplits   |-> [Plain(4, OneDir, AwayAt(1), Nobody4, {<<1, "/a", 2>>}) EXCEPT
+                           !.settings.renames = TRUE],
       awayTwice    |-> Plain(3, OneDir, AwayAt(1), Nobody3,
                              {<<1, "/a", 2>>, <<1, "/a", 0>>}),
       awayHome     |-> Plain(2, OneDir, AwayAt(1), Nobody2,

@@ -184,6 +184,8 @@ public final class Shapes {
     return TreeMap.of(
         "awayRenames",
         plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2)).withSettings(settings),
+        "awaySplits",
+        plain(4, ONE_DIR, owned("/a", 1), wish(1, "/a", 2)).withSettings(settings),
         "thirdRenames",
         plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1))
             .withHolds(replicas(3, 1))

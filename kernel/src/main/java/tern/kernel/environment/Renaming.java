@@ -1,5 +1,6 @@
 package tern.kernel.environment;
 
+import static tern.kernel.cache.Authority.inodeAuthority;
 import static tern.kernel.cache.Discovery.gapAuthority;
 
 import tern.kernel.Assertion;
@@ -13,6 +14,7 @@ import tern.kernel.Repair;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 import tern.kernel.cache.Freezing;
+import tern.kernel.cache.Tree;
 import tern.kernel.importing.Abandon;
 import tern.kernel.importing.Import;
 
@@ -70,6 +72,9 @@ public final class Renaming {
             "Head(net[p][r]).type \\in {\"MExportDirDiscoverAck\", \"MExportDirPrepAck\"}",
             _ -> prepared || discovered)
         .when("MaySplit(mds[r], Head(net[p][r]).dir)", m -> maySplit(m, dir(input)))
+        .when(
+            "LocksWithout(mds[r], Head(net[p][r]).dir, p)",
+            m -> locksWithout(turn.rules().tree(), m, dir(input), e.p()))
         .receive(
             e,
             input,
@@ -86,6 +91,17 @@ public final class Renaming {
         && !m.exports().containsKey(d)
         && !m.readonly()
         && !m.map().isDegraded();
+  }
+
+  /// Whether this rank can lock the inode of `d` for a split while it leaves the messages of rank
+  /// `p` unread. The inode's authority grants the lock once every replica holder has answered, so
+  /// this rank must need no message from `p` for it. A rank that holds the inode also holds its
+  /// parent dirfrag. TLA+: `LocksWithout`. Ceph: `Locker::wrlock_start`.
+  private static boolean locksWithout(Tree tree, Mds m, Dir d, Rank p) {
+    var owner = inodeAuthority(tree, m, d);
+    return !owner.first().equals(p)
+        && !owner.second().equals(p)
+        && !m.dirfrag(tree.parentOf(d)).replicas().containsKey(p);
   }
 
   private static Turn renames(Turn turn) {

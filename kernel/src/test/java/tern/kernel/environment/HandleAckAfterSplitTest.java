@@ -2,8 +2,10 @@ package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static tern.kernel.Scene.A;
+import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.R2;
+import static tern.kernel.Scene.ROOT;
 import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.disabled;
 import static tern.kernel.Scene.taken;
@@ -14,9 +16,12 @@ import tern.kernel.Event;
 import tern.kernel.Message;
 import tern.kernel.Repair;
 import tern.kernel.Scene;
+import tern.kernel.Transition;
 
 final class HandleAckAfterSplitTest {
   private static final Event.AtRank SPLIT = new Event.HandleAckAfterSplit(R1, R2);
+  private static final Transition NEEDS_LOCK =
+      disabled("LocksWithout(mds[r], Head(net[p][r]).dir, p)");
 
   @Test
   void whereNothingIsSplitTheAnswerFindsItsDirfrag() {
@@ -52,5 +57,31 @@ final class HandleAckAfterSplitTest {
         answered(new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true))
             .then(new Event.ExportDir(R1, A, R2));
     assertEquals(disabled("MaySplit(mds[r], Head(net[p][r]).dir)"), scene.step(SPLIT));
+  }
+
+  @Test
+  void anExporterThatOwnsTheInodeWaitsForTheImportersReplica() {
+    var answer = new Message.MExportDirPrepAck(1, 1, 1, A, 1, true);
+    var scene = Scene.of("thirdRenames").mail(R1, R0, answer);
+    assertEquals(NEEDS_LOCK, scene.step(new Event.HandleAckAfterSplit(R0, R1)));
+  }
+
+  @Test
+  void anExporterThatOwnsTheInodeDoesNotWaitForARankWithoutAReplica() {
+    var declined = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, false);
+    var scene =
+        Scene.of("thirdRenames")
+            .with(R0, m -> m.withDirfrag(ROOT, f -> f.withReplicas(f.replicas().remove(R1))))
+            .mail(R1, R0, declined);
+    assertEquals(
+        died(Assertion.HandleExportDiscoverAckDir),
+        scene.step(new Event.HandleAckAfterSplit(R0, R1)));
+  }
+
+  @Test
+  void anImporterThatOwnsTheInodeGrantsTheLockOnlyAfterItsAnswer() {
+    var answer = new Message.MExportDirPrepAck(1, 1, 1, A, 1, true);
+    var scene = Scene.of("awayRenames").mail(R0, R1, answer);
+    assertEquals(NEEDS_LOCK, scene.step(new Event.HandleAckAfterSplit(R1, R0)));
   }
 }

@@ -49,7 +49,7 @@ final class ApproximationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"laggy", "renamed", "renamed-stops"})
+  @ValueSource(strings = {"laggy", "renamed", "renamed-away"})
   void approximationsAddOnlyAbortedStates(String name) {
     for (var protocol : Protocol.values()) {
       var model = model(name, protocol);
