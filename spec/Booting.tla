@@ -28,7 +28,7 @@ LOCAL DirAuthAfterReplay(m, d) ==
 LOCAL CacheAfterReplay(m) ==
     LET own == DOMAIN m.durable
         inside == {d \in Dirs \ {Root} : Parent[d] \in own}
-        held == {Root} \cup inside \cup UNION {Path[d] : d \in own}
+        held == inside \cup UNION {Path[d] : d \in own}
         dirfrag(d) ==
             LET dirAuth == DirAuthAfterReplay(m, d)
             IN IF d \in own THEN AuthDirfrag(dirAuth, Empty) ELSE ReplicaDirfrag(dirAuth, 0)
@@ -54,7 +54,7 @@ LOCAL AfterReplay(m, map) ==
             !.incarnation = map.incarnation[m.rank],
             !.journal = <<>>,
             !.cache = cache,
-            !.inodes = [d \in DOMAIN cache |-> {}],
+            !.inodes = [d \in DOMAIN cache \cup {Root} |-> {}],
             !.ambiguousImports = [d \in m.durableImports |-> BoundsInDoubt(m, d)],
             !.recovery.recoverySet = Others(map, m.rank),
             !.sessionMap = ReplayedSessions(m.sessionMap.durable)]

@@ -34,6 +34,12 @@ LOCAL Answered(t, from, reply) ==
 (* Asks rank `to` for a replica of d (MDCache::discover_dir_frag). *)
 DiscoverDirFrag(t, to, d) == Ask(t, to, d, TRUE, NoDir)
 
+(* Whether m waits for the root dirfrag, which it has requested after its  *)
+(* recovery (the opposite of MDCache::is_open).                            *)
+OpensRoot(m) ==
+    LET asked == AskedOf(m, RootRank)
+    IN Root \notin Held(m) /\ \E i \in DOMAIN asked : asked[i] = [base |-> Root, wantsBaseDir |-> TRUE, want |-> NoDir]
+
 (* Records that rank `to` gets a replica of d, with a fresh nonce          *)
 (* (MDCache::replicate_dir).                                               *)
 ReplicateDir(t, d, to) ==

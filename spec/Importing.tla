@@ -21,14 +21,16 @@ LOCAL Decline(t, from, message) ==
     IN Send(erased, from, DiscoverAck(message, FALSE))
 
 (* Looks up the inode of the offered dirfrag. Once the inode is cached,    *)
-(* pins it and acknowledges the discover.                                  *)
+(* pins it and acknowledges the discover. A rank that has just recovered   *)
+(* first waits for the root dirfrag.                                       *)
 LOCAL FindInode(t, from, message) ==
     LET d == message.dir
         looking == KillAt(t, "ImportDiscovering")
         discovered == [looking EXCEPT !.mds.imports[d].state = "DISCOVERED"]
         pinned == Pin(discovered, d, "IMPORTING")
-    IN IF d \notin DOMAIN t.mds.inodes
-       THEN PathTraverse(looking, d, [kind |-> "ResumeExportDiscover", from |-> from, message |-> message])
+        resume == [kind |-> "ResumeExportDiscover", from |-> from, message |-> message]
+    IN IF OpensRoot(t.mds) THEN WaitFor(t, "Dir", {Root}, resume)
+       ELSE IF d \notin DOMAIN t.mds.inodes THEN PathTraverse(looking, d, resume)
        ELSE KillAt(Send(pinned, from, DiscoverAck(message, TRUE)), "ImportDiscoverAckSent")
 
 (***************************************************************************)

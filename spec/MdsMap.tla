@@ -255,7 +255,7 @@ LOCAL SeeMap(t, map) ==
         resolving == JoinResolve(entered, old, gone \cap r.resolveGather # {})
         rejoins == gone \cap (r.rejoinGather \cup r.rejoinAckGather)
         rejoining == JoinRejoin(resolving, old, rejoins # {})
-        handled == SeeStopped(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old)
+        handled == SeeStopped(OpenRoot(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old), old)
     IN IF SkipsActive(t.mds, map) /\ ~PassThroughActive THEN Check(seen, FALSE, "HandleMdsMapStopping")
        ELSE WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN handled ELSE seen, "Map")
 

@@ -289,4 +289,11 @@ AnswerOwed(t) ==
         opens == OpenRejoinSessions /\ t.mds.sessionMap.rejoin.clients # {}
     IN IF ~AnswerWhenActive \/ Owed(t.mds) = {} THEN t
        ELSE IF opens THEN OpenRejoinedSessions(owing) ELSE AnswerNoted(owing)
+
+(* Discovers the root dirfrag if this rank has just left rejoin without    *)
+(* it, because it owns no subtree (MDCache::open_root). `old` is its       *)
+(* previous map.                                                           *)
+OpenRoot(t, old) ==
+    LET recovered == old.state[t.mds.rank] = "rejoin" /\ State(t.mds) \in Serving
+    IN IF recovered /\ Root \notin Held(t.mds) THEN DiscoverDirFrag(t, RootRank, Root) ELSE t
 =============================================================================

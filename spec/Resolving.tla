@@ -27,15 +27,16 @@ DisambiguateMyImports(t) ==
     IN Check(decided, single(decided.mds), "DisambiguateMyImportsAmbiguous")
 
 (* Recomputes the auth bits, and drops the replicas that this rank's       *)
-(* subtrees do not need (MDCache::recalc_auth_bits, trim_non_auth).        *)
+(* subtrees do not need (MDCache::recalc_auth_bits, trim_non_auth). A rank *)
+(* without subtrees keeps only the root's inode.                           *)
 LOCAL RecalcAuthBits(t) ==
     LET m == t.mds
         own == {d \in Held(m) : AuthorityOf(m, d)[1] = m.rank}
         inside == {d \in Held(m) \ {Root} : Parent[d] \in own}
-        kept == {Root} \cup inside \cup UNION {Path[d] : d \in own}
+        kept == inside \cup UNION {Path[d] : d \in own}
         gone == Dirs \ kept
     IN [t EXCEPT !.mds.cache = [d \in DOMAIN @ \ gone |-> [@[d] EXCEPT !.auth = d \in own]],
-                 !.mds.inodes = Drop(@, gone)]
+                 !.mds.inodes = Drop(@, gone \ {Root})]
 
 (* Continues the recovery once no resolve is missing                       *)
 (* (MDCache::maybe_resolve_finish).                                        *)

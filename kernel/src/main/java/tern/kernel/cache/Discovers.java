@@ -2,6 +2,7 @@ package tern.kernel.cache;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
@@ -32,6 +33,13 @@ public final class Discovers {
   public static Step kickDiscovers(Step t, TreeSet<Rank> back) {
     return back.foldLeft(
         t, (x, q) -> askedOf(t.mds(), q).foldLeft(x, (y, it) -> y.send(q, it.message())));
+  }
+
+  /// Whether a rank waits for the root dirfrag, which it has requested after its recovery. TLA+:
+  /// `OpensRoot`. Ceph: the opposite of `MDCache::is_open`.
+  public static boolean opensRoot(Mds m) {
+    return !m.holds(Dir.ROOT)
+        && askedOf(m, Rank.ROOT).contains(new PendingDiscover(Dir.ROOT, true, Dir.NONE));
   }
 
   private static Vector<PendingDiscover> askedOf(Mds m, Rank q) {

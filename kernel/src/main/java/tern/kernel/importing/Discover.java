@@ -1,13 +1,17 @@
 package tern.kernel.importing;
 
+import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
+import tern.kernel.Dir;
 import tern.kernel.KillPoint;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
+import tern.kernel.Waiter.On;
+import tern.kernel.cache.Discovers;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cache.Pin;
 
@@ -77,13 +81,17 @@ public final class Discover {
   }
 
   /// Looks up the inode of the subtree to be imported. If the inode is cached, this rank pins it
-  /// and acknowledges the exporter's discover message; otherwise it requests a replica. TLA+:
-  /// `FindInode`.
+  /// and acknowledges the exporter's discover message; otherwise it requests a replica. A rank that
+  /// has just recovered first waits for the root dirfrag. TLA+: `FindInode`.
   private static Step findInode(Step t, Rank from, Message.MExportDirDiscover message) {
     var d = message.dir();
+    var resume = new Context.ResumeExportDiscover(from, message);
+    if (Discovers.opensRoot(t.mds())) {
+      return t.waitFor(On.Dir, TreeSet.of(Dir.ROOT), resume);
+    }
     var looking = t.killAt(KillPoint.ImportDiscovering);
     if (!t.mds().inodes().containsKey(d)) {
-      return Discovery.pathTraverse(looking, d, new Context.ResumeExportDiscover(from, message));
+      return Discovery.pathTraverse(looking, d, resume);
     }
     var entry = t.mds().importOf(d);
     var discovered = new Import.Discovered(entry.peer(), entry.tid());

@@ -104,8 +104,8 @@ final class Disambiguate {
 
   /// Marks a dirfrag as authoritative (sets its auth bit) if its authority pair names this rank
   /// first. Then drops the replicas that are not needed for the authoritative dirfrags, without
-  /// sending cache expire messages. TLA+: `RecalcAuthBits`. Ceph: `MDCache::recalc_auth_bits`,
-  /// `trim_non_auth`.
+  /// sending cache expire messages. A rank without subtrees keeps only the root's inode. TLA+:
+  /// `RecalcAuthBits`. Ceph: `MDCache::recalc_auth_bits`, `trim_non_auth`.
   private static Mds recalcAuthBits(Tree tree, Mds m) {
     var own =
         TreeSet.ofAll(
@@ -115,6 +115,6 @@ final class Disambiguate {
             m.cache()
                 .filterKeys(held::contains)
                 .map((d, f) -> Tuple.of(d, f.withAuth(own.contains(d), f.replicas(), f.nonce()))))
-        .withInodes(m.inodes().filterKeys(held::contains));
+        .withInodes(m.inodes().filterKeys(held.add(Dir.ROOT)::contains));
   }
 }

@@ -40,7 +40,8 @@ public final class Follow {
         .then(x -> rejoin(x, before, fewerRejoin))
         .then(x -> kick(x, before))
         .then(x -> seePeers(x, before))
-        .then(x -> retry(x, before));
+        .then(x -> retry(x, before))
+        .then(x -> Rejoins.openRoot(x, before));
   }
 
   /// Returns the stopped ranks that the recovery should stop waiting for. The set is empty without

@@ -8,10 +8,10 @@ import tern.kernel.cache.Tree;
 final class Keep {
   private Keep() {}
 
-  /// Returns the dirfrags in `own`, their children and ancestors, and the root. Ceph:
+  /// Returns the dirfrags in `own`, and their children and ancestors. Ceph:
   /// `MDCache::trim_non_auth`.
   static TreeSet<Dir> held(Tree tree, TreeSet<Dir> own) {
     return own.foldLeft(
-        TreeSet.of(Dir.ROOT), (held, d) -> held.addAll(tree.path(d)).addAll(tree.childrenOf(d)));
+        TreeSet.<Dir>empty(), (held, d) -> held.addAll(tree.path(d)).addAll(tree.childrenOf(d)));
   }
 }

@@ -10,6 +10,7 @@ import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Effect;
 import tern.kernel.Mds;
+import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
@@ -414,6 +415,17 @@ public final class Rejoins {
     boolean stops = m.askedToStop() && !m.rank().equals(Rank.ROOT);
     return with(t, x -> x.withRejoinEnded(true))
         .owe(new Effect.Ask(stops ? State.STOPPED : State.ACTIVE));
+  }
+
+  /// Requests a replica of the root dirfrag if this rank has just left `REJOIN` without one,
+  /// because it owns no subtree. TLA+: `OpenRoot`. Ceph: `MDCache::open_root`.
+  ///
+  /// @param before the rank's previous MDS map
+  static Step openRoot(Step t, MdsMap before) {
+    var m = t.mds();
+    boolean recovered =
+        before.stateOf(m.rank()) == State.REJOIN && m.map().isActiveOrStopping(m.rank());
+    return recovered && !m.holds(Dir.ROOT) ? Discovery.discoverDirFrag(t, Rank.ROOT, Dir.ROOT) : t;
   }
 
   private static Step with(Step t, UnaryOperator<Recovery> change) {

@@ -25,9 +25,11 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
     return held().foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, dirfrag(d)));
   }
 
-  /// Returns the inodes of the cached dirfrags, without pins.
+  /// Returns the inodes of the root and of the cached dirfrags, without pins.
   TreeMap<Dir, TreeSet<Pin>> inodes() {
-    return held().foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, TreeSet.empty()));
+    return held()
+        .add(Dir.ROOT)
+        .foldLeft(TreeMap.empty(Dir.ORDER), (all, d) -> all.put(d, TreeSet.empty()));
   }
 
   /// Returns the ambiguous imports, with their bounds (nested subtree roots).

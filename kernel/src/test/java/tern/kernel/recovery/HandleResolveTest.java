@@ -197,9 +197,8 @@ final class HandleResolveTest {
   @Test
   void whatAnotherClaimsIsNotAndGoes() {
     var after = after(hears(resolving("one"), ALL, NOTHING));
-    assertEquals(TreeSet.of(ROOT), TreeSet.ofAll(after.cache().keySet()));
+    assertEquals(TreeMap.empty(), after.cache());
     assertEquals(TreeSet.of(ROOT), TreeSet.ofAll(after.inodes().keySet()));
-    assertEquals(DirAuth.sole(R0), after.dirfrag(ROOT).dirAuth());
     assertEquals(Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), false)), after.journal());
   }
 
