@@ -32,7 +32,7 @@ ExportFinish(t, d) ==
         plain == Unflag(UnpinBounds(theirs, d), d, "AUXSUBTREE")
         merged == TrySubtreeMerge(UnfreezeTree(DiscardDelayedExpire(plain, d), d), d)
         ended == Unflag([merged EXCEPT !.mds.exports = Drop(@, {d})], d, "EXPORTING")
-        resolved == MaybeSendPendingResolves(Check(ended, Audit(ended.mds), "Audit"))
+        resolved == MaybeSendPendingResolves(TrimCache(Check(ended, Audit(ended.mds), "Audit")))
     IN MaybeDoQueuedExport(CountEnd(AuthUnpinAll(resolved, e.pins), d, TRUE))
 
 (***************************************************************************)
@@ -71,7 +71,7 @@ LOCAL ImportAbortHeard(t, d, from) ==
     IN Then(heard, LAMBDA x :
             IF x.mds.imports[d].bystanders = {} THEN ImportReverseUnfreeze(x, d) ELSE x)
 
-LOCAL HandleNotifyAck(t, from, message) ==
+HandleNotifyAck(t, from, message) ==
     LET m == t.mds
         d == message.dir
         e == m.exports[d]

@@ -245,7 +245,7 @@ LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin S
 (* rank that is starting or replaying only stores the map, so it does not  *)
 (* notice failures.                                                        *)
 (***************************************************************************)
-LOCAL SeeMap(t, map) ==
+SeeMap(t, map) ==
     LET old == t.mds.map
         seen == [t EXCEPT !.mds.map = map]
         failures == SeeFailures(seen, old)

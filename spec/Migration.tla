@@ -94,6 +94,7 @@
 (*   Importing, Taking, Reversing           the importer                   *)
 (*   Bystander                              other holders of a replica     *)
 (*   Discovery, Trimming                    getting and dropping replicas  *)
+(*   EarlyTrimming                          trims that end a migration     *)
 (*   Monitor, MdsMap, Stopping              cluster maps, and clean stops  *)
 (*   Sessions, Reconnecting, Clients,       clients and their caps         *)
 (*   CapExports, Blacklisting                                              *)
@@ -107,7 +108,7 @@
 (*   Environment                            the balancer, client requests  *)
 (*   Authority, Freezing, Journal, Network  shared operators               *)
 (***************************************************************************)
-EXTENDS Environment, Bystander, Booting, Blacklisting, Renaming, Snapshots
+EXTENDS Environment, Bystander, Booting, Blacklisting, Renaming, Snapshots, EarlyTrimming
 
 ---------------------------------------------------------------------------
 (* The initial state follows the topology Tree (see module Shapes). *)
@@ -299,6 +300,9 @@ Environment ==
     \/ \E r \in Ranks, d \in Dirs : TrimDirfrag(r, d)
     \/ \E r \in Ranks, d \in Dirs : TrimInode(r, d)
     \/ \E r \in Ranks, d \in Dirs : TrimEmptyImport(r, d)
+    \/ \E r \in Ranks, p \in Ranks : HandleExportNotifyAckAndTrim(r, p)
+    \/ \E r \in Ranks, p \in Ranks : HandleResolveAndTrim(r, p)
+    \/ \E r \in Ranks, k \in Unseen : HandleMdsMapAndTrim(r, k)
     \/ \E r \in Ranks : StartSegment(r)
     \/ \E r \in Ranks : PublishStopping(r)
     \/ \E r \in Ranks : PublishStarting(r)

@@ -92,7 +92,7 @@ LOCAL NoteAmbiguousImports(t, from, imports) ==
     IN IF imports = Empty THEN t
        ELSE [t EXCEPT !.mds.recovery.otherAmbiguousImports = Put(@, from, more)]
 
-LOCAL HandleResolveMessage(t, from, message) ==
+HandleResolveMessage(t, from, message) ==
     LET resolved == ResolveImports(t, from, message.subtrees)
         claimed == NoteClaims(resolved, from, message.subtrees)
         noted == NoteAmbiguousImports(claimed, from, message.ambiguousImports)

@@ -24,6 +24,18 @@ Unmark(t, sessions) == ReleaseSessionsOf([t EXCEPT !.mds.importing = @ - 1], DOM
 (* also closes the sessions that the import opened.                        *)
 UnmarkReversed(t, sessions) == CloseForced(Unmark(t, sessions), DOMAIN sessions)
 
+LOCAL TrimDirfrags(t) == FoldDown(TrimDirfragNow, t, {d \in Held(t.mds) : MayTrimDirfrag(t.mds, d)})
+
+RECURSIVE TrimUnused(_)
+TrimUnused(t) ==
+    LET inodes == {d \in DOMAIN t.mds.inodes : MayTrimInode(t.mds, d)}
+    IN IF inodes = {} THEN TrimDirfrags(t) ELSE TrimUnused(TrimInodeNow(t, First(inodes)))
+
+(* Drops the unused replicas, first inodes and then subtree roots          *)
+(* (MDCache::trim). Only the steps of module EarlyTrimming do so; in the   *)
+(* others, files that the model omits keep the replicas.                   *)
+TrimCache(t) == IF t.trims THEN Then(t, TrimUnused) ELSE t
+
 Erase(t, d) == [t EXCEPT !.mds.imports = Drop(@, {d})]
 
 (* Removes the import's flags and pins from its root, its bounds and their *)
@@ -114,7 +126,7 @@ ImportReverse(t, d) ==
         rooted == Check(unpinned, IsSubtreeRoot(unpinned.mds, d), "ImportReverseRoot")
         aborted == AbortImport(AdjustSubtreeAuth(rooted, d, Sole(e.peer)), d)
         failure == [kind |-> "EImportFinish", dir |-> d, bounds |-> bounds, success |-> FALSE]
-    IN ImportNotifyAbort(Submit(aborted, failure), d, bounds)
+    IN ImportNotifyAbort(TrimCache(Submit(aborted, failure)), d, bounds)
 
 ---------------------------------------------------------------------------
 (***************************************************************************)

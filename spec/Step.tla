@@ -9,6 +9,7 @@
 (*   died     the name of the assertion that it has failed, or ""          *)
 (*   killed   whether a kill point has killed it                           *)
 (*   running  whether it is processing its export queue                    *)
+(*   trims    whether the end of a migration trims its cache               *)
 (*                                                                         *)
 (* Check(t, condition, name) models an assertion in Ceph. An assertion     *)
 (* failure or a kill ends the step. The operators that send, journal,      *)
@@ -25,7 +26,7 @@
 EXTENDS State
 
 Begin(m) == [mds |-> m, out |-> <<>>, calls |-> <<>>, ask |-> "", died |-> "", killed |-> FALSE,
-             running |-> FALSE]
+             running |-> FALSE, trims |-> FALSE]
 
 LOCAL Over(t) == t.died # "" \/ t.killed
 

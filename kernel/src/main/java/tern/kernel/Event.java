@@ -392,6 +392,19 @@ public sealed interface Event {
   /// `MDCache::trim`, `Migrator::export_empty_import`.
   record TrimEmptyImport(Rank r, Dir d) implements AtRank, Environment {}
 
+  /// The last bystander's acknowledgement ends an export, and the exporter drops its unused
+  /// replicas before it does anything else. Ceph: `Migrator::export_finish`, `MDCache::trim`.
+  record HandleExportNotifyAckAndTrim(Rank r, Rank p) implements Delivery, Environment {}
+
+  /// A recovering exporter's resolve reverses an import, and the importer drops its unused replicas
+  /// before it notifies the bystanders. Ceph: `Migrator::import_reverse`, `MDCache::trim`.
+  record HandleResolveAndTrim(Rank r, Rank p) implements Delivery, Environment {}
+
+  /// The `k`-th pending MDS map reverses an import or ends an export, and the rank drops its unused
+  /// replicas before the rest of the step. Ceph: `Migrator::import_reverse`,
+  /// `Migrator::export_finish`, `MDCache::trim`.
+  record HandleMdsMapAndTrim(Rank r, int k) implements Seeing, Environment {}
+
   /// A rank starts a journal segment by writing its subtree map. Ceph: `MDLog::start_segment`.
   record StartSegment(Rank r) implements AtRank, Environment {}
 

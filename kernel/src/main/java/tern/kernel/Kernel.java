@@ -3,6 +3,7 @@ package tern.kernel;
 import tern.kernel.bystander.Believe;
 import tern.kernel.cache.Answering;
 import tern.kernel.cache.Discovery;
+import tern.kernel.cache.EarlyTrimming;
 import tern.kernel.cache.Snapshots;
 import tern.kernel.cache.Trimming;
 import tern.kernel.environment.RemotePins;
@@ -184,6 +185,10 @@ public final class Kernel {
       case Event.TrimDirfrag(_, var d) -> Wishes.trimDirfrag(turn, d);
       case Event.TrimInode(_, var d) -> Wishes.trimInode(turn, d);
       case Event.TrimEmptyImport(_, var d) -> Wishes.trimEmptyImport(turn, d);
+      case Event.HandleExportNotifyAckAndTrim e ->
+          EarlyTrimming.handleExportNotifyAckAndTrim(turn, e, input);
+      case Event.HandleResolveAndTrim e -> EarlyTrimming.handleResolveAndTrim(turn, e, input);
+      case Event.HandleMdsMapAndTrim _ -> EarlyTrimming.handleMdsMapAndTrim(turn, input);
       case Event.GatherCaps(_, var d) -> CapExports.gatherCaps(turn, d);
       case Event.ReissueCaps _ -> RejoinedCaps.reissueCaps(turn);
       case Event.SendSnapUpdate(_, var d) -> Snapshots.sendSnapUpdate(turn, d);

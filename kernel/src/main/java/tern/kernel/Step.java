@@ -21,7 +21,7 @@ import tern.kernel.journal.Entry;
 /// do nothing once the rank has crashed at a [KillPoint], but earlier messages and journal writes
 /// still take effect.
 ///
-/// TLA+: the `t` of every operator: `[mds, out, ask, died, killed, running]`.
+/// TLA+: the `t` of every operator: `[mds, out, ask, died, killed, running, trims]`.
 ///
 /// @param rules the model's constants
 /// @param mds the rank's state so far
@@ -29,17 +29,19 @@ import tern.kernel.journal.Entry;
 /// @param died the assertion that has failed, or null (the spec's "")
 /// @param killed whether the rank has crashed at a kill point during this step
 /// @param running whether the step is already working through the export queue
+/// @param trims whether the end of a migration trims the cache in this step
 public record Step(
     Rules rules,
     @With(PRIVATE) Mds mds,
     @With(PRIVATE) Vector<Effect> effects,
     @With(PRIVATE) @Nullable Assertion died,
     @With(PRIVATE) boolean killed,
-    @With boolean running) {
+    @With boolean running,
+    @With boolean trims) {
 
   /// Starts a step from the given state, with no effects. TLA+: `Begin`.
   public static Step begin(Rules rules, Mds m) {
-    return new Step(rules, m, Vector.empty(), null, false, false);
+    return new Step(rules, m, Vector.empty(), null, false, false, false);
   }
 
   /// Returns the model's directory tree.

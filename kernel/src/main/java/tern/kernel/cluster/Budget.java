@@ -174,7 +174,13 @@ public record Budget(
       case Event.AuthPin _ -> Kind.PINS;
       case Event.TakeLock _ -> Kind.LOCKS;
       case Event.RemoteWaiter _ -> Kind.WAITERS;
-      case Event.TrimDirfrag _, Event.TrimInode _, Event.TrimEmptyImport _ -> Kind.TRIMS;
+      case Event.TrimDirfrag _,
+          Event.TrimInode _,
+          Event.TrimEmptyImport _,
+          Event.HandleExportNotifyAckAndTrim _,
+          Event.HandleResolveAndTrim _,
+          Event.HandleMdsMapAndTrim _ ->
+          Kind.TRIMS;
       case Event.StartSegment _ -> Kind.SEGMENTS;
       case Event.PublishStopping _ -> Kind.STOPS;
       case Event.PublishStarting _ -> Kind.RESTARTS;

@@ -42,9 +42,9 @@ public final class Enabled {
                     .get()
                     .headOption()
                     .toVector()
-                    .flatMap(head -> deliveries(r, row._1, head)));
+                    .flatMap(head -> withTrims(deliveries(r, row._1, head), cluster.budget())));
       }
-      all = all.appendAll(maps(m, cluster.maps().get(r).get().size()));
+      all = all.appendAll(withTrims(maps(m, cluster.maps().get(r).get().size()), cluster.budget()));
       all = all.appendAll(halt(m, cluster.monitor().map().stateOf(r), cluster.budget()));
       all = all.appendAll(environment(rules, m, cluster.budget()));
       all = all.appendAll(hearings(cluster, r));
@@ -284,6 +284,33 @@ public final class Enabled {
     return Instance.of(m) == Instance.RUNS
         ? new Event.HandleMdsMap(m.rank(), k)
         : new Event.BootStart(m.rank(), k);
+  }
+
+  /// Returns an event like `event`, for the `k`-th pending MDS map.
+  public static Event.Seeing renumbered(Event.Seeing event, int k) {
+    return switch (event) {
+      case Event.HandleMdsMap(var r, _) -> new Event.HandleMdsMap(r, k);
+      case Event.HandleMdsMapAndTrim(var r, _) -> new Event.HandleMdsMapAndTrim(r, k);
+      case Event.BootStart(var r, _) -> new Event.BootStart(r, k);
+    };
+  }
+
+  /// Returns `events` and, if the budget allows a trim, their forms that also trim the cache.
+  public static Vector<Event.AtRank> withTrims(
+      Vector<? extends Event.AtRank> events, Budget budget) {
+    Vector<Event.AtRank> plain = Vector.narrow(events);
+    return budget.trims() > 0 ? plain.appendAll(plain.flatMap(Enabled::andTrim)) : plain;
+  }
+
+  /// Returns the form of `event` that also trims the cache, if it has one.
+  public static Option<Event.AtRank> andTrim(Event event) {
+    return switch (event) {
+      case Event.HandleExportNotifyAck(var r, var p) ->
+          Option.of(new Event.HandleExportNotifyAckAndTrim(r, p));
+      case Event.HandleResolve(var r, var p) -> Option.of(new Event.HandleResolveAndTrim(r, p));
+      case Event.HandleMdsMap(var r, var k) -> Option.of(new Event.HandleMdsMapAndTrim(r, k));
+      default -> Option.none();
+    };
   }
 
   /// Returns the event in which a rank crashes, or no event if it has already crashed or may not

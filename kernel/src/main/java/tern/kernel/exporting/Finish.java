@@ -17,6 +17,7 @@ import tern.kernel.Rank;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
+import tern.kernel.cache.EarlyTrimming;
 import tern.kernel.cache.FastPaths;
 import tern.kernel.cache.Region;
 import tern.kernel.cache.Trimming;
@@ -125,7 +126,7 @@ public final class Finish {
         trySubtreeMerge(unfreezeTree(discarded, d), d)
             .with(m -> Cancel.erase(m, d))
             .check(x -> Audit.audit(x.tree(), x.mds()), Assertion.Audit);
-    var unlocked = authUnpinAll(maybeSendPendingResolves(ended), e.pins());
+    var unlocked = authUnpinAll(maybeSendPendingResolves(EarlyTrimming.trimCache(ended)), e.pins());
     return Queueing.maybeDoQueuedExport(Queueing.countEnd(unlocked, d, true));
   }
 

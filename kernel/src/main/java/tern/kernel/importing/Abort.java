@@ -15,6 +15,7 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.EarlyTrimming;
 import tern.kernel.cache.Trimming;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
@@ -51,7 +52,7 @@ public final class Abort {
     var reversed =
         giveBack(adjustSubtreeAuth(unpinned, d, DirAuth.sole(e.peer())), d)
             .submit(new Entry.EImportFinish(d, bounds, false));
-    return importNotifyAbort(reversed, d, aborting(e), bounds);
+    return importNotifyAbort(EarlyTrimming.trimCache(reversed), d, aborting(e), bounds);
   }
 
   /// Releases the pins, caps and sessions that an aborted import holds for its clients. This is the

@@ -36,7 +36,7 @@ public final class Maps {
 
   /// Installs a new MDS map and reacts to it. A rank in `STARTING` or `REPLAY` only stores the map.
   /// A rank that the map marks as stopped takes no further part. TLA+: `SeeMap`.
-  private static Step seeMap(Step t, MdsMap map) {
+  public static Step seeMap(Step t, MdsMap map) {
     var before = t.mds().map();
     var seen = t.with(x -> x.withMap(map));
     if (skipsActive(t.mds(), map) && !t.rules().repairs(Repair.PassThroughActive)) {

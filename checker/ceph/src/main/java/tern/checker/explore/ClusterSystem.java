@@ -169,7 +169,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Blacklisted _ ->
               Vector.empty();
         };
-    return events.flatMap(event -> move(at, event, message));
+    return Enabled.withTrims(events, possible).flatMap(event -> move(at, event, message));
   }
 
   private Vector<Move<Member, Input, Event>> move(

@@ -44,6 +44,7 @@ public enum FairSource {
   /// Returns the source of an event, or null if the event is not subject to fairness.
   static @Nullable Source of(Event event) {
     return switch (event) {
+      case Event.HandleExportNotifyAckAndTrim _, Event.HandleResolveAndTrim _ -> null;
       case Event.AdvanceQueues _, Event.FailExportDiscover _, Event.HandleAckAfterSplit _ -> null;
       case Event.Delivery delivery -> new Source(CHANNELS, delivery.r(), delivery.p());
 

@@ -113,8 +113,10 @@ final class LogReplay {
       case Note.OfRank(var event, var epoch, var digest) -> {
         if (!(event instanceof Event.BootStart) || Instance.of(mds(event.r())) != Instance.RUNS) {
           take(
-              event instanceof Event.Seeing
-                  ? seeing(event.r(), map -> map.epoch() == epoch || !hasSeen(event, epoch))
+              event instanceof Event.Seeing seen
+                  ? Enabled.renumbered(
+                      seen,
+                      seeing(event.r(), map -> map.epoch() == epoch || !hasSeen(event, epoch)).k())
                   : event);
         }
         digest.forEach(it -> compare(Steps.place(event), it == Steps.digest(event, cluster)));
@@ -144,7 +146,7 @@ final class LogReplay {
     return mds(event.r()).map().epoch() != epoch;
   }
 
-  private Event seeing(Rank r, Predicate<MdsMap> wanted) {
+  private Event.Seeing seeing(Rank r, Predicate<MdsMap> wanted) {
     int index = cluster.maps().get(r).get().indexWhere(wanted);
     if (index < 0) {
       throw new RunFailure(Names.of(r) + " handled an MDS map that was not sent to it");

@@ -84,8 +84,9 @@ final class RankDaemon {
       case Order.Take(var event, var epoch) -> {
         var refusal =
             node.take(
-                event instanceof Event.Seeing
-                    ? Enabled.map(mds(), 1 + node.maps().indexWhere(map -> map.epoch() == epoch))
+                event instanceof Event.Seeing seen
+                    ? Enabled.renumbered(
+                        seen, 1 + node.maps().indexWhere(map -> map.epoch() == epoch))
                     : (Event.AtRank) event);
         server.turn();
         return refusal;

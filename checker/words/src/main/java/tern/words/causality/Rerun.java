@@ -9,6 +9,7 @@ import tern.checker.engine.Step;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
+import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 import tern.words.story.DeliveryLog;
 import tern.words.story.InFlight;
@@ -77,10 +78,6 @@ final class Rerun {
     var published =
         log.inFlight(Node.MONITOR, Node.at(map)).stream().map(InFlight::sentIn).toList();
     int k = published.indexOf(causality.sentIn(number).orElse(0)) + 1;
-    Event renumbered =
-        map instanceof Event.BootStart
-            ? new Event.BootStart(map.r(), k)
-            : new Event.HandleMdsMap(map.r(), k);
-    return k == 0 ? Optional.empty() : Optional.of(renumbered);
+    return k == 0 ? Optional.empty() : Optional.of(Enabled.renumbered(map, k));
   }
 }

@@ -1,6 +1,7 @@
 package tern.words.story;
 
 import io.vavr.collection.Vector;
+import io.vavr.control.Option;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,11 @@ final class Deduction {
     if (given != null && (!given.parameters().isEmpty() || names.isEmpty())) {
       return Optional.of(given);
     }
-    var deduced = Optional.ofNullable(event(before, after, actor, delivery)).map(Actions::call);
+    boolean trims = after.budget().trims() < before.budget().trims();
+    var deduced =
+        Optional.ofNullable(event(before, after, actor, delivery))
+            .map(it ->
+                Actions.call(trims ? Option.<Event>narrow(Enabled.andTrim(it)).getOrElse(it) : it));
     if (given == null) {
       return deduced;
     }

@@ -500,6 +500,18 @@ public final class Labels {
           action(
               "Return the empty {d}",
               "The directory is empty, so the rank returns it to the authority of its inode.");
+      case Event.HandleExportNotifyAckAndTrim _ ->
+          action(
+              "Note the answer of {p}, and drop unused copies",
+              "The last acknowledgement ends the export. The exporter drops its unused replicas before it does anything else.");
+      case Event.HandleResolveAndTrim _ ->
+          action(
+              "Settle who owns what, and drop unused copies",
+              "The exporter claims the subtree. The importer reverses the import, and drops its unused replicas before it notifies the bystanders.");
+      case Event.HandleMdsMapAndTrim _ ->
+          action(
+              "Read the monitor's news, and drop unused copies",
+              "A new MDS map ends a migration. The rank drops its unused replicas before it notifies other ranks.");
       case Event.StartSegment _ ->
           action(
               "Start a new journal segment",
