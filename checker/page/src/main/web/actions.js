@@ -24,6 +24,8 @@ export function open(asked, notice = null) {
   moment();
   const { place } = state;
   if (place.view === 'start') return arrive();
+  const named = place.view === 'finding' && data.findings.find(f => Object.hasOwn(f.aliases, place.id));
+  if (named) return open({ ...asked, id: named.id }, named.aliases[place.id] ? { text: named.aliases[place.id] } : notice);
   if ((place.view === 'lesson' && !lessonOf(place)) || (place.view === 'finding' && !findingOf(place))) {
     return open(START, { text: `There is no ${place.view} “${place.id}” on this page. Choose one from the lists below.` });
   }

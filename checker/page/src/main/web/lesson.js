@@ -25,7 +25,7 @@ function finding() {
   const it = findingOf(state.place);
   if (!it) return nothing;
   return html`<p class="quiet">Exercise ${data.findings.indexOf(it) + 1} of ${data.findings.length}: a finding in the model of Ceph 14.2.9</p>
-    <h2 tabindex="-1">${line(it.title)}</h2><div class="idea">${prose(`**An operator would see:** ${it.seen}\n\n**In today’s Ceph source:** ${it.today}`)}
+    <h2 tabindex="-1">${line(it.title)}</h2><div class="idea">${prose(`**On real Ceph:** ${it.evidence}. The command \`tern findings ${it.name}\` has the details.\n\n**An operator would see:** ${it.seen}`)}
       <p class="quiet">${line(model(it.task.model)?.purpose ?? '')}</p></div>
     <p><a href="#lesson=free&model=${it.task.model}">Play freely with these servers</a></p>`;
 }

@@ -98,8 +98,12 @@ export interface Model {
 }
 export interface Finding {
   id: string; title: string; task: Task;
-  /** Whether the source of current Ceph still has the defect. */
-  today: string;
+  /** The name of the finding, as the commands take it. */
+  name: string;
+  /** The evidence on real Ceph, in a few words. */
+  evidence: string;
+  /** The names of findings that open this exercise, each with a notice, which may be empty. */
+  aliases: Record<string, string>;
   /** The symptoms that an operator would see. */
   seen: string;
 }

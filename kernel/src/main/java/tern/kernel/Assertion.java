@@ -128,7 +128,7 @@ public enum Assertion {
       "MDCache::handle_cache_expire"),
   HandleCacheExpireReplica(
       "The sender of a cache expire message is not in the dirfrag's replica map.",
-      "MDCache::handle_cache_expire"),
+      "MDSCacheObject::get_replica_nonce"),
   HandleCacheRejoinAckCaps(
       "A rejoin acknowledgement lists other caps than the rejoin message did.",
       "MDCache::handle_cache_rejoin_ack"),
@@ -137,7 +137,7 @@ public enum Assertion {
       "MDCache::handle_cache_rejoin_weak"),
   HandleCacheRejoinGather(
       "A rejoin message arrives from a rank from which none is expected.",
-      "MDCache::handle_cache_rejoin"),
+      "MDCache::handle_cache_rejoin_weak"),
   HandleCacheRejoinState(
       "A rejoin message arrives at a rank that has not reached rejoin.",
       "MDCache::handle_cache_rejoin_weak"),
@@ -402,5 +402,10 @@ public enum Assertion {
   /// Returns the function of Ceph Nautilus that contains the assertion.
   public String ceph() {
     return ceph;
+  }
+
+  /// Whether Ceph has no assertion here, but dies of an uncaught exception from a look-up in a map.
+  public boolean isException() {
+    return this == IsStaleMessageAddress || this == OpenMdsSessionAddress;
   }
 }

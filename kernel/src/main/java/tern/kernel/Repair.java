@@ -92,7 +92,7 @@ public enum Repair {
   ResendFlush(
       "A rank repeats a pending flush request when a client reconnects after a broken "
           + "connection.",
-      "ms_handle_accept"),
+      "MDSDaemon::ms_handle_accept"),
   AwaitImportedSessions(
       "A stopping rank closes no session while it has an import, or while an import still "
           + "marks a session.",
@@ -157,7 +157,7 @@ public enum Repair {
   CloseForcedSessions(
       "An importer that reverses an import closes the sessions that it opened for it, "
           + "since their clients never learn of them.",
-      "Server::find_idle_sessions"),
+      "import_reverse"),
   AwaitCancel(
       "An importer that cannot find the directory to import waits for the cancel, since "
           + "the path can change only after the exporter has cancelled.",

@@ -260,7 +260,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     var trace =
         (change.kind() == Change.Kind.NEW ? after : this)
             .view(story.behaviour(change), story.ending(change));
-    return first ? trace : new CephTrace(trace.account().withoutLegend());
+    return first ? trace : new CephTrace(trace.account().withLegend(List.of()));
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.util.Optional;
 /// The component of Ceph that contains a bug ([Finding]), named after its main C++ class.
 public enum Component {
   Migrator("exports and imports subtrees"),
-  MDCache("a rank's cache; resolve and rejoin"),
+  MDCache("a rank's cache; resolve and rejoin", "MDSCacheObject"),
   MDSRank("a rank's state and its handling of MDS maps", "MDSRankDispatcher"),
   MDSDaemon("a daemon's connections"),
   Server("client sessions and requests"),

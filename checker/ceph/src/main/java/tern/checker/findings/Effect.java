@@ -12,11 +12,14 @@ public enum Effect {
       "the file system is offline",
       "A rank aborts at every start: the file system is offline until the rank's journal is repaired."),
   LOSS(
-      "a crash loses a directory",
-      "Nothing, unless the new authority crashes moments later; the directory then has no authority."),
+      "a crash takes a rank offline",
+      "Nothing, unless the new authority crashes moments later. Each standby that takes over then dies in rejoin, and the rank does not come back."),
   HANG(
       "a directory hangs",
       "Requests in the directory wait until the rank that holds the freeze is restarted. The cluster reports a health warning about slow requests."),
+  STALL(
+      "a directory hangs for a minute",
+      "Requests in the directory wait until a client's session goes stale, which takes a minute by default."),
   RECOVERY(
       "a recovery never ends",
       "A rank stays in resolve or rejoin, and the file system stays degraded, until the rank is restarted."),
@@ -30,20 +33,23 @@ public enum Effect {
       "a session cannot be closed",
       "The client's session can be neither closed nor evicted until the rank that imported the subtree is restarted."),
   UNMOUNT(
-      "an unmount hangs",
-      "The client's unmount does not return until the client is evicted or killed."),
+      "an unmount stalls",
+      "The client's unmount waits until libcephfs gives up after 30 seconds, and the rank keeps the session. Ceph 14.2.9 has no such timeout."),
   SPARED(
       "an evicted client stays",
-      "The eviction reports success, but one rank keeps the client's session and caps for as long as the client renews them. Other clients may wait for those caps."),
+      "The eviction reports success, but one rank keeps the client's session and caps. Other clients may wait for those caps."),
   STALE_CAP(
       "a client has a stale cap",
-      "A client uses a file with a cap that no rank tracks: it may read stale data, and its changes to the file's metadata are dropped."),
+      "A client uses a file with a cap that no rank tracks: it may read stale data. If that is its auth cap, its changes to the file's metadata are dropped."),
   KEPT_CAP(
       "a lost cap blocks others",
-      "Other clients may wait for a file: the rank is revoking a cap that the client no longer holds."),
+      "Other clients may wait up to a minute for a file: the rank is revoking a cap that the client no longer holds. Unless the client contacts that rank again, it is evicted after five minutes."),
   NO_AUTH_CAP(
       "a client has no auth cap",
-      "A client has a cap on a file, but does not know that it comes from the authority, which must receive all changes to the file's metadata."),
+      "A client has a cap on a file, but does not know that it comes from the authority, which must receive all changes to the file's metadata. By Reef's source, the client then aborts if it has dirty metadata or a snapshot to flush, and otherwise does not mark a new change as dirty."),
+  LOST_CAPS(
+      "a client loses its caps",
+      "A client loses its caps for some seconds, along with any metadata that it has not flushed."),
   NEW_CAP(
       "a client asks for a cap again",
       "Almost nothing: the client asks for a new cap when it next uses the file."),

@@ -25,7 +25,8 @@ import tern.tla.trace.TraceHead;
 /// @param changes overrides of the model's bounds, as `NAME=VALUE`; a model with overrides is too
 ///   large to explore, so the trace was found by hand
 /// @param seedLines the responsible lines in the source of Ceph Nautilus
-/// @param source the faulty function, and its status in today's Ceph
+/// @param source the faulty function, and its status in the sources after Reef
+/// @param evidence the evidence that real Ceph has the bug
 /// @param production the likelihood in production, as estimated by a language model, and the
 ///   symptom
 public record Finding(
@@ -38,6 +39,7 @@ public record Finding(
     List<String> changes,
     String seedLines,
     Source source,
+    Evidence evidence,
     Production production) {
   public Finding {
     changes = List.copyOf(changes);
@@ -60,23 +62,45 @@ public record Finding(
   /// Returns the symptom in a few words. For a rank that aborts, it names the function that appears
   /// in the rank's log.
   public String summary() {
-    return assertion(property)
+    var assertion = assertion(property);
+    var kind = assertion.filter(Assertion::isException).isPresent() ? "exception: " : "abort: ";
+    return assertion
+        .map(Assertion::ceph)
+        .or(evidence::function)
         .filter(_ -> production.effect() == Effect.ABORT)
-        .map(assertion -> "abort: " + assertion.ceph().replaceFirst("^.*::", ""))
+        .map(function -> kind + function.replaceFirst("^.*::", ""))
         .orElse(production.effect().summary());
   }
 
   /// Returns the symptom that an operator would see, in full sentences.
   public String seen() {
-    var place = assertion(property).map(it -> "The assertion is in %s.".formatted(it.ceph()));
+    var place = assertion(property).map(Finding::place);
     return Stream.of(production.effect().sentence(), place.orElse(""), production.remark())
         .filter(sentence -> !sentence.isEmpty())
         .collect(joining(" "));
   }
 
-  /// Returns the finding's status in today's Ceph, followed by any upstream report or fix.
-  public String today() {
-    return (source.today().sentence() + " " + source.upstream()).strip();
+  private static String place(Assertion assertion) {
+    return assertion.isException()
+        ? "No assertion fails: %s throws std::out_of_range, which nothing catches."
+            .formatted(assertion.ceph())
+        : "The assertion is in %s.".formatted(assertion.ceph());
+  }
+
+  /// Returns the finding's status in the sources after Reef, followed by any upstream report or
+  /// fix.
+  public String later() {
+    return (source.later().sentence() + " " + source.upstream()).strip();
+  }
+
+  /// Returns the status in Reef, the newest release that was run. If the evidence leaves that open,
+  /// returns the status in the sources after Reef.
+  public Status today() {
+    return switch (evidence.on(Release.REEF)) {
+      case REPRODUCED, READ -> Status.THERE;
+      case FIXED -> Status.FIXED;
+      case NOT_REPRODUCED, MODEL_ONLY -> source.later();
+    };
   }
 
   /// Returns the header of this finding's trace.

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tern.checker.model.LocatedJson;
 import tern.checker.model.Manifest;
@@ -16,11 +17,25 @@ import tern.tla.config.Nearest;
 
 /// The contents of `spec/findings.json`: all findings, and the evidence that each repair is needed.
 ///
-/// @param compared the recent Ceph sources with which the findings were compared
-public record Findings(List<Finding> all, List<Need> needs, String compared) {
+/// @param compared the sources after Reef with which the findings were compared
+public record Findings(
+    List<Finding> all, List<Need> needs, List<Withdrawn> withdrawn, String compared) {
   public Findings {
     all = List.copyOf(all);
     needs = List.copyOf(needs);
+    withdrawn = List.copyOf(withdrawn);
+  }
+
+  /// A former finding that real Ceph has refuted.
+  ///
+  /// @param reason sentences that say why Ceph cannot follow its trace
+  /// @param successor the name of the finding that Ceph has instead
+  public record Withdrawn(String name, String reason, String successor) {
+    /// Returns sentences that say what became of the finding.
+    public String notice() {
+      return "%s has been withdrawn. %s Its name stands for the finding %s."
+          .formatted(name, reason, successor);
+    }
   }
 
   /// Evidence that a repair is needed: the violation that appears when only that repair is left
@@ -45,10 +60,12 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
   /// Reads a findings file. Throws a [tern.tla.UserError] with `file:line:column:` if the file is
   /// malformed, or names a violation that `manifest` does not list as expected.
   public static Findings read(Path file, Manifest manifest) {
-    var fields = LocatedJson.read(file).object("compared", "findings", "needs");
+    var fields = LocatedJson.read(file).object("compared", "findings", "withdrawn", "needs");
+    var all = fields.get("findings").array().stream().map(it -> finding(it, manifest)).toList();
     return new Findings(
-        fields.get("findings").array().stream().map(json -> finding(json, manifest)).toList(),
+        all,
         fields.get("needs").array().stream().map(Findings::need).toList(),
+        fields.list("withdrawn", json -> withdrawn(json, all)),
         fields.get("compared").string());
   }
 
@@ -68,8 +85,9 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
             "effect",
             "remark",
             "function",
-            "today",
-            "upstream");
+            "later",
+            "upstream",
+            "evidence");
     var property = fields.get("property").string();
     var repair = repair(fields.get("repair"));
     var model = fields.get("model").string();
@@ -86,6 +104,7 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
             ? known(json, manifest, model, property, repair).seedLines()
             : fields.get("seedLines").string(),
         source(fields, property, repair),
+        Evidence.read(fields.get("evidence")),
         production(fields, property));
   }
 
@@ -108,8 +127,8 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
                                 Stream.of(Component.values())
                                     .map(Object::toString)
                                     .collect(joining(", "))))),
-        fields.get("today").oneOf(Today.values()),
-        optional(fields, "upstream"));
+        fields.get("later").oneOf(Status.values()),
+        fields.text("upstream"));
   }
 
   /// Returns the first C++ function in a comma-separated list, as `Class::function`. If the list
@@ -125,11 +144,17 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
         fields.get("likelihood").oneOf(Likelihood.values()),
         fields.get("circumstances").string(),
         aborts ? Effect.ABORT : fields.get("effect").oneOf(Effect.values()),
-        optional(fields, "remark"));
+        fields.text("remark"));
   }
 
-  private static String optional(LocatedJson.Fields fields, String name) {
-    return fields.has(name) ? fields.get(name).string() : "";
+  private static Withdrawn withdrawn(LocatedJson json, List<Finding> all) {
+    var fields = json.object("name", "reason", "successor");
+    var successor = fields.get("successor");
+    if (all.stream().noneMatch(finding -> finding.name().equals(successor.string()))) {
+      throw successor.error("no such finding");
+    }
+    return new Withdrawn(
+        fields.get("name").string(), fields.get("reason").string(), successor.string());
   }
 
   private static Manifest.Violation known(
@@ -157,6 +182,14 @@ public record Findings(List<Finding> all, List<Need> needs, String compared) {
 
   private static Repair repair(LocatedJson json) {
     return Repairs.find(json.string()).orElseThrow(() -> json.error("no such repair"));
+  }
+
+  /// Returns the finding that a user names. If that finding has been withdrawn, passes `notice` a
+  /// line that says so, and returns its successor.
+  public Finding named(String name, Consumer<String> notice) {
+    var former = withdrawn.stream().filter(it -> it.name().equals(name)).findFirst();
+    former.map(Withdrawn::notice).ifPresent(notice);
+    return named(former.map(Withdrawn::successor).orElse(name));
   }
 
   /// Returns the finding with this name; throws a [UserError] that suggests similar names.

@@ -7,7 +7,8 @@ import java.util.Locale;
 public enum Likelihood {
   EVERYDAY("Needs only messages that cross during normal operation."),
   OCCASIONAL("A rank fails or stops, or a client leaves, within a window of seconds or longer."),
-  RARE("The window lasts only milliseconds, or several ranks fail during one recovery."),
+  RARE(
+      "The window lasts only milliseconds, or faults overlap, such as two failures in one recovery."),
   IMPROBABLE(
       "A message, a map or a journal write is delayed for a whole migration, stop or recovery; several rare events coincide; or two numbers happen to be equal."),
   SETTING("Needs a setting that is far from its default.");

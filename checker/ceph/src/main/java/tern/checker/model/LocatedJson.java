@@ -112,6 +112,11 @@ public record LocatedJson(String place, @Nullable Object content) {
       return has(name) ? get(name).array().stream().map(element).toList() : List.of();
     }
 
+    /// Returns a string; the empty string if the field is missing.
+    public String text(String name) {
+      return has(name) ? get(name).string() : "";
+    }
+
     public boolean has(String name) {
       return fields.containsKey(name);
     }

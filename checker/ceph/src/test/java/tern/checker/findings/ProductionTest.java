@@ -1,6 +1,5 @@
 package tern.checker.findings;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,7 +51,7 @@ final class ProductionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"likelihood", "circumstances", "effect", "today"})
+  @ValueSource(strings = {"likelihood", "circumstances", "effect", "later", "evidence"})
   void aFindingWithAMissingFieldIsRefused(String field) throws IOException {
     int at = FINDINGS.indexOf(find("lost-flush"));
     assertEquals(
@@ -66,7 +65,7 @@ final class ProductionTest {
       textBlock =
           """
           likelihood | expected one of everyday, occasional, rare, improbable, setting
-          today      | expected one of there, moved, fixed, unread
+          later      | expected one of there, moved, fixed, unread
           """)
   void anUnknownRatingIsRefused(String field, String said) throws IOException {
     int at = FINDINGS.indexOf(find("lost-flush"));
@@ -109,14 +108,52 @@ final class ProductionTest {
   }
 
   @Test
-  void theListHasALineForEachWithinEightyColumns() {
-    var lines = FindingsText.list(ALL);
+  void anExceptionIsNotCalledAnAssertion() {
+    assertEquals("exception: is_stale_message", find("laggy-expire").summary());
+    assertTrue(find("cap-at-dead-rank").seen().contains("No assertion fails: Client::"));
+  }
+
+  @Test
+  void aReproducedFindingMustSayWhatWasSeen() throws IOException {
+    var said =
+        refused(finding ->
+            finding.withObject("/evidence").putObject("reef").put("verdict", "reproduced"));
+    assertTrue(said.endsWith("].evidence.reef: field seen is missing"), said);
+  }
+
+  @Test
+  void eachReleaseMustHaveAVerdict() throws IOException {
+    var said = refused(finding -> finding.withObject("/evidence").remove("pacific"));
+    assertTrue(said.endsWith("].evidence: field pacific is missing"), said);
+  }
+
+  @Test
+  void realCephAbortsInTheFunctionThatTheModelNames() {
+    int compared = 0;
     for (var finding : FINDINGS) {
-      assertEquals(
-          1,
-          lines.stream().filter(line -> line.startsWith("  " + finding.name() + " ")).count(),
-          finding.name());
+      var assertion = Finding.assertion(finding.property());
+      var function = finding.evidence().function();
+      if (assertion.isPresent() && function.isPresent()) {
+        assertEquals(function.get(), assertion.get().ceph(), finding.name());
+        compared++;
+      }
     }
-    assertEquals("", lines.stream().filter(line -> line.length() > 80).collect(joining("\n")));
+    assertTrue(compared > 0);
+  }
+
+  @Test
+  void theEvidenceIsSummarisedByVerdict() {
+    assertEquals(
+        "reproduced on Nautilus, Pacific and Reef", find("early-ack").evidence().summary());
+    assertEquals(
+        "reproduced on Nautilus; not reproduced on Pacific; fixed in Reef",
+        find("answered-early").evidence().summary());
+  }
+
+  @Test
+  void aFixAfterReefDoesNotMakeAFindingFixedToday() {
+    assertEquals(Status.FIXED, find("marked-sessions").source().later());
+    assertEquals(Status.THERE, find("marked-sessions").today());
+    assertEquals(Status.FIXED, find("answered-early").today());
   }
 }

@@ -7,8 +7,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
+import tern.checker.findings.Release;
 import tern.checker.lab.host.Installer;
-import tern.checker.lab.host.Release;
 import tern.tla.Progress;
 
 /// The command `tern ceph install`, which unpacks a Ceph release into the user's cache directory.

@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 import tern.checker.check.Units;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
+import tern.checker.findings.Release;
 import tern.checker.lab.Batch;
 import tern.checker.lab.Lab;
 import tern.checker.lab.Reproduction;
 import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Installer;
 import tern.checker.lab.host.Programs;
-import tern.checker.lab.host.Release;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
 import tern.harness.Paper;
@@ -111,7 +111,7 @@ final class CephReproduceCommand extends Subcommand {
       return findings.all().stream().flatMap(it -> Plans.of(it.name()).stream()).toList();
     }
     return names.stream()
-        .map(name -> findings.named(name).name())
+        .map(name -> findings.named(name, this::note).name())
         .distinct()
         .map(name -> Plans.of(name).orElseThrow(() -> new UserError(noPlan(name))))
         .toList();

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,8 +17,10 @@ import tern.checker.engine.Limits;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Findings.Need;
-import tern.checker.findings.FindingsText;
 import tern.checker.findings.Witness;
+import tern.checker.lab.evidence.BugReport;
+import tern.checker.lab.evidence.FindingsList;
+import tern.checker.lab.evidence.FindingsText;
 import tern.checker.model.Installation;
 import tern.harness.Paper;
 import tern.kernel.Repair;
@@ -34,20 +37,19 @@ import tern.words.why.Endings;
     name = "findings",
     description = {
       "Lists the bugs found in the model of Ceph Nautilus, or shows one.",
-      "Each such bug is called a finding. The list is sorted by likelihood in production,"
-          + " as estimated by a language model. For each finding it gives the Ceph component, "
-          + "the symptom that an operator would see, and the status in later Ceph releases. The"
-          + " command then replays each finding's trace, and checks that each repair (Tern's "
-          + "fix for a bug) is necessary. To try a finding on real Ceph, see tern ceph "
-          + "reproduce.",
-      "With NAME, shows the trace of one finding, its preconditions and its estimated likelihood.",
+      "Each such bug is called a finding. The list groups the findings by their evidence on real"
+          + " Ceph (see tern ceph reproduce), and then by likelihood in production, as estimated by"
+          + " a language model. The command then replays each finding's trace, and checks that each"
+          + " repair (Tern's fix for a bug) is necessary.",
+      "With NAME, shows the evidence for one finding, its trace and its preconditions.",
       "Exit code: 0 the results match spec/findings.json; 1 that file claims that a "
           + "repair is necessary, but the check does not confirm it; 2 bad input.",
     },
     footer = {
-      "  tern findings                    list and replay all findings",
-      "  tern findings unknown-cancel     show one finding as a sequence diagram",
-      "  tern findings --write            regenerate the stored traces",
+      "  tern findings                      list and replay all findings",
+      "  tern findings unknown-cancel       show one finding as a sequence diagram",
+      "  tern findings early-ack --report   write a bug report for Ceph's developers",
+      "  tern findings --write              regenerate the stored traces",
     })
 final class FindingsCommand extends Subcommand {
   @Parameters(
@@ -64,6 +66,13 @@ final class FindingsCommand extends Subcommand {
   private boolean write;
 
   @Option(
+      names = "--report",
+      description =
+          "With NAME: print a bug report for Ceph's developers, in Markdown, or write it to the "
+              + "--output file. Tern sends it nowhere (default: off).")
+  private boolean report;
+
+  @Option(
       names = "--json",
       description = "Print each finding as JSON, one per line (default: text).")
   private boolean json;
@@ -72,6 +81,12 @@ final class FindingsCommand extends Subcommand {
 
   @Override
   boolean run() {
+    if (report) {
+      allowOnly("--report", "--output");
+      if (name == null) {
+        throw new UserError("--report needs the name of a finding; tern findings lists them");
+      }
+    }
     formats.check(json && name != null && !write);
     if (name == null || write) {
       formats.checkTable("name a finding, without --write");
@@ -79,7 +94,7 @@ final class FindingsCommand extends Subcommand {
     var findings = Findings.of(ModelOptions.spec());
     var directory = ModelOptions.spec().resolve("findings");
     if (write) {
-      var chosen = name == null ? findings.all() : List.of(findings.named(name));
+      var chosen = name == null ? findings.all() : List.of(findings.named(name, this::note));
       for (var finding : chosen) {
         if (finding.changes().isEmpty()) {
           OutputFile.check(Witness.trace(directory, finding));
@@ -90,10 +105,12 @@ final class FindingsCommand extends Subcommand {
       return true;
     }
     if (name != null) {
-      var finding = findings.named(name);
+      var finding = findings.named(name, this::note);
       var model = choose(finding);
       var witness = Witness.read(directory, finding, model.model());
-      if (json) {
+      if (report) {
+        formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, witness), out());
+      } else if (json) {
         print(FindingsText.json(witness));
       } else {
         formats.print(view(model, witness), out());
@@ -105,11 +122,11 @@ final class FindingsCommand extends Subcommand {
 
   private boolean list(Findings findings) {
     if (!json) {
-      print(FindingsText.list(findings));
+      print(FindingsList.of(findings));
       print(
           List.of(
               "",
-              "For the trace and preconditions of one finding: %s findings NAME"
+              "For the evidence, plan and trace of one finding: %s findings NAME"
                   .formatted(Installation.COMMAND),
               "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
     }
@@ -189,6 +206,10 @@ final class FindingsCommand extends Subcommand {
             Optional.of(finding.repair().toString())
                 .filter(_ -> violated.equals(finding.property()));
     var ending = Endings.of(chosen.model(), behaviour, repairs, finding.consequence());
-    return chosen.view(behaviour, ending.with(FindingsText.notes(finding)));
+    var account = chosen.view(behaviour, ending.with(FindingsText.notes(finding))).account();
+    var legend = new ArrayList<>(FindingsText.evidence(finding));
+    legend.add("");
+    legend.addAll(account.legend());
+    return new CephTrace(account.withLegend(legend));
   }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
@@ -14,16 +15,16 @@ import tern.checker.run.WarmStart;
 import tern.kernel.Repair;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// A run of `tern run --lead`, which reproduces known bugs ([Finding]s) in real processes. It makes
-/// the processes take the steps of each bug's stored trace.
+/// A run of `tern run --lead`, which makes the processes of Tern's runtime take the steps of each
+/// [Finding]'s stored trace. It tests the runtime against the model, and says nothing about Ceph.
 ///
 /// @param repairs the repairs to switch on in addition to those in each finding's trace
 /// @param json whether to print each outcome as a JSON object
 record FindingsRun(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
   /// Returns the named finding, or every finding if `name` is `all`.
-  static List<Finding> chosen(String name) {
+  static List<Finding> chosen(String name, Consumer<String> notice) {
     var findings = Findings.of(ModelOptions.spec());
-    return name.equals("all") ? findings.all() : List.of(findings.named(name));
+    return name.equals("all") ? findings.all() : List.of(findings.named(name, notice));
   }
 
   /// Makes real processes follow the trace of each finding (a known bug), and prints the outcome.
@@ -62,7 +63,7 @@ record FindingsRun(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
     }
     if (!json) {
       print(
-          "Findings reproduced on Tern's processes: %d of %d, %s."
+          "Violations reached by Tern's processes: %d of %d, %s."
               .formatted(
                   reproducedCount, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
     }

@@ -115,7 +115,7 @@ final class FuzzCommand extends BindingCommand {
   private boolean benchmark() {
     var strategy = options.plan(1, Plan.STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
-    var named = words.stream().map(known::named).toList();
+    var named = words.stream().map(name -> known.named(name, this::note)).toList();
     print(json ? List.of() : List.of(TrialReport.head()));
     var trials = new ArrayList<Trial>();
     for (var finding : known.all()) {

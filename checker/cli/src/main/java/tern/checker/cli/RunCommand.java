@@ -42,7 +42,7 @@ import tern.tla.trace.TraceHead;
       "The processes are Tern's servers, not Ceph's. After the run, the command verifies "
           + "the files that the clients wrote, and replays every logged step on the kernel.",
       "Exit code: 0 all checks pass, or with --lead, each finding has its expected outcome "
-          + "on the real processes; 1 otherwise; 2 bad input, a machine that is too slow, or a run "
+          + "on those processes; 1 otherwise; 2 bad input, a machine that is too slow, or a run "
           + "that tested nothing.",
     },
     footer = {
@@ -130,7 +130,7 @@ final class RunCommand extends Subcommand {
       throw new UserError("--lead uses the model of the finding; remove " + name);
     }
     return new FindingsRun(repairs(Protocol.SEED), json, out())
-        .run(FindingsRun.chosen(finding), home());
+        .run(FindingsRun.chosen(finding, this::note), home());
   }
 
   private TreeSet<Repair> repairs(Protocol defaultProtocol) {

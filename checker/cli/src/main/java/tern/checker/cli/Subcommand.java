@@ -71,9 +71,14 @@ abstract class Subcommand implements Callable<Integer> {
   /// Prints a note if the command line has `option`, which the command is about to ignore.
   void ignore(String option, String reason) {
     if (givenOptions().contains(option)) {
-      err().println("tern: " + option + " has no effect: " + reason);
-      err().flush();
+      note(option + " has no effect: " + reason);
     }
+  }
+
+  /// Prints a line on standard error.
+  void note(String line) {
+    err().println("tern: " + line);
+    err().flush();
   }
 
   /// Throws a [UserError] if the command line combines `option` with any option that is not in

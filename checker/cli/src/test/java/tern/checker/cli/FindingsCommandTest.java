@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
 import tern.kernel.Repair;
+import tools.jackson.databind.json.JsonMapper;
 
 final class FindingsCommandTest {
   @Test
@@ -60,6 +62,49 @@ final class FindingsCommandTest {
     assertTrue(told.out().startsWith("{\"name\":\"unknown-cancel\","), told.out());
     assertEquals(
         2, MainTest.tern("findings", "unknown-cancel", "--json", "--format", "itf").status());
+  }
+
+  @Test
+  void theEvidenceComesBeforeTheTrace() {
+    var lines = MainTest.tern("findings", "unknown-cancel").out().lines().toList();
+    assertEquals(
+        "Evidence for unknown-cancel: reproduced on Nautilus, Pacific and Reef.", lines.getFirst());
+    assertEquals(
+        "  14.2.21: Migrator.cc: 2346: ceph_abort_msg(\"got export_cancel in weird state\")",
+        lines.get(2));
+  }
+
+  @Test
+  void theJsonHasTheEvidenceAndTheStatusToday() {
+    var json =
+        JsonMapper.shared().readTree(MainTest.tern("findings", "marked-sessions", "--json").out());
+    assertEquals("reproduced", json.at("/evidence/reef/verdict").asString());
+    assertEquals("there", json.get("today").asString());
+    assertEquals("fixed", json.get("later").asString());
+    assertTrue(json.get("noPlan").isNull());
+  }
+
+  @Test
+  void aReportGoesToStandardOutputOrToAFile(@TempDir Path directory) throws IOException {
+    var printed = MainTest.tern("findings", "unknown-cancel", "--report");
+    assertTrue(printed.out().startsWith("# mds: a rank aborts ("), printed.out());
+    var file = directory.resolve("report.md");
+    assertEquals(
+        new MainTest.Outcome(0, "", ""),
+        MainTest.tern("findings", "unknown-cancel", "--report", "--output", file.toString()));
+    assertEquals(printed.out(), Files.readString(file));
+  }
+
+  @Test
+  void aReportNeedsANameAndHasOneFormat() {
+    assertEquals(
+        new MainTest.Outcome(
+            2, "", "tern: --report needs the name of a finding; tern findings lists them\n"),
+        MainTest.tern("findings", "--report"));
+    assertEquals(
+        new MainTest.Outcome(
+            2, "", "tern: --report cannot be combined with --json; it accepts only --output\n"),
+        MainTest.tern("findings", "unknown-cancel", "--report", "--json"));
   }
 
   @Test

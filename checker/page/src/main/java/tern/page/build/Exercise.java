@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
@@ -17,8 +19,18 @@ import tern.kernel.Repair;
 /// @param id the name of the repair that fixes the defect
 /// @param title a description of the failure
 /// @param seen the symptoms that an operator would see
-/// @param today a text that says whether current Ceph still has the defect
-public record Exercise(String id, String title, String seen, String today, Task task) {
+/// @param evidence the evidence on real Ceph, in a few words
+/// @param name the name of the finding, as the commands take it
+/// @param aliases the names of findings that open this exercise, each with a notice for the user,
+///   which may be empty
+public record Exercise(
+    String id,
+    String title,
+    String seen,
+    String evidence,
+    String name,
+    Map<String, String> aliases,
+    Task task) {
   /// The maximum number of a counterexample's final steps that an exercise leaves to the user.
   private static final int LEFT = 5;
 
@@ -36,7 +48,7 @@ public record Exercise(String id, String title, String seen, String today, Task 
   }
 
   /// Returns the description of a finding (a known defect) for use as a title. The page does not
-  /// show the names of findings, so a reference to another finding is replaced by that finding's
+  /// list the names of findings, so a reference to another finding is replaced by that finding's
   /// description.
   private static String title(Finding finding, Findings findings) {
     var title = finding.consequence();
@@ -46,6 +58,24 @@ public record Exercise(String id, String title, String seen, String today, Task 
               "As " + other.name() + ",", other.consequence() + " This finding is the same,");
     }
     return title;
+  }
+
+  /// Returns the names of all findings, withdrawn ones included, that have the same repair.
+  private static Map<String, String> aliases(Finding shown, Findings findings) {
+    var aliases = new TreeMap<String, String>();
+    var other = "%s has no exercise of its own. This is %s, which has the same repair.";
+    for (var it : findings.all()) {
+      if (it.repair() == shown.repair()) {
+        aliases.put(it.name(), it.equals(shown) ? "" : other.formatted(it.name(), shown.name()));
+      }
+    }
+    for (var it : findings.withdrawn()) {
+      var notice = aliases.get(it.successor());
+      if (notice != null) {
+        aliases.put(it.name(), (it.notice() + " " + notice).strip());
+      }
+    }
+    return aliases;
   }
 
   private static Exercise of(Witness witness, Findings findings) {
@@ -72,7 +102,9 @@ public record Exercise(String id, String title, String seen, String today, Task 
         finding.repair().toString(),
         title(finding, findings),
         finding.seen(),
-        finding.today(),
+        finding.evidence().summary(),
+        finding.name(),
+        aliases(finding, findings),
         task);
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.docs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tern.checker.model.SpecActions;
 
 /// An index of where each action is defined in the spec, in the kernel and in Ceph.
 public final class ActionSources {

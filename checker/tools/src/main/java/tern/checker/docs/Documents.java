@@ -34,6 +34,7 @@ public final class Documents {
             entry(
                 "docs/findings.md",
                 Map.of(
+                    "evidence", FindingsParts.evidence(findings),
                     "scale", FindingsParts.scale(findings),
                     "findings", FindingsParts.table(findings),
                     "compared", FindingsParts.compared(findings))),
@@ -49,7 +50,8 @@ public final class Documents {
                 "docs/reference/findings.md",
                 Map.of(
                     "components", FindingsParts.components(findings),
-                    "findings", FindingsParts.sections(Witness.all(spec, findings)))),
+                    "findings", FindingsParts.sections(Witness.all(spec, findings)),
+                    "withdrawn", FindingsParts.withdrawn(findings))),
             entry(
                 "docs/reference/kill-points.md",
                 Map.of(

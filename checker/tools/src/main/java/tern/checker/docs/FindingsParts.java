@@ -2,14 +2,20 @@ package tern.checker.docs;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import tern.checker.findings.Component;
+import tern.checker.findings.Evidence;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Likelihood;
-import tern.checker.findings.Today;
+import tern.checker.findings.Release;
 import tern.checker.findings.Witness;
+import tern.checker.lab.evidence.FindingsList;
+import tern.checker.lab.plans.Plans;
 
 /// Generates the manual's tables and sections on findings, the defects that Tern has found in its
 /// model of Ceph.
@@ -33,42 +39,63 @@ final class FindingsParts {
         .count();
   }
 
-  /// Returns a table with one row for each finding (a defect found in the model). The findings that
-  /// are likeliest to occur come first.
+  /// Returns a table that defines each kind of evidence, and counts its findings for each release.
+  static String evidence(Findings findings) {
+    var head = new ArrayList<>(List.of("evidence", "meaning"));
+    head.addAll(byRelease(it -> it.title() + " " + it.version()));
+    var table = new StringBuilder(Tables.head(head));
+    for (var verdict : Evidence.Verdict.values()) {
+      var row = new ArrayList<>(List.of(verdict.toString(), verdict.sentence()));
+      row.addAll(
+          byRelease(release ->
+              findings.all().stream().filter(it -> it.evidence().on(release) == verdict).count()));
+      table.append(Tables.row(row));
+    }
+    return table.toString();
+  }
+
+  private static List<String> byRelease(Function<Release, Object> cell) {
+    return Stream.of(Release.values()).map(cell).map(Object::toString).toList();
+  }
+
+  /// Returns a table with one row for each finding, in the order of `tern findings`.
   static String table(Findings findings) {
-    return Tables.head(
-            List.of("finding", "what an operator sees", "component", "likelihood", "later Ceph"))
-        + Arrays.stream(Likelihood.values())
-            .flatMap(likelihood ->
-                findings.all().stream()
-                    .filter(finding -> finding.production().likelihood() == likelihood))
+    var head = new ArrayList<>(List.of("finding"));
+    head.addAll(byRelease(Release::title));
+    head.addAll(List.of("what an operator sees", "component", "likelihood"));
+    return Tables.head(head)
+        + findings.all().stream()
+            .sorted(FindingsList.ORDER)
             .map(FindingsParts::row)
             .collect(joining());
   }
 
   private static String row(Finding finding) {
-    return Tables.row(
-        List.of(
-            "[%s](%s#%s)".formatted(finding.name(), PAGE, finding.name()),
-            finding.summary().replaceFirst("^abort: (.*)", "abort: `$1`"),
-            finding.source().component().toString(),
-            finding.production().likelihood().toString(),
-            status(finding.source().today())));
+    var row = new ArrayList<>(List.of(link(finding.name())));
+    row.addAll(byRelease(finding.evidence()::on));
+    row.add(finding.summary().replaceFirst("^(abort|exception): (.*)", "$1: `$2`"));
+    row.add(finding.source().component().toString());
+    row.add(finding.production().likelihood().toString());
+    return Tables.row(row);
   }
 
-  private static String status(Today today) {
-    return switch (today) {
-      case THERE -> "still present";
-      case MOVED -> "fails elsewhere";
-      case FIXED -> "fixed";
-      case UNREAD -> "not compared";
-    };
+  private static String link(String name) {
+    return "[%s](%s#%s)".formatted(name, PAGE, name);
+  }
+
+  /// Returns a section for each withdrawn finding, which says what became of it.
+  static String withdrawn(Findings findings) {
+    return findings.withdrawn().stream()
+        .map(it ->
+            "### %s\n\n%s Ceph has [%3$s](#%3$s) instead.\n"
+                .formatted(it.name(), it.reason(), it.successor()))
+        .collect(joining("\n"));
   }
 
   /// Returns a sentence for the manual that lists newer versions of Ceph. The source code of these
   /// versions was inspected for the defects found in the model.
   static String compared(Findings findings) {
-    return "The later sources are " + findings.compared() + ".\n";
+    return "Those sources are " + findings.compared() + ".\n";
   }
 
   /// Returns a list of the Ceph components in which at least one defect was found.
@@ -93,10 +120,11 @@ final class FindingsParts {
 
     %s
 
+    %s
     - An operator sees: %s
     - Likelihood (model-labelled): *%s*. %s
     - Component: %s. Place in Nautilus: %s
-    - Later Ceph: %s
+    - Sources after Reef: %s
     - %s: [%d steps](spec/findings/%s.ndjson) in the model `%s`%s, with %s. To see it, run `tern findings %s`.
     - Violation: the %s `%s` fails in the action `%s`. Phases at that moment: %s.
     - Repair: `%s`
@@ -104,12 +132,13 @@ final class FindingsParts {
         .formatted(
             finding.name(),
             finding.consequence(),
+            evidenceItems(finding),
             finding.seen(),
             production.likelihood(),
             production.circumstances(),
             finding.source().component(),
             finding.seedLines(),
-            finding.today(),
+            finding.later(),
             finding.changes().isEmpty() ? "Shortest trace" : "Trace (not proven shortest)",
             witness.length(),
             finding.name(),
@@ -122,6 +151,18 @@ final class FindingsParts {
             witness.handler(),
             witness.phases(),
             finding.repair());
+  }
+
+  private static String evidenceItems(Finding finding) {
+    var name = finding.name();
+    var evidence = finding.evidence();
+    var items = new ArrayList<>(List.of("- Evidence: **" + evidence.summary() + "**."));
+    evidence.observations().forEach(it -> items.add("  - " + it));
+    evidence.crashes().forEach(it -> items.add("  - " + it.replaceFirst(": (.*)", ": `$1`")));
+    Plans.of(name).ifPresent(plan -> items.add("- Plan: " + plan.order()));
+    Plans.otherMeans(name).ifPresent(it -> items.add("- Other means than the trace: " + it));
+    Plans.whyNoPlan(name).ifPresent(it -> items.add("- No plan: " + it));
+    return String.join("\n", items);
   }
 
   private static String conditions(Finding finding) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.SortedSet;
+import tern.checker.model.SpecActions;
 import tern.checker.phases.Edge;
 import tern.checker.phases.Machine;
 import tern.checker.phases.Role;

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Likelihood;
-import tern.checker.findings.Today;
+import tern.checker.findings.Release;
+import tern.checker.findings.Status;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Size;
 import tern.kernel.Repair;
@@ -47,11 +48,13 @@ final class CountsTest {
             .formatted(MANIFEST.models().size() - large, states(Size.ALL)),
         "%d models, of up to %d million states,".formatted(large, states(Size.LARGE) / 1_000_000),
         "%d findings come from large models".formatted(findings(CountsTest::isInALargeModel)),
-        "%d findings are still present".formatted(today(Today.THERE)),
-        "%d are fixed".formatted(today(Today.FIXED)),
-        "%d fails elsewhere".formatted(today(Today.MOVED)),
-        "%d were not compared".formatted(today(Today.UNREAD)),
-        "%d findings are hidden"
+        "%d of them happen on unmodified daemons of Nautilus, %d on Pacific and %d on Reef"
+            .formatted(Stream.of(Release.values()).map(CountsTest::reproduced).toArray()),
+        "%d findings are still present".formatted(later(Status.THERE)),
+        "%d are fixed".formatted(later(Status.FIXED)),
+        "%d fails elsewhere".formatted(later(Status.MOVED)),
+        "%d were not compared".formatted(later(Status.UNREAD)),
+        "%d findings have a trace with all other repairs"
             .formatted(findings(it -> it.protocol() == Manifest.Protocol.SOUND)),
         "%d need improbable timing"
             .formatted(findings(it -> it.production().likelihood() == Likelihood.IMPROBABLE)));
@@ -73,8 +76,12 @@ final class CountsTest {
     return MANIFEST.entry(finding.model()).orElseThrow().size() == Size.LARGE;
   }
 
-  private static long today(Today today) {
-    return findings(finding -> finding.source().today() == today);
+  private static long reproduced(Release release) {
+    return findings(finding -> finding.evidence().reproducedOn().contains(release));
+  }
+
+  private static long later(Status status) {
+    return findings(finding -> finding.source().later() == status);
   }
 
   private static long findings(Predicate<Finding> filter) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
+import tern.checker.model.SpecActions;
 import tern.tla.UserError;
 import tern.words.story.Actions;
 

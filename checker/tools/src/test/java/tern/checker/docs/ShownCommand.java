@@ -18,7 +18,7 @@ import tern.checker.cli.InProcess;
 import tern.checker.coverage.AllModels;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
-import tern.checker.lab.host.Release;
+import tern.checker.findings.Release;
 import tern.checker.model.Manifest;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;

@@ -29,9 +29,9 @@ public record Account(
     legend = List.copyOf(legend);
   }
 
-  /// Returns a copy with an empty legend.
-  public Account withoutLegend() {
-    return new Account(head, config, behaviour, List.of(), ending);
+  /// Returns a copy with another legend.
+  public Account withLegend(List<String> lines) {
+    return new Account(head, config, behaviour, lines, ending);
   }
 
   /// Returns the repairs (protocol fixes) that were enabled when a trace was recorded. Unknown

@@ -59,6 +59,11 @@ public final class Legend {
     return lines;
   }
 
+  /// Describes who owns each dirfrag, and who holds replicas and caps, at the start of a trace.
+  public static String start(Cluster state) {
+    return state.clients().map(it -> caps(it._1, it._2)).prepend(owners(state)).mkString(" ");
+  }
+
   private static String caps(Client client, ClientState state) {
     var caps =
         state

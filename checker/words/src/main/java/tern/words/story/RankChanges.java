@@ -32,7 +32,7 @@ import tern.words.codec.ClusterCodec;
 /// replicas. The flags EXPORTING and IMPORTING are omitted too, because they follow from the
 /// migrations.
 
-final class RankChanges extends Changes<Mds> {
+public final class RankChanges extends Changes<Mds> {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
   /// The fields of a rank's state that are left out when changes are printed field by field.
@@ -57,14 +57,41 @@ final class RankChanges extends Changes<Mds> {
           .filter(it -> OMITTED.stream().noneMatch(it.path()::startsWith))
           .forEach(it -> changes.say(it.toString()));
     }
-    var asked = after.monitor().asked().get(changes.after.rank());
-    for (var state :
-        asked.filter(it -> !before.monitor().asked().get(changes.after.rank()).contains(it))) {
-      changes.say(
+    changes.beacon(before, after);
+    return changes.lines;
+  }
+
+  /// Describes only the changes that an operator could follow in Ceph: to the rank's state, its
+  /// migrations, its journal and its sessions.
+  public static List<String> outline(Cluster before, Cluster after, Node rank) {
+    var changes = new RankChanges(rank.mds(before), rank.mds(after));
+    if (!changes.after.halted()) {
+      changes.outline();
+      changes.beacon(before, after);
+    }
+    return changes.lines;
+  }
+
+  private void outline() {
+    sayIf(differs(Mds::state), "enters the state " + after.state());
+    lines.addAll(MigrationChanges.between(before, after));
+    queue(before.exportQueue(), after.exportQueue());
+    ambiguousImports();
+    entries();
+    locks();
+    sessions();
+    each(Mds::delayedExpires, this::expires);
+    recovery();
+    remotePins();
+  }
+
+  private void beacon(Cluster old, Cluster now) {
+    var asked = now.monitor().asked().get(after.rank());
+    for (var state : asked.filter(it -> !old.monitor().asked().get(after.rank()).contains(it))) {
+      say(
           "asks the monitor "
               + (state == MdsMap.State.STOPPED ? "to mark it stopped" : "for the state " + state));
     }
-    return changes.lines;
   }
 
   /// Returns a rank's state as a TLA+ value. Changes that have no hand-written description are
@@ -93,16 +120,12 @@ final class RankChanges extends Changes<Mds> {
                 .forEach(it -> say("r" + r + " may now export to r" + it)));
     lines.addAll(MigrationChanges.between(before, after));
     queue(before.exportQueue(), after.exportQueue());
-    each(
-        Mds::ambiguousImports,
-        (dir, was, is) -> {
-          sayIf(was == null, "import " + dir + ": ambiguous");
-          sayIf(is == null, "import " + dir + ": no longer ambiguous");
-        });
+    ambiguousImports();
     each(Mds::cache, this::cache);
     each(Mds::inodes, this::inode);
     waiters();
-    journal();
+    entries();
+    claims();
     locks();
     sessions();
     each(Mds::delayedExpires, this::expires);
@@ -110,6 +133,15 @@ final class RankChanges extends Changes<Mds> {
     remotePins();
     sayIf(differs(Mds::readonly), "becomes read-only");
     sayIf(differs(Mds::assertion), "✗ aborts on assertion " + after.assertion());
+  }
+
+  private void ambiguousImports() {
+    each(
+        Mds::ambiguousImports,
+        (dir, was, is) -> {
+          sayIf(was == null, "import " + dir + ": ambiguous");
+          sayIf(is == null, "import " + dir + ": no longer ambiguous");
+        });
   }
 
   /// Describes the changes to the export queue. The queue's counters are omitted, because they can
@@ -168,9 +200,8 @@ final class RankChanges extends Changes<Mds> {
     queued.forEach(context -> say("ready to run: " + Labels.title(context)));
   }
 
-  /// Describes the journal entries that the step has submitted or made durable. Then describes any
-  /// change in the subtrees that the rank would claim after replaying its journal.
-  private void journal() {
+  /// Describes the journal entries that the step has submitted or made durable.
+  private void entries() {
     for (var entry : removed(Mds::journal)) {
       say(
           entry instanceof Entry.ExportGo
@@ -183,6 +214,10 @@ final class RankChanges extends Changes<Mds> {
               ? "waits for its journal to be flushed"
               : "journals " + Labels.of(entry).title());
     }
+  }
+
+  /// Describes any change in the subtrees that the rank would claim after replaying its journal.
+  private void claims() {
     var now = added(Mds::durable);
     durable(
         now.filter(it -> it._2 == Replay.Standing.AMBIGUOUS).map(it -> it._1),

@@ -104,8 +104,11 @@ public final class Endings {
       var name = assertion.toString();
       violated.add(name);
       headlines.add(node + " aborts on assertion " + name + ".");
-      lines.add(
-          assertion.sentence() + " " + assertion.ceph() + " asserts that this cannot happen.");
+      var reaction =
+          assertion.isException()
+              ? " then throws an exception that nothing catches."
+              : " asserts that this cannot happen.";
+      lines.add(assertion.sentence() + " " + assertion.ceph() + reaction);
       repairs.apply(name).or(() -> repairs.apply("NoAssertionInv")).ifPresent(this::repair);
     }
   }

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjDoubleConsumer;
+import tern.checker.findings.Release;
 import tern.tla.Cleanup;
 import tern.tla.TextFiles;
 import tern.tla.UserError;

@@ -1,4 +1,4 @@
-package tern.checker.docs;
+package tern.checker.model;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +12,7 @@ import tern.tla.UserError;
 
 /// Parses the comment header above each action of the spec, to find the action's module and the
 /// Ceph functions that it models.
-final class SpecActions {
+public final class SpecActions {
   private static final Pattern HEADER =
       Pattern.compile("^\\(\\* (?<names>\\w+(?:\\([^)]*\\))?(?:, \\w+(?:\\([^)]*\\))?)*) +WHO: ");
   private static final Pattern CEPH =
@@ -25,15 +25,15 @@ final class SpecActions {
   ///
   /// @param module the name of the TLA+ module that defines the action
   /// @param ceph the Ceph functions that the comment above the action names; may be empty
-  record Action(String module, List<String> ceph) {
-    Action {
+  public record Action(String module, List<String> ceph) {
+    public Action {
       ceph = List.copyOf(ceph);
     }
   }
 
   /// Reads the TLA+ modules in the directory `spec`, and returns their actions by name. An action
   /// is recognised by the header comment above it.
-  static SequencedMap<String, Action> read(Path spec) {
+  public static SequencedMap<String, Action> read(Path spec) {
     var actions = new LinkedHashMap<String, Action>();
     try (var files = Files.list(spec)) {
       for (var file : files.filter(f -> f.toString().endsWith(".tla")).sorted().toList()) {

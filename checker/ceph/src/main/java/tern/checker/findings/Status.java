@@ -2,17 +2,16 @@ package tern.checker.findings;
 
 import java.util.Locale;
 
-/// The status of a bug ([Finding]) in recent Ceph releases. [Findings#compared()] names the sources
-/// that were examined.
-public enum Today {
+/// The status of a bug ([Finding]) in one version of Ceph.
+public enum Status {
   THERE("Still present."),
   MOVED("Still fails, but in a different place."),
   FIXED("Fixed."),
-  UNREAD("Not compared yet.");
+  UNREAD("Not compared.");
 
   private final String sentence;
 
-  Today(String sentence) {
+  Status(String sentence) {
     this.sentence = sentence;
   }
 

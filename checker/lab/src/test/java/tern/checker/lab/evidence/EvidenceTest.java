@@ -1,0 +1,107 @@
+package tern.checker.lab.evidence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import tern.checker.findings.Evidence.Verdict;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Release;
+import tern.checker.findings.Witness;
+import tern.checker.lab.plans.Plans;
+import tern.checker.model.Installation;
+import tern.words.story.Actions;
+
+final class EvidenceTest {
+  private static final Path SPEC = Installation.spec();
+  private static final Findings FINDINGS = Findings.of(SPEC);
+
+  private static String report(Finding finding) {
+    var witness = Witness.read(SPEC.resolve("findings"), finding, Witness.model(SPEC, finding));
+    return BugReport.of(SPEC, FINDINGS, witness);
+  }
+
+  private static void assertHas(String text, String... parts) {
+    for (var part : parts) {
+      assertTrue(text.contains(part), part + " is not in:\n" + text);
+    }
+  }
+
+  @Test
+  void aFindingHasTheVerdictOfARunOnEachReleaseIfAndOnlyIfItHasAPlan() {
+    var ofARun = List.of(Verdict.REPRODUCED, Verdict.FIXED, Verdict.NOT_REPRODUCED);
+    for (var finding : FINDINGS.all()) {
+      for (var release : Release.values()) {
+        assertEquals(
+            Plans.of(finding.name()).isPresent(),
+            ofARun.contains(finding.evidence().on(release)),
+            finding.name() + " on " + release);
+      }
+    }
+  }
+
+  @Test
+  void theListHasALineForEachFindingWhichMarksOtherMeans() {
+    var lines = FindingsList.of(FINDINGS);
+    for (var finding : FINDINGS.all()) {
+      var mark = Plans.otherMeans(finding.name()).isPresent() ? "*" : " ";
+      var start = "  " + mark + " " + finding.name() + " ";
+      assertEquals(1, lines.stream().filter(line -> line.startsWith(start)).count(), start);
+    }
+    assertEquals(List.of(), lines.stream().filter(line -> line.length() > 80).toList());
+  }
+
+  @Test
+  void theListBeginsWithTheStrongestEvidenceAndSaysWhyAFindingHasNoPlan() {
+    var lines = FindingsList.of(FINDINGS);
+    assertHas(lines.get(lines.indexOf("") + 1), "Reproduced on Nautilus, Pacific and Reef (");
+    assertHas(
+        String.join(" ", lines),
+        "lost-flush has no plan. " + Plans.whyNoPlan("lost-flush").orElseThrow());
+  }
+
+  @Test
+  void aReportHasWhatADeveloperNeeds() {
+    assertHas(
+        report(FINDINGS.named("alone-in-doubt")),
+        "# mds: the file system is offline (MDCache::rejoin_send_rejoins)\n",
+        "\n18.2.7: MDCache.cc: 4061: FAILED ceph_assert(rejoins.count(dir->authority().first))\n",
+        "\n| Pacific 16.2.15 | reproduced | Three standbys in a row",
+        "\ntern ceph reproduce alone-in-doubt --release reef --output logs\n",
+        "`import_logged_start`: ",
+        "In `MDSRank::replay_done`: A rank that recovers as the only rank",
+        "The order of events was forced.");
+  }
+
+  @Test
+  void aReportReproducesAFixedBugOnAReleaseThatHasIt() {
+    assertHas(report(FINDINGS.named("answered-early")), "answered-early --release nautilus");
+  }
+
+  @Test
+  void aReportWithoutARunSaysSo() {
+    var report = report(FINDINGS.named("lost-flush"));
+    assertHas(report, "No run of Ceph has shown this bug", "Tern has no plan");
+    assertFalse(report.contains("tern ceph reproduce"), report);
+  }
+
+  @Test
+  void theStepsOfEachReportAreInCephsTerms() {
+    var names = Actions.all().stream().map(Actions.Action::name).toList();
+    var ofTheModel = Pattern.compile("\\b([rct]\\d|\\w+Inv|" + String.join("|", names) + ")\\b");
+    for (var finding : FINDINGS.all()) {
+      var report = report(finding);
+      var steps = report.substring(report.indexOf("## Steps"), report.indexOf("## Proposed"));
+      assertEquals(
+          List.of(),
+          ofTheModel.matcher(steps).results().map(it -> it.group()).toList(),
+          finding.name());
+      Plans.otherMeans(finding.name()).ifPresent(means -> assertHas(report, means));
+    }
+  }
+}
