@@ -195,26 +195,21 @@ LOCAL JoinRejoin(t, old, forgotten) ==
     IN IF begins THEN RejoinSendRejoins(t)
        ELSE IF forgotten /\ all THEN RejoinGatherFinish(t) ELSE t
 
-(* Repeats pending discovers if another rank has reached rejoin, and so    *)
-(* can answer again.                                                       *)
-LOCAL SeeRecovered(t, old) ==
-    LET new == t.mds.map
-        back(q) ==
-            /\ new.state[q] \in AtLeastRejoin
-            /\ \/ old.state[q] \in {"failed", "replay", "resolve", "reconnect"}
-               \/ old.state[q] = "rejoin" /\ new.incarnation[q] # old.incarnation[q]
-        recovered == {q \in Ranks \ {t.mds.rank} : back(q)}
-    IN IF State(t.mds) \in AtLeastRejoin /\ recovered # {} THEN KickDiscovers(t, recovered) ELSE t
+(* The other ranks that can answer requests, and that could not in the old *)
+(* map or have restarted since.                                            *)
+LOCAL AnswerAgain(m, old) ==
+    {q \in Ranks \ {m.rank} :
+        /\ m.map.state[q] \in AtLeastRejoin
+        /\ old.state[q] \notin AtLeastRejoin \/ m.map.incarnation[q] # old.incarnation[q]}
+
+(* Repeats the discovers that were sent to ranks that can answer again. *)
+LOCAL SeeRecovered(t, old) == KickDiscovers(t, AnswerAgain(t.mds, old))
 
 (* Continues the look-ups by inode number when a rank becomes able to      *)
 (* answer, or is no longer awaited because it has stopped.                 *)
 LOCAL SeePeers(t, old) ==
-    LET new == t.mds.map
-        back(q) ==
-            /\ new.state[q] \in AtLeastRejoin
-            /\ old.state[q] \notin AtLeastRejoin \/ new.incarnation[q] # old.incarnation[q]
-    IN IF old.state[t.mds.rank] # "rejoin" THEN t
-       ELSE FoldRanks(KickOpenInoPeers, t, {q \in Ranks : back(q)} \cup Gone(t))
+    IF old.state[t.mds.rank] # "rejoin" THEN t
+    ELSE FoldRanks(KickOpenInoPeers, t, AnswerAgain(t.mds, old) \cup Gone(t))
 
 (* Retries the aborted requests that waited for a rank to become active    *)
 (* again.                                                                  *)

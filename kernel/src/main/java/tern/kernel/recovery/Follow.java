@@ -1,6 +1,7 @@
 package tern.kernel.recovery;
 
 import io.vavr.collection.TreeSet;
+import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
@@ -38,7 +39,7 @@ public final class Follow {
         .then(
             x -> (resolves && forgets(x)) || fewerResolve ? Disambiguate.maybeResolveFinish(x) : x)
         .then(x -> rejoin(x, before, fewerRejoin))
-        .then(x -> kick(x, before))
+        .then(x -> Discovers.kickDiscovers(x, answerAgain(x.mds(), before)))
         .then(x -> seePeers(x, before))
         .then(x -> retry(x, before))
         .then(x -> Rejoins.openRoot(x, before));
@@ -122,28 +123,13 @@ public final class Follow {
     return fewer && t.mds().state() == State.REJOIN && !waits ? Rejoins.rejoinGatherFinish(t) : t;
   }
 
-  private static Step kick(Step t, MdsMap before) {
-    var m = t.mds();
-    var back = m.map().up().remove(m.rank()).filter(q -> answersAgain(q, before, m.map()));
-    return m.state().isAtLeast(State.REJOIN) && !back.isEmpty()
-        ? Discovers.kickDiscovers(t, back)
-        : t;
-  }
-
   /// Continues the look-ups by inode number when another rank becomes able to answer, or is dropped
   /// from the recovery. TLA+: `SeePeers`.
   private static Step seePeers(Step t, MdsMap before) {
     if (before.stateOf(t.mds().rank()) != State.REJOIN) {
       return t;
     }
-    var now = t.mds().map();
-    var back =
-        now.up()
-            .filter(q ->
-                Opening.canAnswer(now, q)
-                    && (!Opening.canAnswer(before, q)
-                        || before.incarnationOf(q) != now.incarnationOf(q)));
-    return gone(t).addAll(back).foldLeft(t, Opening::kickOpenInoPeers);
+    return gone(t).addAll(answerAgain(t.mds(), before)).foldLeft(t, Opening::kickOpenInoPeers);
   }
 
   private static Step retry(Step t, MdsMap before) {
@@ -157,15 +143,15 @@ public final class Follow {
     return now.isActiveOrStopping(t.mds().rank()) ? RemotePinning.retryAborted(t, back) : t;
   }
 
-  /// Whether a rank that had failed or was recovering in the previous map can answer requests now.
-  private static boolean answersAgain(Rank q, MdsMap before, MdsMap now) {
-    var state = before.stateOf(q);
-    boolean lost =
-        switch (state) {
-          case FAILED, REPLAY, RESOLVE, RECONNECT -> true;
-          case REJOIN -> before.incarnationOf(q) != now.incarnationOf(q);
-          case STARTING, ACTIVE, STOPPING, STOPPED -> false;
-        };
-    return lost && now.stateOf(q).isAtLeast(State.REJOIN);
+  /// Returns the other ranks that can answer requests, and that could not in the previous map or
+  /// have restarted since. TLA+: `AnswerAgain`.
+  private static TreeSet<Rank> answerAgain(Mds m, MdsMap before) {
+    var now = m.map();
+    return now.up()
+        .remove(m.rank())
+        .filter(q ->
+            Opening.canAnswer(now, q)
+                && (!Opening.canAnswer(before, q)
+                    || before.incarnationOf(q) != now.incarnationOf(q)));
   }
 }

@@ -82,6 +82,14 @@ final class DiscoversTest {
   }
 
   @Test
+  void aRankThatHasStartedIsAskedAgain() {
+    var m = asking(holder(), R2, B, true, Dir.NONE);
+    assertEquals(
+        Vector.of(new Message.MDiscover(2, 1, 1, B, true, Dir.NONE)),
+        discovers(seen(m, R2, State.STARTING, State.ACTIVE), R2));
+  }
+
+  @Test
   void aRankThatCouldAnswerBeforeIsNotAskedAgain() {
     var m = asking(holder(), R0, ROOT, false, A);
     assertEquals(Vector.empty(), discovers(seen(m, R0, State.REJOIN, State.ACTIVE), R0));
