@@ -64,7 +64,7 @@ LOCAL Replaying(m, map) ==
         sound == Check(Begin(booted), m.durableError = "", m.durableError)
         settled == IF SettleAlone THEN DisambiguateMyImports(sound) ELSE sound
         alone == booted.recovery.recoverySet = {} /\ ~SomeIn(map, {"starting"})
-    IN IF alone THEN AskFor(settled, AfterResolve(booted)) ELSE AskFor(sound, "resolve")
+    IN IF alone THEN AfterResolve(settled) ELSE AskFor(sound, "resolve")
 
 LOCAL Starting(m, map) ==
     LET begun == Begin([Blank(m.rank) EXCEPT

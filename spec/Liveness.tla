@@ -30,6 +30,7 @@ LOCAL Message(r, p) ==
        \/ HandleExportFinish(r, p) \/ HandleExportCancel(r, p)
        \/ HandleDiscover(r, p) \/ HandleDiscoverReply(r, p)
        \/ HandleCacheExpire(r, p) \/ HandleSnapUpdate(r, p) \/ HandleResolve(r, p)
+       \/ HandleTableQuery(r, p) \/ HandleTableQueryReply(r, p)
        \/ HandleGatherCaps(r, p) \/ HandleExportCaps(r, p) \/ HandleExportCapsAck(r, p)
        \/ HandleOpenIno(r, p) \/ HandleOpenInoReply(r, p)
        \/ HandleCacheRejoin(r, p) \/ HandleCacheRejoinAck(r, p)

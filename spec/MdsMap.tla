@@ -90,7 +90,7 @@ LOCAL HandleMdsFailure(t, who) ==
                      THEN [again EXCEPT !.mds.sessionMap.rejoin.capImports = ForgetCapImports(@, who)]
                      ELSE again
         ended == ForgetSlave(EndSlaveRequestsOf(HandleMdsFailureOrStop(forgotten, who), who), who)
-    IN KickOpenInoPeers(ended, who)
+    IN LoseTableQueries(KickOpenInoPeers(ended, who), who)
 
 (* Whether rank q was up in the old map, and has another incarnation in    *)
 (* the new map.                                                            *)
@@ -146,13 +146,13 @@ LOCAL Recall(t) ==
     IN IF ForgetStopped /\ State(t.mds) \in Recovering
        THEN [t EXCEPT !.mds.recovery.recoverySet = @ \cup back] ELSE t
 
-(* Enters rejoin. A rank without sessions has skipped the wait for clients *)
-(* (`unmet`), but still asks them to reconnect, since its map passes       *)
-(* through reconnect.                                                      *)
-LOCAL EnterRejoin(t, unmet) ==
-    LET called == IF unmet THEN ReconnectClients(t) ELSE t
-    IN [called EXCEPT !.mds.recovery.rejoinGather = t.mds.recovery.recoverySet,
-                      !.mds.recovery.rejoinAckGather = {}]
+(* Enters reconnect, which a rank without sessions leaves as soon as it    *)
+(* has the snapshot table (MDSRank::reconnect_start).                      *)
+LOCAL EnterReconnect(t) ==
+    MaybeReconnectDone(ReconnectClients([t EXCEPT !.mds.recovery = Drop(@, {"resolveDone"})]))
+
+LOCAL EnterRejoin(t) ==
+    [t EXCEPT !.mds.recovery.rejoinGather = t.mds.recovery.recoverySet, !.mds.recovery.rejoinAckGather = {}]
 
 (* Drops the caps from rejoins that have not been imported, since they     *)
 (* never will be (MDCache::export_remaining_imported_caps). Ceph's message *)
@@ -170,8 +170,8 @@ LOCAL EnterState(t, old) ==
         set == t.mds.recovery.recoverySet
     IN CASE state = old.state[t.mds.rank] -> t
          [] state = "resolve" -> [t EXCEPT !.mds.recovery.resolveGather = set]
-         [] state = "reconnect" -> ReconnectClients(t)
-         [] state = "rejoin" -> OpenMissingInos(EnterRejoin(t, old.state[t.mds.rank] # "reconnect"))
+         [] state = "reconnect" -> EnterReconnect(t)
+         [] state = "rejoin" -> OpenMissingInos(EnterRejoin(t))
          [] state = "active" -> ActiveStart(t)
          [] state = "stopping" /\ old.state[t.mds.rank] # "active" -> ActiveStart(t)
          [] OTHER -> t
@@ -184,8 +184,8 @@ LOCAL JoinResolve(t, old, forgotten) ==
         r == t.mds.rank
         begins == IsResolving(new) /\ (~IsResolving(old) \/ Restarted(old, new, r) # {})
         entered == State(t.mds) = "resolve" /\ old.state[r] # "resolve"
-        joined == IF begins THEN SendSubtreeResolves([t EXCEPT !.mds.recovery.recoverySet = Others(new, r)])
-                  ELSE t
+        sent == IF begins THEN SendResolves([t EXCEPT !.mds.recovery.recoverySet = Others(new, r)]) ELSE t
+        joined == ResendTableQuery(sent)
     IN IF (ForgetStopped /\ entered) \/ forgotten THEN MaybeResolveFinish(joined) ELSE joined
 
 LOCAL JoinRejoin(t, old, forgotten) ==

@@ -33,7 +33,7 @@ MayGoOn(r) ==
     LET state == monitor.map.state[r]
     IN CASE Wants(r, "resolve") -> state = "replay"
          [] Wants(r, "reconnect") -> state \in {"replay", "resolve"}    \* a lone rank has nothing to resolve
-         [] Wants(r, "rejoin") -> state \in {"replay", "resolve", "reconnect"}
+         [] Wants(r, "rejoin") -> state = "reconnect"
          [] Wants(r, "active") -> \/ state = "rejoin"
                                   \/ state = "starting" /\ (HoldStarting => ~IsDegraded(monitor.map))
          [] OTHER -> FALSE

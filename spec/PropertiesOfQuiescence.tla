@@ -127,6 +127,7 @@ QuietRecoveryInv ==
                 sessions == mds[r].sessionMap
             IN /\ recovery.resolveGather = {} /\ recovery.rejoinGather = {}
                /\ ~recovery.resolvesPending /\ ~recovery.rejoinsPending /\ OpenInos(mds[r]) = Empty
+               /\ ~SnapTableOf(mds[r]).awaited
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
                /\ sessions.rejoin = NoRejoin
                /\ \A q \in DOMAIN Discovers(mds[r]) : ~IsUp(mds[r], q)

@@ -7,7 +7,7 @@
 (* rejoin. An owner that is also in rejoin records them, and opens         *)
 (* sessions for their clients before it answers.                           *)
 (***************************************************************************)
-EXTENDS Freezing, Sessions
+EXTENDS Freezing, Sessions, SnapTable
 
 (* The session map after replay: every session in the journal is open,     *)
 (* whether or not its client knows of it.                                  *)
@@ -15,23 +15,14 @@ ReplayedSessions(durable) ==
     LET session == [NewSession EXCEPT !.state = "open", !.stateSeq = 1]
     IN [NoSessions EXCEPT !.durable = durable, !.sessions = [c \in DOMAIN durable |-> session]]
 
-(* The state that a rank requests after resolve. A rank without sessions   *)
-(* has no clients to wait for, and skips reconnect, in which it would only *)
-(* ask all clients to reconnect.                                           *)
-AfterResolve(m) == IF Sessions(m) = Empty THEN "rejoin" ELSE "reconnect"
-
 (* Asks all clients to reconnect (Server::reconnect_clients). In Ceph the  *)
 (* clients learn this from the map.                                        *)
 ReconnectClients(t) ==
     LET call(x, c) == Announce(x, c, [type |-> "Reconnect", instance |-> t.mds.incarnation])
     IN FoldClients(call, [t EXCEPT !.mds.sessionMap.reconnectGather = DOMAIN Sessions(t.mds)], Clients)
 
-(* Stops waiting for client c. After the last client the rank requests the *)
-(* state rejoin.                                                           *)
-ReconnectGathered(t, c) ==
-    LET waited == t.mds.sessionMap.reconnectGather
-        heard == [t EXCEPT !.mds.sessionMap.reconnectGather = @ \ {c}]
-    IN IF waited = {c} THEN AskFor(heard, "rejoin") ELSE heard
+(* Stops waiting for client c.                                             *)
+ReconnectGathered(t, c) == MaybeReconnectDone([t EXCEPT !.mds.sessionMap.reconnectGather = @ \ {c}])
 
 ---------------------------------------------------------------------------
 (***************************************************************************)

@@ -45,7 +45,7 @@ MaybeResolveFinish(t) ==
         known == Check(t, m.ambiguousImports = Empty, "DisambiguateMyImports")
         decided == DisambiguateMyImports(DisambiguateOtherImports(t))
     IN IF m.recovery.resolveGather # {} THEN t
-       ELSE IF State(m) = "resolve" THEN AskFor(RecalcAuthBits(decided), AfterResolve(m))
+       ELSE IF State(m) = "resolve" THEN AfterResolve(RecalcAuthBits(decided))
        ELSE MaybeSendPendingRejoins(known)
 
 ---------------------------------------------------------------------------

@@ -14,7 +14,9 @@ LOCAL HasInodeAuthBit(m, d) == d # Root /\ d \in DOMAIN m.inodes /\ m.cache[Pare
 (* CEPH: MDCache::send_snap_update                                         *)
 (* A snapshot of d is durable. The rank notifies every other rank that has *)
 (* reached resolve. The request holds an auth pin, so the inode is not     *)
-(* frozen.                                                                 *)
+(* frozen. Rank 0 agrees to a snapshot only when every rank has confirmed  *)
+(* it, behind any resolve that it has sent, so the model makes no snapshot *)
+(* before rank 0 has left resolve.                                         *)
 (***************************************************************************)
 SendSnapUpdate(r, d) ==
     LET m == mds[r]
@@ -23,6 +25,7 @@ SendSnapUpdate(r, d) ==
        /\ ServesClients(r)
        /\ HasInodeAuthBit(m, d)
        /\ ~IsFrozen(m, Parent[d])
+       /\ m.map.state[RootRank] \in AtLeastReconnect
        /\ Act(r, SendAll(Begin(m), {q \in Ranks \ {r} : m.map.state[q] \in AtLeastResolve}, update))
 
 (***************************************************************************)

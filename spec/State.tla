@@ -270,6 +270,9 @@ FirstMap ==
 (*   rejoinSent       the ranks to which it has sent its rejoin            *)
 (*   rejoinAckSent    the ranks to which it has sent a rejoin ack          *)
 (*   openInos         optional: see module Opening                         *)
+(*   snapTable        optional: see module SnapTable                       *)
+(*   resolveDone      optional: whether this rank has requested the state  *)
+(*                    reconnect, and has yet to enter it                   *)
 (*   rejoinEnded      optional: whether this rank has ended its own rejoin *)
 (***************************************************************************)
 NoRecovery ==

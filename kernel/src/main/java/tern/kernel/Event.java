@@ -203,6 +203,12 @@ public sealed interface Event {
   /// Ceph: `MDCache::handle_resolve`.
   record HandleResolve(Rank r, Rank p) implements Delivery {}
 
+  /// Rank 0 receives a request for the snapshot table. Ceph: `SnapServer::handle_query`.
+  record HandleTableQuery(Rank r, Rank p) implements Delivery {}
+
+  /// A rank receives the snapshot table from rank 0. Ceph: `SnapClient::handle_query_result`.
+  record HandleTableQueryReply(Rank r, Rank p) implements Delivery {}
+
   /// A rank receives a recovering rank's question about the authority of a file. Ceph:
   /// `MDCache::handle_open_ino`.
   record HandleOpenIno(Rank r, Rank p) implements Delivery {}

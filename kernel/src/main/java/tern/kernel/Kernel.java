@@ -31,6 +31,7 @@ import tern.kernel.recovery.Claims;
 import tern.kernel.recovery.Opening;
 import tern.kernel.recovery.Rejoins;
 import tern.kernel.recovery.Segment;
+import tern.kernel.recovery.TableQueries;
 import tern.kernel.session.Blacklisting;
 import tern.kernel.session.CapExports;
 import tern.kernel.session.CapReleases;
@@ -122,6 +123,11 @@ public final class Kernel {
               e, input, Message.MMDSSlaveAuthPinAck.class, RemotePins::handleSlaveAuthPinAck);
       case Event.HandleResolve e ->
           turn.receive(e, input, Message.MMDSResolve.class, Claims::handleResolve);
+      case Event.HandleTableQuery e ->
+          turn.receive(e, input, Message.MMDSTableQuery.class, TableQueries::handleTableQuery);
+      case Event.HandleTableQueryReply e ->
+          turn.receive(
+              e, input, Message.MMDSTableQueryReply.class, TableQueries::handleTableQueryReply);
       case Event.HandleOpenIno e ->
           turn.receive(e, input, Message.MMDSOpenIno.class, Opening::handleOpenIno);
       case Event.HandleOpenInoReply e ->

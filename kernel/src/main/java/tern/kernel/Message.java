@@ -376,6 +376,32 @@ public sealed interface Message {
     }
   }
 
+  /// A request to rank 0 for the snapshot table. Ceph: `MMDSTableRequest`.
+  record MMDSTableQuery(int epoch, int sender, int receiver) implements Message {
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
+    public MMDSTableQuery() {
+      this(0, 0, 0);
+    }
+
+    @Override
+    public MMDSTableQuery stamped(int epoch, int sender, int receiver) {
+      return new MMDSTableQuery(epoch, sender, receiver);
+    }
+  }
+
+  /// The snapshot table, in reply to an [MMDSTableQuery]. Ceph: `MMDSTableRequest`.
+  record MMDSTableQueryReply(int epoch, int sender, int receiver) implements Message {
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
+    public MMDSTableQueryReply() {
+      this(0, 0, 0);
+    }
+
+    @Override
+    public MMDSTableQueryReply stamped(int epoch, int sender, int receiver) {
+      return new MMDSTableQueryReply(epoch, sender, receiver);
+    }
+  }
+
   /// An announcement to all ranks, from the authority of the inode, that `dir` has a new snapshot.
   record MMDSSnapUpdate(int epoch, int sender, int receiver, Dir dir) implements Message {
     /// Creates an unsent message, whose epoch and incarnations are still 0.

@@ -21,7 +21,9 @@ import tern.kernel.Turn;
 public final class Snapshots {
   private Snapshots() {}
 
-  /// Announces a durable snapshot to every other rank that is in `RESOLVE` or a later state. TLA+:
+  /// Announces a durable snapshot to every other rank that is in `RESOLVE` or a later state. Rank 0
+  /// agrees to a snapshot only when every rank has confirmed it, behind any resolve message that it
+  /// has sent, so the model makes no snapshot before rank 0 has left `RESOLVE`. TLA+:
   /// `SendSnapUpdate`. Ceph: `MDCache::send_snap_update`.
   public static Transition sendSnapUpdate(Turn turn, Dir d) {
     var tree = turn.rules().tree();
@@ -30,6 +32,9 @@ public final class Snapshots {
     return turn.serving()
         .when("HasInodeAuthBit(m, d)", m -> hasInodeAuthBit(tree, m, d))
         .when("~IsFrozen(m, Parent[d])", m -> !isFrozen(m, tree.parentOf(d)))
+        .when(
+            "m.map.state[RootRank] \\in AtLeastReconnect",
+            _ -> map.isUp(Rank.ROOT) && map.stateOf(Rank.ROOT).isAtLeast(State.RECONNECT))
         .act(t ->
             t.sendAll(
                 others.filter(q -> map.stateOf(q).isAtLeast(State.RESOLVE)),

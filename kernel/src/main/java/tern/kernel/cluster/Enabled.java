@@ -197,6 +197,8 @@ public final class Enabled {
       case Message.MExportCaps _ -> new Event.HandleExportCaps(r, p);
       case Message.MExportCapsAck _ -> new Event.HandleExportCapsAck(r, p);
       case Message.MMDSResolve _ -> new Event.HandleResolve(r, p);
+      case Message.MMDSTableQuery _ -> new Event.HandleTableQuery(r, p);
+      case Message.MMDSTableQueryReply _ -> new Event.HandleTableQueryReply(r, p);
       case Message.MMDSOpenIno _ -> new Event.HandleOpenIno(r, p);
       case Message.MMDSOpenInoReply _ -> new Event.HandleOpenInoReply(r, p);
       case Message.MMDSCacheRejoin _ -> new Event.HandleCacheRejoin(r, p);

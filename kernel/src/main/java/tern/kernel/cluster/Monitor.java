@@ -140,7 +140,7 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return switch (wanted) {
       case RESOLVE -> now == State.REPLAY;
       case RECONNECT -> now == State.RESOLVE || now == State.REPLAY;
-      case REJOIN -> now == State.RESOLVE || now == State.REPLAY || now == State.RECONNECT;
+      case REJOIN -> now == State.RECONNECT;
       case ACTIVE -> now == State.REJOIN || now == State.STARTING;
       case STARTING, REPLAY, STOPPING, STOPPED, FAILED -> false;
     };

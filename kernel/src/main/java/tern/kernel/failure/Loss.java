@@ -14,6 +14,7 @@ import tern.kernel.exporting.Export;
 import tern.kernel.pinning.RemotePinning;
 import tern.kernel.recovery.Opening;
 import tern.kernel.recovery.Recovery;
+import tern.kernel.recovery.TableQueries;
 
 /// Updates a rank's migrations and requests after another rank has failed or stopped.
 public final class Loss {
@@ -29,7 +30,8 @@ public final class Loss {
         .then(x -> handleMdsFailureOrStop(x, who))
         .then(x -> RemotePinning.endSlaveRequestsOf(x, who))
         .then(x -> RemotePinning.forgetSlave(x, who))
-        .then(x -> Opening.kickOpenInoPeers(x, who));
+        .then(x -> Opening.kickOpenInoPeers(x, who))
+        .then(x -> TableQueries.loseTableQueries(x, who));
   }
 
   private static Recovery without(Recovery recovery, Rank who) {

@@ -152,6 +152,7 @@ public final class QuietInvariants {
             && !recovery.resolvesPending()
             && !recovery.rejoinsPending()
             && recovery.openInos().isEmpty()
+            && !recovery.snapTable().awaited()
             && sessions.reconnectGather().isEmpty()
             && sessions.reconnected().isEmpty()
             && sessions.rejoin().equals(Rejoin.NONE)

@@ -36,6 +36,7 @@ public final class Follow {
     var forgotten = recall(t.with(m -> m.withRecovery(waited.without(gone))));
     return (changed ? enter(forgotten, before) : forgotten)
         .then(x -> resolve(x, before, restarted))
+        .then(TableQueries::resendTableQuery)
         .then(
             x -> (resolves && forgets(x)) || fewerResolve ? Disambiguate.maybeResolveFinish(x) : x)
         .then(x -> rejoin(x, before, fewerRejoin))
@@ -79,14 +80,13 @@ public final class Follow {
       case RESOLVE ->
           t.with(m -> m.withRecovery(recovery.withResolveGather(recovery.recoverySet())));
       case REJOIN ->
-          reconnectIfSkipped(t, before)
-              .with(m ->
+          t.with(m ->
                   m.withRecovery(
                       recovery
                           .withRejoinGather(recovery.recoverySet())
                           .withRejoinAckGather(TreeSet.empty())))
               .then(Opening::openMissingInos);
-      case RECONNECT -> Reconnecting.reconnectClients(t);
+      case RECONNECT -> enterReconnect(t);
       case ACTIVE -> activeStart(t);
       case STOPPING -> before.stateOf(t.mds().rank()) == State.ACTIVE ? t : activeStart(t);
       case STARTING, REPLAY, STOPPED, FAILED -> t;
@@ -97,10 +97,12 @@ public final class Follow {
     return RejoinedCaps.forgetRejoin(Rejoins.answerOwed(t)).wakeAll(On.Active);
   }
 
-  /// Asks the clients to reconnect if this rank skipped the state `RECONNECT` because it had no
-  /// sessions. In Ceph the rank passes through that state instantly. TLA+: `EnterRejoin`.
-  private static Step reconnectIfSkipped(Step t, MdsMap before) {
-    return before.stateOf(t.mds().rank()) == State.RECONNECT ? t : Reconnecting.reconnectClients(t);
+  /// Enters `RECONNECT`, which a rank without sessions leaves as soon as it has the snapshot table.
+  /// TLA+: `EnterReconnect`. Ceph: `MDSRank::reconnect_start`.
+  private static Step enterReconnect(Step t) {
+    return t.with(m -> m.withRecovery(m.recovery().withResolveDone(false)))
+        .then(Reconnecting::reconnectClients)
+        .then(TableQueries::maybeReconnectDone);
   }
 
   private static Step resolve(Step t, MdsMap before, boolean restarted) {
@@ -108,7 +110,7 @@ public final class Follow {
     boolean begins = map.isResolving() && (!before.isResolving() || restarted);
     var others = Boot.others(map, t.mds().rank());
     return begins
-        ? Resolves.sendSubtreeResolves(
+        ? TableQueries.sendResolves(
             t.with(m -> m.withRecovery(m.recovery().withRecoverySet(others))))
         : t;
   }

@@ -23,6 +23,9 @@ import tern.kernel.Rank;
 /// @param rejoinAckSent the ranks whose rejoin message this rank has acknowledged
 /// @param openInos the searches for files by inode number, by dirfrag
 /// @param rejoinEnded whether this rank has ended its own rejoin phase
+/// @param snapTable this rank's wait for the snapshot table
+/// @param resolveDone whether this rank has asked for the state `RECONNECT`, and has yet to enter
+///   it
 @With
 public record Recovery(
     TreeSet<Rank> recoverySet,
@@ -35,7 +38,9 @@ public record Recovery(
     TreeSet<Rank> rejoinAckGather,
     TreeSet<Rank> rejoinAckSent,
     TreeMap<Dir, OpenIno> openInos,
-    boolean rejoinEnded) {
+    boolean rejoinEnded,
+    SnapTable snapTable,
+    boolean resolveDone) {
 
   /// The state of a rank that has not yet taken part in a recovery.
   public static final Recovery NONE =
@@ -74,7 +79,8 @@ public record Recovery(
         TreeMap.empty());
   }
 
-  /// Creates a recovery state in which the rank has not ended a rejoin phase of its own.
+  /// Creates a recovery state in which the rank has not ended a phase of its own recovery, and does
+  /// not wait for the snapshot table.
   public Recovery(
       TreeSet<Rank> recoverySet,
       TreeSet<Rank> resolveGather,
@@ -97,6 +103,8 @@ public record Recovery(
         rejoinAckGather,
         rejoinAckSent,
         openInos,
+        false,
+        SnapTable.SYNCED,
         false);
   }
 

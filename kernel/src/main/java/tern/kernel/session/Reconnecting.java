@@ -13,6 +13,7 @@ import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
+import tern.kernel.recovery.TableQueries;
 
 /// The reconnect phase of a recovery, in which a new incarnation waits for every client that has a
 /// session in its journal.
@@ -21,15 +22,14 @@ import tern.kernel.Turn;
 public final class Reconnecting {
   private Reconnecting() {}
 
-  /// Asks the monitor to move this rank on from the state `RESOLVE`. The next state is `RECONNECT`
-  /// if the rank has sessions, and otherwise `REJOIN`. A rank without sessions can skip
-  /// `RECONNECT`, since it would only announce its new incarnation to the clients there. TLA+:
-  /// `AfterResolve`.
+  /// Asks the monitor for the state `RECONNECT`, and rank 0 for the table, unless the rank has done
+  /// so. TLA+: `AfterResolve`. Ceph: `MDSRank::resolve_done`.
   public static Step goOn(Step t) {
-    return t.then(x ->
-        x.owe(
-            new Effect.Ask(
-                x.mds().sessionMap().sessions().isEmpty() ? State.REJOIN : State.RECONNECT)));
+    return t.mds().recovery().resolveDone()
+        ? t
+        : t.with(m -> m.withRecovery(m.recovery().withResolveDone(true)))
+            .owe(new Effect.Ask(State.RECONNECT))
+            .then(TableQueries::sync);
   }
 
   /// Asks all clients to reconnect, and starts to wait for those with a session. TLA+:
@@ -77,12 +77,10 @@ public final class Reconnecting {
     return m.state() == State.RECONNECT && awaits(m, c);
   }
 
-  /// Stops waiting for client `c` to reconnect. If no other client is awaited, asks the monitor for
-  /// the state `REJOIN`. TLA+: `ReconnectGathered`.
+  /// Stops waiting for client `c` to reconnect. TLA+: `ReconnectGathered`.
   static Step gathered(Step t, Client c) {
-    var waited = t.mds().sessionMap().reconnectGather();
-    var heard = with(t, map -> map.withReconnectGather(waited.remove(c)));
-    return waited.size() == 1 ? heard.owe(new Effect.Ask(State.REJOIN)) : heard;
+    return TableQueries.maybeReconnectDone(
+        with(t, map -> map.withReconnectGather(map.reconnectGather().remove(c))));
   }
 
   /// Gives up waiting for a client that is still alive but has not sent a reconnect message. TLA+:

@@ -16,6 +16,7 @@ import static tern.kernel.Scene.taken;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
 import tern.kernel.Scene;
@@ -50,6 +51,12 @@ final class SnapshotsTest {
             .then(new Event.ExportDir(R1, A, R0))
             .until(R1, m -> m.exports().get(A).exists(Export.Prepping.class::isInstance));
     assertEquals(disabled("~IsFrozen(m, Parent[d])"), frozen.step(SEND));
+  }
+
+  @Test
+  void noSnapshotIsMadeBeforeRank0HasLeftResolve() {
+    var resolving = start().with(R1, m -> m.withMap(m.map().withState(R0, State.RESOLVE)));
+    assertEquals(disabled("m.map.state[RootRank] \\in AtLeastReconnect"), resolving.step(SEND));
   }
 
   @Test

@@ -49,6 +49,6 @@ final class ExplorationTest {
   void anExportWithARankThatFailsAndComesBackHasAsManyStatesAsTheSpec() {
     var bounds = new Budget(1, 0, 0, 0, 0, 0, 0, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     var model = Model.of(Shapes.named("one"), bounds, TreeSet.empty());
-    assertEquals(new Counts(1315, 2927, 38), explore(model));
+    assertEquals(new Counts(1491, 3295, 42), explore(model));
   }
 }

@@ -110,8 +110,9 @@ final class MonitorTest {
     for (var step :
         Vector.of(
             Vector.of(State.REPLAY, State.RESOLVE),
-            Vector.of(State.REPLAY, State.REJOIN),
-            Vector.of(State.RESOLVE, State.REJOIN),
+            Vector.of(State.REPLAY, State.RECONNECT),
+            Vector.of(State.RESOLVE, State.RECONNECT),
+            Vector.of(State.RECONNECT, State.REJOIN),
             Vector.of(State.REJOIN, State.ACTIVE))) {
       var asked = in(step.head(), R1).ask(R1, step.last());
       assertEquals(
@@ -127,6 +128,7 @@ final class MonitorTest {
             in(State.REPLAY, R1),
             in(State.REPLAY, R1).ask(R1, State.ACTIVE),
             in(State.RESOLVE, R1).ask(R1, State.RESOLVE),
+            in(State.RESOLVE, R1).ask(R1, State.REJOIN),
             in(State.REJOIN, R1).ask(R1, State.STOPPED))) {
       assertEquals(disabled("MayGoOn(r)"), step(monitor, new Event.PublishWanted(R1)));
     }

@@ -139,8 +139,8 @@ final class BootStartTest {
     var map = Scene.of("one").cluster().monitor().map().withState(R1, State.STOPPED);
     var scene = Comeback.failed(Scene.of("one").standing(map), R0);
     var after = scene.then(new Event.BootStart(R0, 1));
-    assertEquals(TreeMap.of(R0, State.REJOIN), after.cluster().monitor().asked());
-    assertEquals(Recovery.NONE, after.at(R0).recovery());
+    assertEquals(TreeMap.of(R0, State.RECONNECT), after.cluster().monitor().asked());
+    assertEquals(Recovery.NONE.withResolveDone(true), after.at(R0).recovery());
   }
 
   @Test

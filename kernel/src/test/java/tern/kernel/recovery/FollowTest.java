@@ -292,7 +292,7 @@ final class FollowTest {
   void aRankThatIsAloneHasRejoinedAtOnce() {
     var map = Scene.of("one").cluster().monitor().map().withState(R1, State.STOPPED);
     var alone = Comeback.booted(Scene.of("one").standing(map), R0);
-    var after = alone.then(new Event.PublishWanted(R0), SEE);
+    var after = alone.then(new Event.PublishWanted(R0), SEE, new Event.PublishWanted(R0), SEE);
     assertEquals(TreeMap.of(R0, State.ACTIVE), after.cluster().monitor().asked());
   }
 

@@ -100,8 +100,13 @@ final class HandleResolveTest {
 
   @Test
   void whatWaitedForTheImportToEndGoesOutThen() {
-    var scene = doubtful("one");
-    assertTrue(scene.at(R1).recovery().resolvesPending());
+    var scene =
+        doubtful("one")
+            .with(
+                R1,
+                m ->
+                    m.withRecovery(
+                        m.recovery().withSnapTable(SnapTable.SYNCED).withResolvesPending(true)));
     var result = hears(scene, ALL_BUT_A, NOTHING);
     assertFalse(after(result).recovery().resolvesPending());
     assertEquals(
@@ -191,7 +196,11 @@ final class HandleResolveTest {
     assertTrue(after.dirfrag(A).auth());
     assertEquals(NOTHING, after.ambiguousImports());
     assertEquals(Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), true)), after.journal());
-    assertEquals(Vector.of(new Effect.Ask(State.REJOIN)), ((Transition.Taken) result).effects());
+    assertEquals(
+        Vector.of(
+            new Effect.Ask(State.RECONNECT),
+            new Effect.Send(R0, new Message.MMDSTableQuery(4, 2, 1))),
+        ((Transition.Taken) result).effects());
   }
 
   @Test

@@ -230,7 +230,7 @@ final class ReconnectTest {
     var scene =
         Scene.of("client")
             .then(new Event.Halt(R1), new Event.PublishFailed(R1), new Event.PublishReplay(R1))
-            .until(R1, m -> m.state() == State.REJOIN);
+            .until(R1, m -> m.state() == State.RECONNECT);
     assertEquals(TreeSet.empty(), scene.at(R1).sessionMap().reconnectGather());
     assertEquals(Vector.of(new Call.Reconnect(2)), scene.line(C1, R1).down(), "it calls all");
   }

@@ -184,14 +184,16 @@ final class HandleMdsMapTest {
         gather.apply(Recovery.NONE.withRecoverySet(TreeSet.of(R1))), seed.next().recovery());
     assertEquals(Vector.empty(), seed.effects());
     var repaired = (Transition.Taken) waits(own, gather, Repair.ForgetStopped);
-    assertEquals(Recovery.NONE.withRejoinEnded(own == State.REJOIN), repaired.next().recovery());
+    assertEquals(
+        Recovery.NONE.withRejoinEnded(own == State.REJOIN).withResolveDone(own == State.RESOLVE),
+        repaired.next().recovery());
     assertEquals(effects, repaired.effects());
   }
 
   @Test
   void whoHasStoppedIsWaitedForInARecoveryUnlessItIsForgotten() {
     var who = TreeSet.of(R1);
-    goesOn(State.RESOLVE, ask(State.REJOIN), r -> r.withResolveGather(who));
+    goesOn(State.RESOLVE, ask(State.RECONNECT), r -> r.withResolveGather(who));
     goesOn(State.REJOIN, ask(State.ACTIVE), r -> r.withRejoinGather(who).withRejoinAckGather(who));
     goesOn(State.REJOIN, ask(State.ACTIVE), r -> r.withRejoinAckGather(who));
     goesOn(State.ACTIVE, Vector.empty(), r -> r.withResolveGather(who));

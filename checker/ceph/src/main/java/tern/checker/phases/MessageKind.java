@@ -69,6 +69,8 @@ public enum MessageKind {
           Message.MMDSOpenIno _,
           Message.MMDSOpenInoReply _,
           Message.MMDSSnapUpdate _,
+          Message.MMDSTableQuery _,
+          Message.MMDSTableQueryReply _,
           Message.MGatherCaps _,
           Message.MExportCaps _,
           Message.MExportCapsAck _ ->

@@ -27,6 +27,7 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.recovery.Recovery;
+import tern.kernel.recovery.SnapTable;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
@@ -43,6 +44,7 @@ final class KernelTypes {
 
   private static final Value NO = Value.of(false);
   private static final Value ZERO = Value.of(0);
+  private static final Value SYNCED = new Codecs().of(SnapTable.class).encode(SnapTable.SYNCED);
 
   private KernelTypes() {}
 
@@ -69,7 +71,17 @@ final class KernelTypes {
       UnaryOperator<Rank> ranks, UnaryOperator<Dir> dirs, UnaryOperator<Client> clients) {
     Function<Value, Rank> rank = value -> ranks.apply(rank(value));
     return new Codecs()
-        .optional(Recovery.class, Map.of("openInos", Value.tuple(), "rejoinEnded", NO))
+        .optional(
+            Recovery.class,
+            Map.of(
+                "openInos",
+                Value.tuple(),
+                "rejoinEnded",
+                NO,
+                "snapTable",
+                SYNCED,
+                "resolveDone",
+                NO))
         .optional(Mds.class, Map.of("discovers", Value.tuple()))
         .optional(Session.class, Map.of("closeDeferred", NO))
         .optional(SessionMap.class, Map.of("blacklist", Value.set()))

@@ -265,6 +265,15 @@ public final class Labels {
               "Settle who owns what",
               "Another rank lists its subtrees and ambiguous imports. This rank uses the list to settle authority.",
               "{r} compares this with what it believes. If it was taking a directory that {p} still claims, it gives it back.");
+      case Event.HandleTableQuery _ ->
+          action(
+              "Send {p} the snapshot table",
+              "Another rank needs the snapshot table for a recovery. The reply follows all earlier messages to that rank.");
+      case Event.HandleTableQueryReply _ ->
+          action(
+              "Take the snapshot table",
+              "Rank 0 has sent the snapshot table. This rank may now send its resolves, or leave reconnect.",
+              "{r} needed the list of snapshots before it could go on with the recovery.");
       case Event.HandleOpenIno _ ->
           action(
               "Tell {p} who owns the file",
@@ -629,6 +638,8 @@ public final class Labels {
       case Message.MExportCapsAck m ->
           label(m, m.dir(), "I have the caps on @").detailed(m.dir() + ": " + keys(m.imported()));
       case Message.MMDSResolve m -> resolve(m);
+      case Message.MMDSTableQuery m -> named(name(m), Dir.NONE, "Which snapshots exist?");
+      case Message.MMDSTableQueryReply m -> named(name(m), Dir.NONE, "These snapshots exist");
       case Message.MMDSOpenIno m -> label(m, m.dir(), "Who owns the file in @?");
       case Message.MMDSOpenInoReply m -> fileOwner(m);
       case Message.MMDSCacheRejoin m ->

@@ -155,7 +155,13 @@ record Recoveries(ClusterView view) {
   private List<Wait> phase(Activity activity, State state) {
     return switch (state) {
       case RESOLVE -> new RecoveryMessages(view).resolves(activity);
-      case RECONNECT -> reconnects(activity);
+      case RECONNECT -> {
+        var waits = new ArrayList<>(reconnects(activity));
+        if (view.mds(activity.at()).recovery().snapTable().awaited()) {
+          waits.add(new RecoveryMessages(view).snapTable(activity));
+        }
+        yield waits;
+      }
       case REJOIN ->
           Stream.concat(
                   gathering(activity.at()).stream(),

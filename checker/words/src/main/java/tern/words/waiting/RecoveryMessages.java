@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
@@ -57,7 +58,7 @@ record RecoveryMessages(ClusterView view) {
 
   /// Finds what has to happen before rank `at` receives the resolve message of rank `q`.
   Optional<Blocker> resolve(Rank at, Rank q) {
-    boolean deferred = view.runs(q) && view.mds(q).recovery().resolvesPending();
+    boolean deferred = view.runs(q) && defersResolves(view.mds(q));
     return message(
         at,
         q,
@@ -124,11 +125,34 @@ record RecoveryMessages(ClusterView view) {
     };
   }
 
-  /// Returns the [Task] in which rank `q` waits for its migrations to end before it sends its
-  /// resolve messages.
+  /// Whether a rank holds back its resolve messages.
+  static boolean defersResolves(Mds m) {
+    return m.recovery().resolvesPending() || m.recovery().snapTable().resolves();
+  }
+
+  /// Returns a rank's wait for the snapshot table from rank 0.
+  Wait snapTable(Activity activity) {
+    var r = activity.at();
+    return new Wait(
+        activity,
+        "the snapshot table from r0",
+        () ->
+            view.inFlight(Rank.ROOT, r, Message.MMDSTableQueryReply.class::isInstance)
+                .or(() -> view.inFlight(r, Rank.ROOT, Message.MMDSTableQuery.class::isInstance))
+                .or(() -> view.nextMap(r, ""))
+                .or(() -> recoveries().loss(r, Rank.ROOT))
+                .or(() -> recoveries().late(State.REPLAY)),
+        "r0 does not recover");
+  }
+
+  /// Returns the [Task] in which rank `q` waits for the snapshot table, or for its migrations to
+  /// end, before it sends its resolve messages.
   Task deferredResolves(Rank q) {
     var m = view.mds(q);
     var activity = Activity.of(Activity.Kind.RESOLVES, m, "");
+    if (m.recovery().snapTable().resolves()) {
+      return new Task(activity, List.of(snapTable(activity)));
+    }
     var waits =
         Tasks.migrations(view, q).stream()
             .map(it -> Wait.forEnd(activity, it.activity().title(), it))

@@ -50,7 +50,7 @@ final class Tasks {
         .keySet()
         .filter(d -> !m.imports().containsKey(d))
         .forEach(d -> tasks.add(ambiguousImport(view, m, d)));
-    if (m.recovery().resolvesPending()) {
+    if (RecoveryMessages.defersResolves(m)) {
       tasks.add(resolves.deferredResolves(m.rank()));
     }
     if (m.state().isRecovering()) {

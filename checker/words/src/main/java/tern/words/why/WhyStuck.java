@@ -73,6 +73,9 @@ final class WhyStuck extends Paragraph {
         say("r%s acknowledges rejoins only once its clients' sessions are open.", rank);
       }
     }
+    if (recovery.snapTable().awaited()) {
+      say("r%s waits for the snapshot table from r0.", rank);
+    }
     if (recovery.resolvesPending()) {
       say("r%s delays its resolves until its migrations end.", rank);
     }
