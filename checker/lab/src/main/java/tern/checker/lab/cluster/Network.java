@@ -76,7 +76,7 @@ final class Network {
     try {
       var sockets = ProcFiles.SYSTEM.sockets();
       var link =
-          owner(sockets, it -> it.connectsFrom(caller.getPort()))
+          owner(sockets, it -> it.connects(caller.getPort(), port))
               .flatMap(
                   from -> owner(sockets, it -> it.listensAt(port)).map(to -> new Link(from, to)))
               .filter(it -> !refused.contains(it))

@@ -20,12 +20,13 @@ record ProcFiles(Path proc) {
   ///
   /// @param unread the number of bytes that its owner has yet to read or, for a listening socket,
   ///   the number of connections that it has yet to accept
-  record Socket(int address, int port, int state, long unread, String inode) {
+  record Socket(int address, int port, int remotePort, int state, long unread, String inode) {
     private static Socket parse(String line) {
       var fields = line.strip().split("[\\s:]+", -1);
       return new Socket(
           Integer.parseUnsignedInt(fields[1], 16),
           Integer.parseInt(fields[2], 16),
+          Integer.parseInt(fields[4], 16),
           Integer.parseInt(fields[5], 16),
           Long.parseLong(fields[7], 16),
           fields[13]);
@@ -35,8 +36,10 @@ record ProcFiles(Path proc) {
       return state == LISTEN && this.port == port && (address == LOCALHOST || address == 0);
     }
 
-    boolean connectsFrom(int port) {
-      return state == ESTABLISHED && this.port == port;
+    /// Whether this socket connects two ports. Its own port does not identify it, because Linux may
+    /// use one port for connections to different targets.
+    boolean connects(int from, int to) {
+      return state == ESTABLISHED && port == from && remotePort == to;
     }
 
     boolean hasInput() {
