@@ -15,9 +15,11 @@ EXTENDS Freezing, Sessions
 (***************************************************************************)
 (* GatherCaps(r, d)      WHO: authority                                    *)
 (* CEPH: MDCache::broadcast_quota_to_client                                *)
-(* A quota has changed, and the authority asks the replica holders to      *)
-(* export their caps. It does not ask while the subtree is frozen, but     *)
-(* does while it is freezing.                                              *)
+(* The authority of a directory asks the holders of its replicas to export *)
+(* their caps on it. Ceph does so when the directory's quota is set, and   *)
+(* at every change below a directory that has a quota. The model's file    *)
+(* stands for that directory's inode. The authority does not ask while the *)
+(* subtree is frozen, but does while it is freezing.                       *)
 (***************************************************************************)
 GatherCaps(r, d) ==
     LET m == mds[r]

@@ -439,8 +439,9 @@ public sealed interface Event {
   /// `ms_handle_reset`.
   record ResetSession(Client c, Rank r) implements Listening, Environment {}
 
-  /// After a change of quota, a file's authority asks each rank with a replica to hand over the
-  /// caps that it has issued on the file. Ceph: `MDCache::broadcast_quota_to_client`.
+  /// The authority of a directory with a quota asks each rank with a replica to hand over its caps
+  /// on that directory. This happens when the quota is set, and at every change below the
+  /// directory. Ceph: `MDCache::broadcast_quota_to_client`.
   record GatherCaps(Rank r, Dir d) implements AtRank, Environment {}
 
   /// A recovered rank grants or revokes permissions of the caps that clients have reconnected.

@@ -165,7 +165,7 @@ public record Faults(
       case REQUESTS -> one ? "request across two ranks" : "requests across two ranks";
       case GONE -> one ? "client that disappears" : "clients that disappear";
       case RESETS -> one ? "broken connection" : "broken connections";
-      case GATHERS -> one ? "quota change" : "quota changes";
+      case GATHERS -> one ? "change under a quota" : "changes under a quota";
       case UNMOUNTS -> one ? "unmount" : "unmounts";
       case BLACKLISTS -> one ? "blacklisted client" : "blacklisted clients";
       case SNAPSHOTS -> one ? "snapshot" : "snapshots";

@@ -564,7 +564,7 @@ public final class Labels {
       case Event.GatherCaps _ ->
           action(
               "Gather the caps on {d}",
-              "A quota has changed, so the authority asks for the caps that other ranks have issued on replicas.");
+              "Something has changed below a directory with a quota, so its authority asks for the caps that other ranks have issued on replicas.");
       case Event.ReissueCaps _ ->
           action(
               "Reissue the reconnected caps",
