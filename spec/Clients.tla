@@ -19,12 +19,6 @@
 (***************************************************************************)
 EXTENDS CapExports
 
-IsUnmounting(k) == OptionalField(k, "unmounting", FALSE)
-IsBlacklisted(k) == OptionalField(k, "blacklisted", FALSE)
-
-(* Whether the client is alive, is not unmounting, and is not blacklisted. *)
-IsMounted(k) == ~k.gone /\ ~IsUnmounting(k) /\ ~IsBlacklisted(k)
-
 LOCAL Pushes(k, r) == IF "pushes" \in DOMAIN k THEN k.pushes[r] ELSE 0
 LOCAL WithPushes(k, r, n) == IF "pushes" \in DOMAIN k THEN [k EXCEPT !.pushes[r] = n] ELSE k
 

@@ -50,8 +50,8 @@ OwesClient(r) ==
     /\ ServesClients(r)
     /\ \E c \in Clients :
            \/ calls[c][r].up # <<>>
-           \/ clients[c].gone /\ MayFindIdle(mds[r], c)
-           \/ MayKill(mds[r], c)
+           \/ Lapses(r, c) /\ MayFindIdle(mds[r], c)
+           \/ StaysAway(r, c) /\ MayKill(mds[r], c)
 
 (* Whether a message is in flight to client c. The client handles it, or   *)
 (* the messenger drops it if the client is gone.                           *)

@@ -17,6 +17,12 @@ HasSession(m, c) == c \in DOMAIN Sessions(m)
 
 Blacklist(m) == OptionalField(m.sessionMap, "blacklist", {})
 
+IsUnmounting(k) == OptionalField(k, "unmounting", FALSE)
+IsBlacklisted(k) == OptionalField(k, "blacklisted", FALSE)
+
+(* Whether the client is alive, is not unmounting, and is not blacklisted. *)
+IsMounted(k) == ~k.gone /\ ~IsUnmounting(k) /\ ~IsBlacklisted(k)
+
 CapsOn(m, d) == IF d \in DOMAIN m.sessionMap.caps THEN m.sessionMap.caps[d] ELSE Empty
 
 (* The clients with a cap in one of the dirfrags S. *)
@@ -260,16 +266,18 @@ ReceiveCall(r, c, types, states, Handle(_, _, _)) ==
 (* CEPH: Server::handle_client_session                                     *)
 (* The client opens a session, acknowledges a flush, or closes its         *)
 (* session. The rank ignores an open request if the session exists or the  *)
-(* rank is stopping, and refuses it to a blacklisted client. It ignores a  *)
-(* close request if an import marks the session, or if the client has not  *)
-(* seen every cap message.                                                 *)
+(* rank is stopping, and refuses it to a blacklisted client. The client    *)
+(* renews the session from then on, so a stale session is open again. The  *)
+(* rank ignores a close request if an import marks the session, or if the  *)
+(* client has not seen every cap message.                                  *)
 (***************************************************************************)
 LOCAL OpenSession(t, c) ==
     LET opening == WithSession(t, c, [Enter(Known(t.mds, c), "opening") EXCEPT !.connected = TRUE])
         entry == [kind |-> "ESession", client |-> c, open |-> TRUE,
                   stateSeq |-> Known(t.mds, c).stateSeq + 1]
         dropped == Known(t.mds, c).state \in Opens \cup {"killing"} \/ State(t.mds) = "stopping"
-    IN IF dropped THEN t
+    IN IF Known(t.mds, c).state = "stale" THEN WithSession(t, c, Enter(Known(t.mds, c), "open"))
+       ELSE IF dropped THEN t
        ELSE IF c \in Blacklist(t.mds) THEN Announce(t, c, [type |-> "SessionClose"])
        ELSE Submit(opening, entry)
 
@@ -310,16 +318,33 @@ LOCAL HandleConnection(t, c, message) ==
 HandleAccept(r, c) == /\ ReceiveCall(r, c, {"Accept"}, Serving, HandleConnection)
 
 ---------------------------------------------------------------------------
+(* Whether client c is mounted, but knows of no session with rank r.       *)
+IsUnaware(r, c) == IsMounted(clients[c]) /\ r \notin DOMAIN clients[c].sessions
+
+(* Whether the client has yet to connect, and another rank may still       *)
+(* direct it here: an import is using the session, a cap waits in it, or a *)
+(* rank is failed or recovering. The model assumes that these waits are    *)
+(* shorter than the session's time-out.                                    *)
+LOCAL Expects(m, c) ==
+    LET session == Known(m, c)
+    IN /\ ~session.connected
+       /\ \/ session.importing > 0
+          \/ \E i \in DOMAIN session.outbox : session.outbox[i].type = "CapImport"
+          \/ IsDegraded(m.map)
+
+Lapses(r, c) == clients[c].gone \/ (IsUnaware(r, c) /\ ~Expects(mds[r], c))
+
 (***************************************************************************)
 (* FindIdleSessions(r, c)      WHO: any rank                               *)
 (* CEPH: Server::find_idle_sessions                                        *)
-(* The client is gone and its lease has expired. The session becomes       *)
-(* stale, and flushes stop waiting for it.                                 *)
+(* The client has not renewed its session, because it is gone or does not  *)
+(* know of the session. The session becomes stale, and flushes stop        *)
+(* waiting for it.                                                         *)
 (***************************************************************************)
 MayFindIdle(m, c) == HasSession(m, c) /\ Sessions(m)[c].state = "open"
 
 FindIdleSessions(r, c) ==
-    /\ clients[c].gone
+    /\ When(Lapses(r, c))
     /\ ServesClients(r)
     /\ MayFindIdle(mds[r], c)
     /\ Act(r, Leave(Begin(mds[r]), c, "stale"))
@@ -328,15 +353,21 @@ FindIdleSessions(r, c) ==
 (***************************************************************************)
 (* KillSession(r, c)      WHO: any rank      CEPH: Server::kill_session    *)
 (* The client of a stale session does not return. The rank journals the    *)
-(* end of the session, unless the session is marked as importing.          *)
+(* end of the session, unless the session is marked as importing. If the   *)
+(* client is alive, this evicts it from the whole cluster.                 *)
 (***************************************************************************)
 MayKill(m, c) == HasSession(m, c) /\ Sessions(m)[c].state = "stale" /\ Sessions(m)[c].importing = 0
 
+StaysAway(r, c) == clients[c].gone \/ IsUnaware(r, c)
+
 KillSession(r, c) ==
-    /\ ServesClients(r)
-    /\ MayKill(mds[r], c)
-    /\ Act(r, LogEnd(Begin(mds[r]), c, "killing"))
-    /\ UNCHANGED budget
+    LET t == Begin(mds[r])
+        evicted == IF clients[c].gone THEN t ELSE [t EXCEPT !.mds.sessionMap.evicted = @ \cup {c}]
+    IN /\ ServesClients(r)
+       /\ MayKill(mds[r], c)
+       /\ When(StaysAway(r, c))
+       /\ Act(r, LogEnd(evicted, c, "killing"))
+       /\ UNCHANGED budget
 
 (* Closes all sessions of a stopping rank, regardless of importing marks   *)
 (* (Server::terminate_sessions).                                           *)

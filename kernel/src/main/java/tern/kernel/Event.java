@@ -292,7 +292,7 @@ public sealed interface Event {
   /// `Server::find_idle_sessions`.
   record FindIdleSessions(Rank r, Client c) implements AtRank {}
 
-  /// A rank ends a stale session. Ceph: `Server::kill_session`.
+  /// A rank ends a stale session, and evicts its client. Ceph: `Server::kill_session`.
   record KillSession(Rank r, Client c) implements AtRank {}
 
   /// A rank learns that a client is blacklisted. Ceph: `Server::apply_blacklist`.

@@ -20,9 +20,13 @@ public sealed interface Input {
   /// The first message from the event's client. TLA+: `Head(calls[c][r].up)`.
   record Said(Call call) implements Input {}
 
-  /// An input that reports whether the lease of the event's client has expired. A lease expires
-  /// only when its client has disappeared. TLA+: `clients[c].gone`.
+  /// An input that reports whether the event's client has disappeared, so that its lease expires.
+  /// TLA+: `clients[c].gone`.
   record Lease(boolean over) implements Input {}
+
+  /// An input that reports that the event's client is mounted, but knows of no session with the
+  /// rank, and so renews none. TLA+: `IsUnaware(r, c)`.
+  record Unaware() implements Input {}
 
   /// An input that reports that the event's client is blacklisted. TLA+:
   /// `IsBlacklisted(clients[c])`.

@@ -153,9 +153,8 @@ public final class Kernel {
       case Event.DirCommitted(_, var d) -> Requests.dirCommitted(turn, d);
       case Event.HandleClientSession e -> turn.hear(e, input, Sessions::handleClientSession);
       case Event.HandleAccept e -> turn.hear(e, input, Sessions::handleAccept);
-      case Event.FindIdleSessions(_, var c) ->
-          Sessions.findIdleSessions(turn, c, input instanceof Input.Lease(var over) && over);
-      case Event.KillSession(_, var c) -> Sessions.killSession(turn, c);
+      case Event.FindIdleSessions(_, var c) -> Sessions.findIdleSessions(turn, c, input);
+      case Event.KillSession(_, var c) -> Sessions.killSession(turn, c, input);
       case Event.ApplyBlacklist(_, var c) -> Blacklisting.applyBlacklist(turn, c, input);
       case Event.SessionLogged _ -> turn.complete(Entry.ESession.class, Sessions::sessionLogged);
       case Event.HandleGatherCaps e ->

@@ -214,6 +214,7 @@ public record Turn(Rules rules, Mds mds, @Nullable String failed) {
           Input.Published _,
           Input.Said _,
           Input.Lease _,
+          Input.Unaware _,
           Input.Blacklisted _,
           Input.Standing _ ->
           throw new IllegalStateException("no message in " + input);

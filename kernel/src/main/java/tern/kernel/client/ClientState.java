@@ -107,6 +107,11 @@ public record ClientState(
     return !gone && !unmounting && !blacklisted;
   }
 
+  /// Whether the client is mounted, but knows of no session with rank `r`. TLA+: `IsUnaware`.
+  public boolean isUnawareOf(Rank r) {
+    return isMounted() && !sessions.containsKey(r);
+  }
+
   /// Returns the client's state after it has disappeared. TLA+: `Disappear`.
   ClientState disappeared() {
     return GONE.withBlacklisted(blacklisted);

@@ -202,12 +202,18 @@ public record Cluster(
               .headOption()
               .<Input>map(Input.Said::new)
               .getOrElse(Input.NOTHING);
-      case Event.FindIdleSessions(_, var c) -> new Input.Lease(clients.get(c).get().gone());
+      case Event.FindIdleSessions(var r, var c) -> lease(r, c);
+      case Event.KillSession(var r, var c) -> lease(r, c);
       case Event.ApplyBlacklist(_, var c) when clients.get(c).get().blacklisted() ->
           new Input.Blacklisted();
       case Event.Halt(var r) -> new Input.Standing(monitor.map().stateOf(r));
       case Event.AtRank _ -> Input.NOTHING;
     };
+  }
+
+  private Input lease(Rank r, Client c) {
+    var k = clients.get(c).get();
+    return k.isUnawareOf(r) ? new Input.Unaware() : new Input.Lease(k.gone());
   }
 
   private Vector<MdsMap> unseen(Rank r) {

@@ -41,6 +41,7 @@ public final class Boot {
           Input.Mail _,
           Input.Said _,
           Input.Lease _,
+          Input.Unaware _,
           Input.Blacklisted _,
           Input.Standing _ ->
           new Transition.Disabled("k <= Len(maps[r])");

@@ -105,7 +105,7 @@ public final class Reconnecting {
     }
     boolean forced = t.mds().sessionMap().durable().get(c).get();
     boolean spared = !lives || (forced && t.rules().repairs(Repair.SpareForcedSessions));
-    var evicted = spared ? t : with(t, map -> map.withEvicted(map.evicted().add(c)));
+    var evicted = spared ? t : Sessions.evict(t, c);
     return gathered(Sessions.logEnd(evicted, c, Session.State.KILLING), c);
   }
 }

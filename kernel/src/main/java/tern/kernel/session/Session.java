@@ -58,7 +58,7 @@ public record Session(
     /// The end of the session is being journalled, because the rank is stopping or the client asked
     /// for it.
     CLOSING,
-    /// The end of the session is being journalled, because the client has disappeared or is
+    /// The end of the session is being journalled, because the client has not renewed it or is
     /// blacklisted.
     KILLING;
 

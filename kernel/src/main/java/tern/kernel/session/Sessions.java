@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;
+import tern.kernel.Input;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Repair;
@@ -153,10 +154,14 @@ public final class Sessions {
   }
 
   /// Starts to open a session at its client's request, and journals that. The request is ignored if
-  /// the session is already opening, open, stale or being killed, or if the rank is stopping. A
-  /// blacklisted client is sent a close message instead. TLA+: `OpenSession`.
+  /// the session is already opening, open or being killed, or if the rank is stopping. A
+  /// blacklisted client is sent a close message instead. A stale session is open again, since the
+  /// client renews it from then on. TLA+: `OpenSession`.
   private static Step openSession(Step t, Client c) {
     var known = t.mds().sessionMap().known(c);
+    if (known.state() == Session.State.STALE) {
+      return change(t, c, s -> s.enter(Session.State.OPEN));
+    }
     boolean dropped =
         known.state().opens()
             || known.state() == Session.State.KILLING
@@ -207,14 +212,37 @@ public final class Sessions {
     return outbox.foldLeft(change(t, c, Session::accepted), (x, call) -> tellClient(x, c, call));
   }
 
-  /// Marks the session of a client that has disappeared as stale. Exports then stop waiting for
-  /// that client to acknowledge a flush. TLA+: `FindIdleSessions`. Ceph:
+  /// Marks a session as stale, because its client has disappeared or does not know of it. Exports
+  /// then stop waiting for that client to acknowledge a flush. TLA+: `FindIdleSessions`. Ceph:
   /// `Server::find_idle_sessions`.
-  public static Transition findIdleSessions(Turn turn, Client c, boolean gone) {
+  public static Transition findIdleSessions(Turn turn, Client c, Input lease) {
     return turn.serving()
-        .when("clients[c].gone", _ -> gone)
+        .when("Lapses(r, c)", m -> lapses(m, c, lease))
         .when("MayFindIdle(mds[r], c)", m -> isOpen(m, c))
         .act(t -> leave(t, c, Session.State.STALE));
+  }
+
+  /// Marks a session as stale if its client has disappeared.
+  public static Transition findIdleSessions(Turn turn, Client c, boolean gone) {
+    return findIdleSessions(turn, c, new Input.Lease(gone));
+  }
+
+  /// Whether a session can time out. TLA+: `Lapses`.
+  private static boolean lapses(Mds m, Client c, Input lease) {
+    return lease instanceof Input.Lease(var over)
+        ? over
+        : lease instanceof Input.Unaware && !expects(m, c);
+  }
+
+  /// Whether the client has yet to connect, and another rank may still direct it here: an import is
+  /// using the session, a cap waits in it, or a rank is failed or recovering. The model assumes
+  /// that these waits are shorter than the session's time-out. TLA+: `Expects`.
+  private static boolean expects(Mds m, Client c) {
+    var session = m.sessionMap().known(c);
+    return !session.connected()
+        && (session.importing() > 0
+            || session.outbox().exists(Call.CapImport.class::isInstance)
+            || m.map().isDegraded());
   }
 
   /// Whether the client has a session in the state `OPEN`. TLA+: `MayFindIdle`.
@@ -222,12 +250,25 @@ public final class Sessions {
     return m.sessionMap().has(c) && m.sessionMap().session(c).state() == Session.State.OPEN;
   }
 
-  /// Journals the end of a stale session, unless an import in progress keeps the session open.
-  /// TLA+: `KillSession`. Ceph: `Server::kill_session`.
-  public static Transition killSession(Turn turn, Client c) {
+  /// Journals the end of a stale session, unless an import in progress keeps the session open or
+  /// its client has returned. A client that is alive is recorded as evicted. TLA+: `KillSession`.
+  /// Ceph: `Server::kill_session`.
+  public static Transition killSession(Turn turn, Client c, Input lease) {
     return turn.serving()
         .when("MayKill(mds[r], c)", m -> mayKill(m, c))
-        .act(t -> logEnd(t, c, Session.State.KILLING));
+        .when("StaysAway(r, c)", _ -> !(lease instanceof Input.Lease(var over)) || over)
+        .act(t ->
+            logEnd(lease instanceof Input.Unaware ? evict(t, c) : t, c, Session.State.KILLING));
+  }
+
+  /// Journals the end of the stale session of a client that has disappeared.
+  public static Transition killSession(Turn turn, Client c) {
+    return killSession(turn, c, new Input.Lease(true));
+  }
+
+  /// Records that the rank has evicted a client that is alive.
+  static Step evict(Step t, Client c) {
+    return with(t, map -> map.withEvicted(map.evicted().add(c)));
   }
 
   /// Whether the client has a stale session that no import in progress keeps open. TLA+: `MayKill`.

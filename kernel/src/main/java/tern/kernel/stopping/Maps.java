@@ -28,6 +28,7 @@ public final class Maps {
           Input.Mail _,
           Input.Said _,
           Input.Lease _,
+          Input.Unaware _,
           Input.Blacklisted _,
           Input.Standing _ ->
           new Transition.Disabled("k <= Len(maps[r])");

@@ -208,12 +208,12 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void anImportThatReleasesItsSessionsLeavesNothingButTheSession() {
+  void anImportThatReleasesItsSessionsLeavesASessionThatEndsInAnEviction() {
     var end = reversed(acknowledged(Repair.ReleaseSessions));
     assertEquals(TreeMap.empty(), cap(end, R1));
     assertEquals(TreeMap.empty(), clients(end, R1).importingCaps());
-    assertEquals(0, clients(end, R1).session(C1).importing());
-    assertEquals(State.OPEN, clients(end, R1).session(C1).state());
+    assertEquals(TreeMap.empty(), clients(end, R1).sessions());
+    assertEquals(TreeSet.of(C1), clients(end, R1).evicted());
     assertEquals(0, end.at(R1).importing());
   }
 

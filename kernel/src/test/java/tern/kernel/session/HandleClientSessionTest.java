@@ -57,7 +57,7 @@ final class HandleClientSessionTest {
 
   @Test
   void aSessionThatIsThereOrIsBeingKilledIsNotOpened() {
-    for (var state : Vector.of(State.OPENING, State.OPEN, State.STALE, State.KILLING)) {
+    for (var state : Vector.of(State.OPENING, State.OPEN, State.KILLING)) {
       var scene = meets(asked(), R1, in(state));
       assertEquals(taken(scene.at(R1)), scene.step(HEARD), state.toString());
     }

@@ -21,7 +21,7 @@ final class KillSessionTest {
   private static final Event.AtRank KILL = new Event.KillSession(R0, C1);
 
   private static Scene of(Session session) {
-    return meets(Scene.of("client"), R0, session);
+    return meets(Scene.of("client").then(new Event.ClientGone(C1)), R0, session);
   }
 
   @Test

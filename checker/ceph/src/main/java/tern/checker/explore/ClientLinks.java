@@ -6,6 +6,7 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.kernel.Input;
 import tern.kernel.Rank;
+import tern.kernel.client.ClientState;
 import tern.kernel.client.Reaction.Say;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
@@ -83,6 +84,16 @@ record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
   List<Effect<Input>> notifyRanks(Note note) {
     return ranks.stream()
         .<Effect<Input>>map(r -> new Effect.Tell<>(ranks.indexOf(r), note))
+        .toList();
+  }
+
+  /// Returns the effects that notify each rank for which a client's step changes whether the client
+  /// is unaware of a session with it.
+  List<Effect<Input>> notifyAwareness(Client c, ClientState before, ClientState next) {
+    return ranks.stream()
+        .filter(r -> before.isUnawareOf(r) != next.isUnawareOf(r))
+        .<Effect<Input>>map(
+            r -> new Effect.Tell<>(ranks.indexOf(r), new Note.IsUnaware(c, next.isUnawareOf(r))))
         .toList();
   }
 

@@ -78,11 +78,15 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   @Override
   public byte[] ofNode(Member value) {
     return switch (value) {
-      case Member.AtRank(var m, var standing, var gone, var blacklisted) ->
+      case Member.AtRank(var m, var standing, var gone, var blacklisted, var unaware) ->
           new Tagged(
                   RANK,
                   Value.tuple(
-                      ranks.encode(m), standings.encode(standing), names(gone), names(blacklisted)))
+                      ranks.encode(m),
+                      standings.encode(standing),
+                      names(gone),
+                      names(blacklisted),
+                      names(unaware)))
               .toBytes();
       case Member.AtClient(var c, var k, var called, var down) ->
           new Tagged(
@@ -106,7 +110,8 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
               ranks.decode(tagged.at(1)),
               standings.decode(tagged.at(2)),
               names(tagged.at(3)),
-              names(tagged.at(4)));
+              names(tagged.at(4)),
+              names(tagged.at(5)));
       case CLIENT ->
           new Member.AtClient(
               names.decode(tagged.at(1)),
@@ -159,7 +164,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   @Override
   public byte[] ofMessage(Input message) {
     return switch (message) {
-      case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Blacklisted _ ->
+      case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Unaware _, Input.Blacklisted _ ->
           new Tagged(NOTHING, Value.tuple()).toBytes();
       case Input.Said(var call) -> new Tagged(SAID, calls.encode(call)).toBytes();
       case Input.Mail(var mail) -> new Tagged(MAIL, messages.encode(mail)).toBytes();

@@ -91,7 +91,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   @Override
   public List<Member> nodes() {
     var nodes = new ArrayList<Member>();
-    initial.mds().valuesIterator().forEach(m -> nodes.add(Member.AtRank.up(m)));
+    initial.mds().valuesIterator().forEach(m -> nodes.add(Member.AtRank.up(m, initial.clients())));
     nodes.add(new Member.AtMonitor(initial.monitor(), initial.instances()));
     initial.clients().forEach((c, k) -> nodes.add(Member.AtClient.quiet(c, k)));
     return nodes;
@@ -130,7 +130,8 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
 
   private static Input input(Member.AtRank at, Event.AtRank event) {
     return switch (event) {
-      case Event.FindIdleSessions(_, var c) -> new Input.Lease(at.gone().contains(c));
+      case Event.FindIdleSessions(_, var c) -> at.lease(c);
+      case Event.KillSession(_, var c) -> at.lease(c);
       case Event.ReconnectTick(_, var c) -> new Input.Lease(at.gone().contains(c));
       case Event.ApplyBlacklist _ -> new Input.Blacklisted();
       default -> Input.NOTHING;
@@ -166,7 +167,11 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
           case Input.Published _ -> Vector.of(Enabled.map(m, place));
           case Input.Said(var call) ->
               Vector.of(Enabled.hear(m.rank(), clientLinks.client(from), call));
-          case Input.Nothing _, Input.Standing _, Input.Lease _, Input.Blacklisted _ ->
+          case Input.Nothing _,
+              Input.Standing _,
+              Input.Lease _,
+              Input.Unaware _,
+              Input.Blacklisted _ ->
               Vector.empty();
         };
     return Enabled.withTrims(events, possible).flatMap(event -> move(at, event, message));
@@ -256,7 +261,9 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     var c = at.client();
     return switch (Clients.step(model.rules(), at.state(), event, call, at.down())) {
       case Reaction.Disabled _ -> Vector.empty();
-      case Reaction.Died(var next) -> Vector.of(move(event, false, at.with(next), List.of()));
+      case Reaction.Died(var next) ->
+          Vector.of(
+              move(event, false, at.with(next), clientLinks.notifyAwareness(c, at.state(), next)));
       case Reaction.Gone(var next) ->
           Vector.of(move(event, false, at.gone(next), clientLinks.disconnect(c)));
       case Reaction.Taken(var next, _) when event instanceof Event.BlacklistClient ->
@@ -271,7 +278,10 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
                 event,
                 false,
                 after.with(next),
-                heard.map(say -> clientLinks.sendToRank(c, say)).asJava()));
+                heard
+                    .map(say -> clientLinks.sendToRank(c, say))
+                    .appendAll(clientLinks.notifyAwareness(c, at.state(), next))
+                    .asJava()));
       }
     };
   }
@@ -362,7 +372,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   public boolean isSettled(Member value) {
     return switch (value) {
       case Member.AtClient _ -> true;
-      case Member.AtRank(var m, _, _, _) ->
+      case Member.AtRank(var m, _, _, _, _) ->
           m.exports().isEmpty() && m.imports().keySet().forAll(m.ambiguousImports()::containsKey);
       case Member.AtMonitor(var monitor, _, _) ->
           !monitor.map().isDegraded() || hasFailed(monitor.map());

@@ -3,6 +3,7 @@ package tern.checker.explore;
 import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
+import tern.kernel.Input;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
@@ -29,28 +30,50 @@ public sealed interface Member {
   ///   otherwise STOPPED or FAILED
   /// @param gone the clients that have disappeared
   /// @param blacklisted the clients that are blacklisted, whether or not the rank knows it
-  record AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone, TreeSet<Client> blacklisted)
+  /// @param unaware the mounted clients that know of no session with the rank
+  record AtRank(
+      Mds mds,
+      MdsMap.State standing,
+      TreeSet<Client> gone,
+      TreeSet<Client> blacklisted,
+      TreeSet<Client> unaware)
       implements Member {
-    /// Creates the node of a rank in a cluster without blacklisted clients.
+    /// Creates the node of a rank with which every mounted client knows of a session.
+    public AtRank(
+        Mds mds, MdsMap.State standing, TreeSet<Client> gone, TreeSet<Client> blacklisted) {
+      this(mds, standing, gone, blacklisted, TreeSet.empty());
+    }
+
+    /// Creates the node of a rank in a cluster without blacklisted or unaware clients.
     public AtRank(Mds mds, MdsMap.State standing, TreeSet<Client> gone) {
       this(mds, standing, gone, TreeSet.empty());
     }
 
     /// Creates the node of a rank that is up in the monitor's map.
-    static AtRank up(Mds mds) {
-      return new AtRank(mds, MdsMap.State.ACTIVE, TreeSet.empty());
+    static AtRank up(Mds mds, TreeMap<Client, ClientState> clients) {
+      var unaware = TreeSet.ofAll(clients.filterValues(k -> k.isUnawareOf(mds.rank())).keySet());
+      return new AtRank(mds, MdsMap.State.ACTIVE, TreeSet.empty(), TreeSet.empty(), unaware);
     }
 
     AtRank with(Mds next) {
-      return new AtRank(next, standing, gone, blacklisted);
+      return new AtRank(next, standing, gone, blacklisted, unaware);
+    }
+
+    /// Returns the input that tells the rank whether client `c` renews its session.
+    Input lease(Client c) {
+      return unaware.contains(c) ? new Input.Unaware() : new Input.Lease(gone.contains(c));
     }
 
     @Override
     public Member told(Note note) {
       return switch (note) {
-        case Note.Stands(var now) -> new AtRank(mds, now, gone, blacklisted);
-        case Note.Goes(var c) -> new AtRank(mds, standing, gone.add(c), blacklisted);
-        case Note.IsBlacklisted(var c) -> new AtRank(mds, standing, gone, blacklisted.add(c));
+        case Note.Stands(var now) -> new AtRank(mds, now, gone, blacklisted, unaware);
+        case Note.Goes(var c) ->
+            new AtRank(mds, standing, gone.add(c), blacklisted, unaware.remove(c));
+        case Note.IsBlacklisted(var c) ->
+            new AtRank(mds, standing, gone, blacklisted.add(c), unaware.remove(c));
+        case Note.IsUnaware(var c, var is) ->
+            new AtRank(mds, standing, gone, blacklisted, is ? unaware.add(c) : unaware.remove(c));
         default -> throw new IllegalStateException("a rank does not accept this note: " + note);
       };
     }

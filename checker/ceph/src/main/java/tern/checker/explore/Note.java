@@ -29,6 +29,9 @@ public sealed interface Note {
   /// Notifies a rank that a client has been blacklisted.
   record IsBlacklisted(Client client) implements Note {}
 
+  /// Notifies a rank whether a client is mounted but knows of no session with it.
+  record IsUnaware(Client client, boolean unaware) implements Note {}
+
   /// Notifies a client that a rank has gone up or down in the monitor's map.
   record IsUp(Rank rank, boolean up) implements Note {}
 

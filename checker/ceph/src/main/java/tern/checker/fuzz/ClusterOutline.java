@@ -41,7 +41,7 @@ final class ClusterOutline {
   }
 
   private static String node(Member member) {
-    if (!(member instanceof Member.AtRank(var m, _, _, _))) {
+    if (!(member instanceof Member.AtRank(var m, _, _, _, _))) {
       return "";
     }
     var text = new StringBuilder(m.halted() ? "halted" : m.state().name());
@@ -54,7 +54,7 @@ final class ClusterOutline {
   /// Returns a detailed summary of a rank's state: which rank it believes to be the authority of
   /// each dirfrag, its waiting callbacks, and the progress of its recovery.
   private static String detail(Member member) {
-    if (!(member instanceof Member.AtRank(var m, _, _, _))) {
+    if (!(member instanceof Member.AtRank(var m, _, _, _, _))) {
       return "";
     }
     var text = new StringBuilder(node(member));

@@ -96,7 +96,7 @@ public final class RowCounter {
       case Input.Nothing _ -> null;
       case Input.Said(var call) -> call;
       case Input.Lease(var over) -> over;
-      case Input.Blacklisted _ -> true;
+      case Input.Unaware _, Input.Blacklisted _ -> true;
       case Input.Mail(var message) -> message;
       case Input.Published(var map) -> map;
       case Input.Standing(var state) -> state;

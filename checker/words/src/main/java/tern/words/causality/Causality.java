@@ -51,6 +51,9 @@ public final class Causality {
   /// The step in which each client was blacklisted.
   private final Map<Node, Integer> blacklisted = new HashMap<>();
 
+  /// The latest step in which each client dropped its session with each rank.
+  private final Map<Event, Integer> closed = new HashMap<>();
+
   private Causality() {}
 
   public static Causality of(Path<Cluster, Event> path) {
@@ -80,7 +83,9 @@ public final class Causality {
   /// a rank's new state only after the rank has asked for it.
   private int enabling(Event event) {
     return switch (event) {
-      case Event.FindIdleSessions it -> ended.getOrDefault(Node.of(it.c()), 0);
+      case Event.FindIdleSessions(var r, var c) ->
+          ended.getOrDefault(
+              Node.of(c), closed.getOrDefault(new Event.ClientHandleSession(c, r), 0));
       case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Node.of(it.c()), 0);
       case Event.PublishStopped it -> asked.getOrDefault(Node.of(it.r()), 0);
       case Event.PublishWanted it -> asked.getOrDefault(Node.of(it.r()), 0);
@@ -103,6 +108,11 @@ public final class Causality {
     } else if (at.isHalted(after)
         || (event instanceof Event.AtRank && at.mds(after).state() == MdsMap.State.STOPPED)) {
       ended.putIfAbsent(at, number);
+    }
+    if (event instanceof Event.ClientHandleSession(_, var r)
+        && !at.clientState(before).isUnawareOf(r)
+        && at.clientState(after).isUnawareOf(r)) {
+      closed.put(event, number);
     }
     var requests = after.monitor().asked().reject(before.monitor().asked()::contains);
     requests.keySet().forEach(rank -> asked.put(Node.of(rank), number));

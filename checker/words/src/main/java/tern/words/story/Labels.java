@@ -387,7 +387,7 @@ public final class Labels {
       case Event.FindIdleSessions _ ->
           action(
               "Stop waiting for {c}",
-              "The client has been silent for too long. Its session becomes stale, and flushes stop waiting for it.");
+              "The client has not renewed its session, because it is gone or does not know of it. The session becomes stale, and flushes stop waiting for it.");
       case Event.KillSession _ ->
           action(
               "End the session of {c}",
@@ -919,7 +919,7 @@ public final class Labels {
           at + " begins to return " + it.d() + ", which is empty";
       case Event.ShutdownSessions _ -> at + " closes its clients' sessions";
       case Event.ShutdownPass _ -> at + " asks the monitor to mark it stopped";
-      case Event.FindIdleSessions it -> at + " finds that " + it.c() + " is gone";
+      case Event.FindIdleSessions it -> at + " finds the session of " + it.c() + " stale";
       case Event.KillSession it -> at + " ends the session of " + it.c();
       case Event.ApplyBlacklist it -> at + " learns that " + it.c() + " is blacklisted";
       case Event.Environment _, Event.SurviveJournal _ ->

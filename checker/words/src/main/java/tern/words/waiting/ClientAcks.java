@@ -46,8 +46,15 @@ record ClientAcks(ClusterView view, Rank r) {
         () ->
             fromClient(c, call -> call instanceof Call.FlushMsgAck(var acked) && acked >= seq)
                 .or(() -> toClient(c, it -> it instanceof Call.FlushMsg(var sent) && sent >= seq))
-                .or(() -> view.step(c + " is gone", List.of(new Event.FindIdleSessions(r, c)))),
+                .or(() -> view.step(silence(c), List.of(new Event.FindIdleSessions(r, c)))),
         c + " never acks the flush request, and the rank does not resend it");
+  }
+
+  private String silence(Client c) {
+    return c
+        + (view.cluster().clients().get(c).get().gone()
+            ? " is gone"
+            : " does not know of its session");
   }
 
   /// If some client is opening a connection to the rank, returns the next delivery on that client's
