@@ -136,6 +136,7 @@ final class RequestServer {
   private boolean isWish(Event.AtRank event) {
     var ranks = Mentions.of(Rank.class, event);
     return event instanceof Event.Environment
+        && !(event instanceof Event.Delivery || event instanceof Event.Seeing)
         && event.r().equals(shared.mds.rank())
         && ranks.distinct().size() == ranks.size()
         && ranks.forAll(shared.mds.map().state()::containsKey)

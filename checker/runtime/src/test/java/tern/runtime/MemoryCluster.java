@@ -237,7 +237,7 @@ final class MemoryCluster implements MonitorNode.World {
     public void await(long millis) {}
   }
 
-  private final class Lists implements Storage {
+  final class Lists implements Storage {
     private TreeMap<Dir, String> lists = TreeMap.empty();
 
     @Override

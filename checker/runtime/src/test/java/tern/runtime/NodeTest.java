@@ -1,6 +1,7 @@
 package tern.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.runtime.Fixtures.A;
@@ -8,6 +9,7 @@ import static tern.runtime.Fixtures.B;
 import static tern.runtime.Fixtures.R0;
 import static tern.runtime.Fixtures.R1;
 
+import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import io.vavr.control.Option;
@@ -19,6 +21,7 @@ import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
+import tern.kernel.journal.Entry;
 import tern.kernel.journal.Segments;
 import tern.runtime.wire.Bytes;
 
@@ -74,6 +77,21 @@ class NodeTest {
           m.withJournal(Vector.empty()).blank(rules.firstMap()),
           Mds.recovered(rules, m.rank(), 1, Segments.head(m)));
     }
+  }
+
+  @Test
+  void aSavedEntryMayCompleteBeforeAnOlderSync() {
+    var m = cluster.mds(R0);
+    var queue = new JournalQueue(new NodeState(Fixtures.MODEL.rules(), m, cluster.new Lists()));
+    var sync = new JournalRecord.Logged(new Entry.ExportGo(A, 1), TreeMap.empty());
+    var entry = Segments.head(m).head();
+    queue.submit(sync, () -> {});
+    queue.submit(new JournalRecord.Logged(entry, TreeMap.empty()), () -> {});
+    assertFalse(queue.isDurable(entry));
+    queue.saved(1);
+    assertTrue(queue.isDurable(entry));
+    queue.commit(entry);
+    assertEquals(sync, queue.durable());
   }
 
   @Test
@@ -196,6 +214,8 @@ class NodeTest {
     for (var event :
         List.<Event>of(
             new Event.JournalSafe(R0),
+            new Event.HandleMdsMapAndTrim(R0, 1),
+            new Event.HandleResolveAndTrim(R0, R1),
             new Event.ExportDir(R0, A, R0),
             new Event.ExportDir(R0, A, new Rank(9)),
             new Event.TrimInode(R0, NEW))) {
