@@ -186,7 +186,7 @@ LOCAL JoinResolve(t, old, forgotten) ==
         entered == State(t.mds) = "resolve" /\ old.state[r] # "resolve"
         sent == IF begins THEN SendResolves([t EXCEPT !.mds.recovery.recoverySet = Others(new, r)]) ELSE t
         joined == ResendTableQuery(sent)
-    IN IF (ForgetStopped /\ entered) \/ forgotten THEN MaybeResolveFinish(joined) ELSE joined
+    IN IF (FinishEmptyResolve /\ entered) \/ forgotten THEN MaybeResolveFinish(joined) ELSE joined
 
 LOCAL JoinRejoin(t, old, forgotten) ==
     LET r == t.mds.recovery
@@ -247,7 +247,9 @@ SeeMap(t, map) ==
         r == failures.mds.recovery
         gone == Gone(seen)
         entered == EnterState(Recall(Forget(failures, gone)), old)
-        resolving == JoinResolve(entered, old, gone \cap r.resolveGather # {})
+        awaited == IF State(seen.mds) = "resolve" /\ State(t.mds) # "resolve" THEN r.recoverySet
+                   ELSE r.resolveGather
+        resolving == JoinResolve(entered, old, gone \cap awaited # {})
         rejoins == gone \cap (r.rejoinGather \cup r.rejoinAckGather)
         rejoining == JoinRejoin(resolving, old, rejoins # {})
         handled == SeeStopped(OpenRoot(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old), old)

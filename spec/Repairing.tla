@@ -213,6 +213,10 @@ MatchDecline == "MatchDecline" \in Repairs
 (* rank fails and rejoins.                                                 *)
 EndRejoinOnce == "EndRejoinOnce" \in Repairs
 
+(* A rank that enters resolve and has no resolve to wait for, because the  *)
+(* other rank is starting, finishes resolve at once.                       *)
+FinishEmptyResolve == "FinishEmptyResolve" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -227,5 +231,5 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
-               "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce"}
+               "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve"}
 =============================================================================

@@ -200,7 +200,11 @@ public enum Repair {
   EndRejoinOnce(
       "A rank that has ended its rejoin does not end it again when another rank fails and "
           + "rejoins.",
-      "MDCache::open_snaprealms");
+      "MDCache::open_snaprealms"),
+  FinishEmptyResolve(
+      "A rank that enters resolve and has no resolve to wait for, because the "
+          + "other rank is starting, finishes resolve at once.",
+      "MDCache::resolve_start");
 
   private final String sentence;
   private final String ceph;

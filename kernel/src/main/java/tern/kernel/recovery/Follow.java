@@ -30,15 +30,17 @@ public final class Follow {
     var gone = gone(t);
     var waited = t.mds().recovery();
     boolean resolves = changed && t.mds().state() == State.RESOLVE;
-    boolean fewerResolve = !waited.resolveGather().intersect(gone).isEmpty();
+    var awaited = resolves ? waited.recoverySet() : waited.resolveGather();
+    boolean mayFinish =
+        !awaited.intersect(gone).isEmpty()
+            || (resolves && t.rules().repairs(Repair.FinishEmptyResolve));
     var rejoin = waited.rejoinGather().union(waited.rejoinAckGather());
     boolean fewerRejoin = !rejoin.intersect(gone).isEmpty();
     var forgotten = recall(t.with(m -> m.withRecovery(waited.without(gone))));
     return (changed ? enter(forgotten, before) : forgotten)
         .then(x -> resolve(x, before, restarted))
         .then(TableQueries::resendTableQuery)
-        .then(
-            x -> (resolves && forgets(x)) || fewerResolve ? Disambiguate.maybeResolveFinish(x) : x)
+        .then(x -> mayFinish ? Disambiguate.maybeResolveFinish(x) : x)
         .then(x -> rejoin(x, before, fewerRejoin))
         .then(x -> Discovers.kickDiscovers(x, answerAgain(x.mds(), before)))
         .then(x -> seePeers(x, before))

@@ -288,6 +288,32 @@ final class FollowTest {
     assertEquals(TreeSet.of(R1), after.rejoinAckGather());
   }
 
+  /// Returns the requests after rank 0 has entered resolve. Rank 1 is in the state `first` when
+  /// rank 0 replays, and in the state `then` afterwards.
+  private static TreeMap<Rank, State> askedInResolve(State first, State then, Repair repair) {
+    var scene = Scene.of("one", repair);
+    var map = scene.cluster().monitor().map().withState(R1, first);
+    var booted = Comeback.booted(scene.standing(map), R0);
+    var next = booted.standing(booted.cluster().monitor().map().withState(R1, then));
+    return next.then(new Event.PublishWanted(R0), SEE).cluster().monitor().asked();
+  }
+
+  @Test
+  void aResolveWithAStartingRankEndsOnlyWithItsRepair() {
+    var starting = State.STARTING;
+    assertEquals(TreeMap.empty(), askedInResolve(starting, starting, Repair.HoldStarting));
+    assertEquals(
+        TreeMap.of(R0, State.RECONNECT),
+        askedInResolve(starting, starting, Repair.FinishEmptyResolve));
+  }
+
+  @Test
+  void aRankThatHasStoppedDuringReplayIsForgottenOnEnteringResolve() {
+    assertEquals(
+        TreeMap.of(R0, State.RECONNECT),
+        askedInResolve(State.STOPPING, State.STOPPED, Repair.ForgetStopped));
+  }
+
   @Test
   void aRankThatIsAloneHasRejoinedAtOnce() {
     var map = Scene.of("one").cluster().monitor().map().withState(R1, State.STOPPED);
