@@ -19,7 +19,7 @@ export function start() {
       ${crossing()}</section>
     <section aria-label="Lessons"><h3>The lessons</h3><ol class="lessons">${data.lessons.map((l, i) => html`<li><a href="#lesson=${l.id}"><span class="n">${i + 1}</span> ${l.title}
       ${parts.some(part => isDone(l.id, part)) ? html`<small>${parts.filter(part => isDone(l.id, part)).length} of ${parts.length} done</small>` : nothing}</a></li>`)}</ol></section>
-    <section class="ways"><div><h3>Findings to reproduce</h3><p>The model of Ceph 14.2.9 has 68 findings and ${data.findings.length} repairs, and each repair has one exercise. Most of the findings have been reproduced on real Ceph, and each exercise says on which releases. The exercises use Ceph’s terms: a server is a rank, a directory is a tree, a handover is an export, and to crash is to abort.</p>
+    <section class="ways"><div><h3>Findings to reproduce</h3><p>The model of Ceph 14.2.9 has 69 findings and ${data.findings.length} repairs, and each repair has one exercise. Most of the findings have been reproduced on real Ceph, and each exercise says on which releases. The exercises use Ceph’s terms: a server is a rank, a directory is a tree, a handover is an export, and to crash is to abort.</p>
         <details><summary>Show them</summary><ul>${data.findings.map(f => html`<li><a href="#finding=${f.id}">${f.title}</a>${isDone(f.id, 'break') ? ' ✓' : ''}</li>`)}</ul></details></div>
       <div><h3>Free play</h3><p>Choose any model, switch off any rule, and search for the shortest path to a crash.</p><a class="act" href="#lesson=free">Play freely</a></div>
       <div><h3>Open a trace</h3><p>Step through a counterexample, from Tern or from any other protocol.</p>${opener()}</div></section></div>`;

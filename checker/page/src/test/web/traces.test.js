@@ -46,6 +46,7 @@ test('an old address opens, and a wrong one says what is wrong', () => visit(bro
     [`lesson=1&part=break&model=handover&repairs=unordered&steps=${steps}`, 'r1 crashed'],
     ['model=<i>none</i>', '“<i>none</i>”, which does not exist'],
     ['finding=kept-cap', 'This is marked-sessions, which has the same repair'],
+    ['finding=unheard-recovery', 'unheard-recovery has been withdrawn'],
     ['lesson=gone', 'There is no lesson “gone”'],
     ['model=cancel&steps=ExportDir(r0,/a,r1);Halt(r0)', 'Step 2 of this address cannot be taken'],
     ['model=cancel&repairs=Nothing', 'no repair “Nothing”'],

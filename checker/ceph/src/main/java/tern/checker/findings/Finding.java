@@ -19,11 +19,13 @@ import tern.tla.trace.TraceHead;
 /// @param consequence a sentence that describes the failure
 /// @param property the assertion or invariant that detects the bug
 /// @param repair the repair that fixes the bug
-/// @param model the model that contains the bug's shortest trace
+/// @param model the model that contains the bug's trace
 /// @param protocol `seed` (the unrepaired protocol); or `sound` if the bug appears only when all
 ///   other repairs are switched on
 /// @param changes overrides of the model's bounds, as `NAME=VALUE`; a model with overrides is too
 ///   large to explore, so the trace was found by hand
+/// @param shortest whether the trace is the model's shortest violation of the property. If not, it
+///   was chosen to show this bug rather than another, or because real Ceph can follow it
 /// @param seedLines the responsible lines in the source of Ceph Nautilus
 /// @param source the faulty function, and its status in the sources after Reef
 /// @param evidence the evidence that real Ceph has the bug
@@ -37,6 +39,7 @@ public record Finding(
     String model,
     Protocol protocol,
     List<String> changes,
+    boolean shortest,
     String seedLines,
     Source source,
     Evidence evidence,

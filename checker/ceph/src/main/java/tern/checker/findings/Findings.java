@@ -58,7 +58,7 @@ public record Findings(
   }
 
   /// Reads a findings file. Throws a [tern.tla.UserError] with `file:line:column:` if the file is
-  /// malformed, or names a violation that `manifest` does not list as expected.
+  /// malformed, or if a finding has no `seedLines` and `manifest` does not list its violation.
   public static Findings read(Path file, Manifest manifest) {
     var fields = LocatedJson.read(file).object("compared", "findings", "withdrawn", "needs");
     var all = fields.get("findings").array().stream().map(it -> finding(it, manifest)).toList();
@@ -79,6 +79,7 @@ public record Findings(
             "model",
             "protocol",
             "changes",
+            "shortest",
             "seedLines",
             "likelihood",
             "circumstances",
@@ -92,6 +93,7 @@ public record Findings(
     var repair = repair(fields.get("repair"));
     var model = fields.get("model").string();
     boolean seed = !fields.has("protocol");
+    var changes = fields.list("changes", LocatedJson::string);
     return new Finding(
         fields.get("name").string(),
         fields.get("consequence").string(),
@@ -99,8 +101,9 @@ public record Findings(
         repair,
         model,
         seed ? Protocol.SEED : Protocol.of(fields.get("protocol").string()),
-        fields.list("changes", LocatedJson::string),
-        seed
+        changes,
+        changes.isEmpty() && (!fields.has("shortest") || fields.get("shortest").bool()),
+        seed && !fields.has("seedLines")
             ? known(json, manifest, model, property, repair).seedLines()
             : fields.get("seedLines").string(),
         source(fields, property, repair),

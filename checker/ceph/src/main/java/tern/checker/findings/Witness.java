@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Step;
-import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 import tern.checker.phases.Role;
 import tern.checker.search.Faults;
@@ -35,8 +34,12 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
 
   /// Returns the model of a finding, with the finding's bounds and protocol.
   public static Model model(Path spec, Finding finding) {
+    return model(spec, finding, finding.head().repairs());
+  }
+
+  private static Model model(Path spec, Finding finding, List<String> repairs) {
     var file = ModelFile.find(spec.resolve("models"), finding.model());
-    return file.model(file.changed(finding.changes(), finding.head().repairs()));
+    return file.model(file.changed(finding.changes(), repairs));
   }
 
   /// Returns the file that holds a finding's trace.
@@ -70,13 +73,17 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
   /// Pairs a finding with a behaviour; throws a [UserError] unless the behaviour ends in the
   /// finding's violation.
   public static Witness of(Finding finding, Behaviour behaviour, Model model) {
-    var path = KernelMachine.path(behaviour);
-    if (Breach.at(model, path).stream().noneMatch(b -> b.name().equals(finding.property()))) {
+    if (!violates(finding, behaviour, model)) {
       throw new UserError(
           "the trace of %s does not end in a violation of %s"
               .formatted(finding.name(), finding.property()));
     }
-    return new Witness(finding, behaviour, path.steps());
+    return new Witness(finding, behaviour, KernelMachine.path(behaviour).steps());
+  }
+
+  private static boolean violates(Finding finding, Behaviour behaviour, Model model) {
+    return Breach.at(model, KernelMachine.path(behaviour)).stream()
+        .anyMatch(breach -> breach.name().equals(finding.property()));
   }
 
   /// Whether this trace proves `need`, the claim that a repair is necessary. To do so, the trace
@@ -84,12 +91,17 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
   ///
   /// Only a finding that overrides its model's bounds qualifies. Such a model is too large to
   /// search, so the stored trace must serve as the proof.
-  public boolean shows(Findings.Need need) {
-    return need.repair() == finding.repair()
-        && need.property().equals(finding.property())
-        && need.steps() == length()
-        && finding.protocol() == Protocol.SOUND
-        && !finding.changes().isEmpty();
+  public boolean shows(Findings.Need need, Path spec) {
+    if (need.repair() != finding.repair()
+        || !need.property().equals(finding.property())
+        || need.steps() != length()
+        || finding.changes().isEmpty()) {
+      return false;
+    }
+    var model = model(spec, finding, Finding.allBut(need.repair()));
+    var trace = TraceFile.read(trace(spec.resolve("findings"), finding));
+    return Replay.run(trace, new KernelMachine(model)) instanceof Replay.Agreement(var repaired)
+        && violates(finding, repaired, model);
   }
 
   /// Returns the number of steps of the trace.

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// A JSON value with its position in a file, for error messages.
 ///
 /// @param place the prefix of an error about this value: `file:line:column: path: `
-/// @param content a map, a list, a string, a long, or null for any other value
+/// @param content a map, a list, a string, a long, a boolean, or null for any other value
 public record LocatedJson(String place, @Nullable Object content) {
 
   /// Reads a file; throws a [UserError] with the position if it is not valid JSON.
@@ -49,6 +49,7 @@ public record LocatedJson(String place, @Nullable Object content) {
           case START_ARRAY -> readElements(parser, file, path);
           case VALUE_STRING -> parser.getString();
           case VALUE_NUMBER_INT -> parser.getLongValue();
+          case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
           case null, default -> null;
         });
   }
@@ -143,6 +144,13 @@ public record LocatedJson(String place, @Nullable Object content) {
       throw error("expected one of " + String.join(", ", names));
     }
     return values[names.indexOf(string())];
+  }
+
+  public boolean bool() {
+    if (content instanceof Boolean value) {
+      return value;
+    }
+    throw error("expected true or false");
   }
 
   public long whole() {

@@ -39,10 +39,6 @@ final class FindingsTest {
   /// fails as a consequence when a directory has no authority.
   private static final Set<String> REPORTED_BY_ANOTHER = Set.of("OwnershipProp", "QuietViewInv");
 
-  /// The violations that need two repairs under Nautilus, so that their findings have all other
-  /// repairs in force.
-  private static final Set<String> FOUND_UNDER_SOUND = Set.of("DeferClose UnmountInv");
-
   private static Stream<Violation> known() {
     return MANIFEST.models().stream()
         .flatMap(entry -> Stream.ofNullable(entry.protocols().get(SEED)))
@@ -59,7 +55,7 @@ final class FindingsTest {
     FINDINGS.all().stream()
         .forEach(finding -> {
           var cause = finding.repair() + " " + finding.property();
-          if (finding.protocol() == SEED || FOUND_UNDER_SOUND.contains(cause)) {
+          if ((finding.protocol() == SEED && finding.shortest()) || violated.contains(cause)) {
             found.add(cause);
           }
         });
@@ -67,10 +63,10 @@ final class FindingsTest {
   }
 
   @Test
-  void eachFindingsTraceIsShortestAcrossAllModels() {
+  void aTraceThatIsCalledShortestIsShortestAcrossAllModels() {
     for (var witness : Witness.all(SPEC, FINDINGS)) {
       var finding = witness.finding();
-      if (finding.protocol() == SEED) {
+      if (finding.protocol() == SEED && finding.shortest()) {
         var least =
             known()
                 .filter(violation -> violation.property().equals(finding.property()))

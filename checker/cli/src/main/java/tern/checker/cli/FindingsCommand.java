@@ -62,7 +62,8 @@ final class FindingsCommand extends Subcommand {
       names = "--write",
       description =
           "Regenerate the stored traces: search for a shortest trace of each finding, and "
-              + "write spec/findings/NAME.ndjson and NAME.txt (default: off).")
+              + "write spec/findings/NAME.ndjson and NAME.txt. A trace that is marked as not the "
+              + "shortest is kept (default: off).")
   private boolean write;
 
   @Option(
@@ -96,7 +97,7 @@ final class FindingsCommand extends Subcommand {
     if (write) {
       var chosen = name == null ? findings.all() : List.of(findings.named(name, this::note));
       for (var finding : chosen) {
-        if (finding.changes().isEmpty()) {
+        if (finding.shortest()) {
           OutputFile.check(Witness.trace(directory, finding));
         }
         OutputFile.check(Witness.text(directory, finding));
@@ -136,7 +137,9 @@ final class FindingsCommand extends Subcommand {
     }
     var unneeded =
         findings.needs().stream()
-            .filter(need -> witnesses.stream().noneMatch(w -> w.shows(need)) && !isNeeded(need))
+            .filter(need ->
+                witnesses.stream().noneMatch(w -> w.shows(need, ModelOptions.spec()))
+                    && !isNeeded(need))
             .toList();
     unneeded.forEach(need ->
         err()
@@ -174,13 +177,13 @@ final class FindingsCommand extends Subcommand {
   private void write(Path directory, Finding finding) {
     var chosen = choose(finding);
     var way =
-        finding.changes().isEmpty()
+        finding.shortest()
             ? shortest(finding, chosen)
             : Witness.read(directory, finding, chosen.model()).behaviour();
     var witness = Witness.of(finding, way, chosen.model());
     var files = new TreeMap<Path, String>();
     files.put(Witness.text(directory, finding), view(chosen, witness).diagram(Paper.PLAIN));
-    if (finding.changes().isEmpty()) {
+    if (finding.shortest()) {
       files.put(Witness.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
     }
     OutputFile.write(files);

@@ -108,6 +108,14 @@ final class FindingsCommandTest {
   }
 
   @Test
+  void aWithdrawnFindingStandsForItsSuccessorWithANotice() {
+    var told = MainTest.tern("findings", "unheard-recovery");
+    assertEquals(0, told.status(), told.err());
+    assertEquals(MainTest.tern("findings", "starts-in-resolve").out(), told.out());
+    assertTrue(told.err().startsWith("tern: unheard-recovery has been withdrawn. "), told.err());
+  }
+
+  @Test
   void anUnknownNameGetsASuggestion() {
     assertEquals(
         new MainTest.Outcome(2, "", "tern: no finding late-anser, did you mean late-answer?\n"),

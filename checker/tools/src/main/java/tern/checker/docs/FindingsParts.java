@@ -139,7 +139,7 @@ final class FindingsParts {
             finding.source().component(),
             finding.seedLines(),
             finding.later(),
-            finding.changes().isEmpty() ? "Shortest trace" : "Trace (not proven shortest)",
+            finding.shortest() ? "Shortest trace" : "Trace (not proven shortest)",
             witness.length(),
             finding.name(),
             finding.model(),

@@ -34,6 +34,8 @@ final class ReportSteps {
           entry("MMDSExportAuthPinAck", "MMDSSlaveRequest OP_AUTHPINACK"),
           entry("MMDSExportRequestFinish", "MMDSSlaveRequest OP_FINISH"),
           entry("MMDSCacheRejoinAck", "MMDSCacheRejoin OP_ACK"),
+          entry("MMDSTableQuery", "MMDSTableRequest TABLESERVER_OP_QUERY"),
+          entry("MMDSTableQueryReply", "MMDSTableRequest TABLESERVER_OP_QUERY_REPLY"),
           entry("RequestOpen", "CEPH_SESSION_REQUEST_OPEN"),
           entry("RequestClose", "CEPH_SESSION_REQUEST_CLOSE"),
           entry("SessionOpen", "CEPH_SESSION_OPEN"),
@@ -42,6 +44,7 @@ final class ReportSteps {
           entry("FlushMsgAck", "CEPH_SESSION_FLUSHMSG_ACK"),
           entry("CapExport", "CEPH_CAP_OP_EXPORT"),
           entry("CapImport", "CEPH_CAP_OP_IMPORT"),
+          entry("CapGrant", "CEPH_CAP_OP_GRANT or _REVOKE"),
           entry("CapRelease", "MClientCapRelease"),
           entry("ClientReconnect", "MClientReconnect"),
           entry("ERejoinSessions", "ESessions"));
