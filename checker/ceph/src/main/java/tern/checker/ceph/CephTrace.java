@@ -71,7 +71,8 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
             head.protocol(),
             head.repairs(),
             head.set(),
-            violates ? head.violates() : null);
+            violates ? head.violates() : null,
+ head.revision());
     return new CephTrace(
         new Account(stored, account.config(), account.behaviour(), account.legend(), ending),
         drawing);

@@ -62,7 +62,7 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
     try {
       return switch (Replay.run(TraceFile.read(file), new KernelMachine(model))) {
         case Replay.Agreement(var behaviour) -> of(finding, behaviour, model);
-        case Replay.Divergence(_, var line, var step, var what, _) ->
+        case Replay.Divergence(_, var line, var step, var what, _, _) ->
             throw new UserError("%s:%d: step %d: %s".formatted(file, line, step, what));
       };
     } catch (BadTrace e) {

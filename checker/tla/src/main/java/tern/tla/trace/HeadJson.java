@@ -12,15 +12,16 @@ import tools.jackson.databind.node.ObjectNode;
 /// Reads and writes a [TraceHead] as a JSON object: the header line of Tern's own format, or a part
 /// of ITF's `#meta`.
 ///
-/// An unknown key is rejected, because ignoring it could change the meaning of the trace. A release
-/// that adds a key must also raise the format version, which is the value of the key `tern`.
+/// An unknown key is rejected, because ignoring it could change the meaning of the trace. The format
+/// version, which is the value of the key `tern`, rises if a release changes the meaning of a key or
+/// requires a new one.
 final class HeadJson {
   /// The key that every header has. Its value is the version of the format.
   static final String FORMAT = "tern";
 
   /// All keys that a header may have.
   static final List<String> KEYS =
-      List.of(FORMAT, "model", "protocol", "repairs", "set", "violates");
+      List.of(FORMAT, "model", "protocol", "repairs", "set", "violates", "revision");
 
   /// The valid values of the key `protocol`.
   private static final List<String> PROTOCOLS = List.of("seed", "sound");
@@ -37,12 +38,14 @@ final class HeadJson {
     }
     JsonMember model = members.get("model");
     JsonMember repairs = members.get("repairs");
+    JsonMember revision = members.get("revision");
     return new TraceHead(
         model == null ? null : model.fileName(),
         protocol(members.get("protocol")),
         repairs == null ? List.of() : repairs.texts("a repair", "repairs"),
         set(members.get("set")),
-        text(members, "violates"));
+        text(members, "violates"),
+        revision == null ? 0 : revision.number(Integer.MAX_VALUE));
   }
 
   private static @Nullable String text(Map<String, JsonMember> members, String name) {
@@ -99,6 +102,9 @@ final class HeadJson {
     head.set().forEach(set::put);
     if (head.violates() != null) {
       json.put("violates", head.violates());
+    }
+    if (head.revision() > 0) {
+      json.put("revision", head.revision());
     }
     return json;
   }

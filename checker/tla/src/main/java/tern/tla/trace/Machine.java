@@ -22,6 +22,12 @@ public interface Machine {
         .toList();
   }
 
+  /// Returns `state` as the trace would record it. A trace from an earlier version of a spec may
+  /// lack some of its fields.
+  default Value recorded(Value state) {
+    return state;
+  }
+
   /// Whether a trace may name `call` for a step that leaves `state` unchanged.
   default boolean mayStutter(Value state, Call call) {
     return true;

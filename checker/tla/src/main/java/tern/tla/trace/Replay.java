@@ -37,11 +37,19 @@ public final class Replay {
   /// @param what the reason for the failure
   /// @param differences the differences between the trace's state (left) and the most similar state
   ///   that the machine offers instead (right)
+  /// @param correction the name of the correction of the model that explains the failure, or null if
+  ///   none does
   public record Divergence(
-      Behaviour behaviour, int line, int step, String what, List<Difference> differences)
+      Behaviour behaviour, int line, int step, String what, List<Difference> differences, @Nullable String correction)
       implements Outcome {
     public Divergence {
       differences = List.copyOf(differences);
+    }
+
+    /// Creates a failure that no correction explains.
+    public Divergence(
+        Behaviour behaviour, int line, int step, String what, List<Difference> differences) {
+      this(behaviour, line, step, what, differences, null);
     }
   }
 
@@ -64,13 +72,13 @@ public final class Replay {
     if (trace.hasStates()) {
       first = 1;
       Value given = begin.state();
-      if (given != null && !given.equals(state)) {
+      if (given != null && !fits(given, state)) {
         return new Divergence(
             behaviour(),
             begin.line(),
             0,
             "the initial state differs from the model's",
-            Diff.between(given, state));
+            differences(given, state));
       }
     }
     for (Step step : steps.subList(first, steps.size())) {
@@ -106,13 +114,13 @@ public final class Replay {
   private @Nullable Divergence take(Step step, Value state) {
     Value expected = step.state();
     Call call = step.call();
-    if (state.equals(expected) && (call == null || machine.mayStutter(state, call))) {
+    if (expected != null && fits(expected, state) && (call == null || machine.mayStutter(state, call))) {
       done.add(new Behaviour.Move(step.call(), state)); // a step in which nothing happens
       return null;
     }
     List<Behaviour.Move> named = machine.moves(state, step.call());
     List<Behaviour.Move> fitting =
-        named.stream().filter(move -> expected == null || move.next().equals(expected)).toList();
+        named.stream().filter(move -> expected == null || fits(expected, move.next())).toList();
     if (fitting.size() == 1 || (expected != null && !fitting.isEmpty())) {
       done.add(fitting.getFirst());
       return null;
@@ -134,13 +142,21 @@ public final class Replay {
     }
     Behaviour.Move nearest =
         named.stream()
-            .min(Comparator.comparingInt(move -> Diff.between(expected, move.next()).size()))
+            .min(Comparator.comparingInt(move -> differences(expected, move.next()).size()))
             .orElseThrow();
     String what =
         step.call() == null
             ? "no action leads to this state; the closest is " + nearest.call()
             : nearest.call() + " leads to a different state";
-    return differs(step, what, Diff.between(expected, nearest.next()));
+    return differs(step, what, differences(expected, nearest.next()));
+  }
+
+  private boolean fits(Value expected, Value state) {
+    return machine.recorded(state).equals(expected);
+  }
+
+  private List<Difference> differences(Value expected, Value state) {
+    return Diff.between(expected, machine.recorded(state));
   }
 
   private Divergence differs(Step step, String what, List<Difference> differences) {

@@ -17,12 +17,18 @@ import tern.tla.UserError;
 /// @param set the constants that differ from the model's, as given with `--set`
 /// @param violates the property that the trace violates or the assertion that it fails, or null if
 ///   none is named
+/// @param revision the [#REVISION] of Ceph's model that the trace was written for, or 0 if the file
+///   does not name one
 public record TraceHead(
     @Nullable String model,
     @Nullable String protocol,
     List<String> repairs,
     SortedMap<String, String> set,
-    @Nullable String violates) {
+    @Nullable String violates,
+    int revision) {
+  /// The current revision of Ceph's model. It rises with each release that corrects the model.
+  public static final int REVISION = 1;
+
   public static final TraceHead UNKNOWN =
       new TraceHead(null, null, List.of(), new TreeMap<>(), null);
 
@@ -36,6 +42,16 @@ public record TraceHead(
   public TraceHead {
     repairs = List.copyOf(repairs);
     set = ReadOnly.sorted(new TreeMap<>(set));
+  }
+
+  /// Creates the header of a new trace. Only a trace of Ceph's model has a protocol and a revision.
+  public TraceHead(
+      @Nullable String model,
+      @Nullable String protocol,
+      List<String> repairs,
+      SortedMap<String, String> set,
+      @Nullable String violates) {
+    this(model, protocol, repairs, set, violates, protocol == null ? 0 : REVISION);
   }
 
   /// Returns the command-line arguments that select this model, protocol, repairs and constants.
