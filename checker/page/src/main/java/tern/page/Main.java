@@ -93,7 +93,7 @@ public final class Main {
   public static String take(String title) {
     return answer(() -> {
       if (!current().take(title)) {
-        throw new IllegalArgumentException(title + " cannot happen here.");
+        throw new IllegalArgumentException(current().refusal(title));
       }
       return object();
     });

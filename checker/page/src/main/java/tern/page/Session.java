@@ -2,6 +2,7 @@ package tern.page;
 
 import static tern.page.Json.object;
 
+import tern.words.correction.Corrections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,16 @@ final class Session {
     boolean taken = run.take(title);
     description.goOn();
     return taken;
+  }
+
+  /// Says why a step cannot follow the run. An address does not record the model's revision, so the
+  /// reason may be any correction of the model.
+  String refusal(String title) {
+    return new Corrections(model, 0)
+        .follow(behaviour(run.moves().size()))
+        .explain(title)
+        .map(Object::toString)
+        .orElse(title + " cannot happen here.");
   }
 
   void back(int steps) {

@@ -3,6 +3,8 @@ package tern.page;
 import static java.util.stream.Collectors.joining;
 import static tern.page.Json.object;
 
+import tern.words.correction.StoredTrace;
+import tern.words.why.TraceClaims;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,6 @@ import tern.words.format.InForce;
 import tern.words.format.TraceFile;
 import tern.words.format.TraceFormat;
 import tern.words.story.Actions;
-import tern.words.story.KernelMachine;
 import tern.words.why.Ending;
 
 /// Converts the text of a trace into data for the page: a run of the kernel if the trace's model is
@@ -36,6 +37,14 @@ final class TraceOpener {
       return outcome instanceof Replay.Divergence divergence
           ? divergence.step()
           : Integer.MAX_VALUE;
+    }
+
+    boolean isBetterThan(Attempt other) {
+      return reach() > other.reach() || (reach() == other.reach() && fit() > other.fit());
+    }
+
+    int fit() {
+      return StoredTrace.fit(outcome);
     }
   }
 
@@ -70,7 +79,7 @@ final class TraceOpener {
         best != null && best.outcome() instanceof Replay.Divergence divergence
             ? Ending.of(trace, divergence).headline()
             : null;
-    return best == null || (problem != null && trace.hasStates())
+    return best == null || (best.fit() == 0 && trace.hasStates())
         ? PlainTrace.ofKernel(trace, problem)
         : run(best, problem);
   }
@@ -104,7 +113,7 @@ final class TraceOpener {
         if (attempt.reach() == 0) {
           break;
         }
-        best = best == null || attempt.reach() > best.reach() ? attempt : best;
+        best = best == null || attempt.isBetterThan(best) ? attempt : best;
       }
     }
     return best != null && named.equals("all") ? asWritten(trace, best) : best;
@@ -112,20 +121,28 @@ final class TraceOpener {
 
   /// Retries a failed replay, in case an earlier release of Tern wrote the trace. A trace names its
   /// protocol `sound` if all repairs were enabled, but earlier releases had fewer repairs. So this
-  /// tries the full set of repairs of each earlier release. Returns `failed` if no retry succeeds.
+  /// tries the full set of repairs of each earlier release. Returns the attempt that fits best.
   private static Attempt asWritten(Trace trace, Attempt failed) {
+    var best = failed;
     for (var fewer : InForce.formerlySound()) {
       var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
       if (attempt.outcome() instanceof Replay.Agreement) {
         return attempt;
       }
+      best = attempt.fit() > best.fit() ? attempt : best;
     }
-    return failed;
+    return best;
   }
 
   private static Attempt attempt(Trace trace, String name, String config, String repairs) {
     var model = Setting.of(config, repairs, "").model();
-    return new Attempt(name, config, model, Replay.run(trace, new KernelMachine(model)));
+    var stored = new StoredTrace(trace, model);
+    var outcome = stored.replay();
+    if (outcome instanceof Replay.Agreement(var behaviour)
+        && TraceClaims.lacksViolation(trace, model, behaviour)) {
+      outcome = stored.withoutViolation(behaviour).orElse(outcome);
+    }
+    return new Attempt(name, config, model, outcome);
   }
 
   private Map<String, Object> run(Attempt attempt, @Nullable String problem) {

@@ -1,5 +1,7 @@
 package tern.checker.ceph;
 
+import java.util.Objects;
+import tern.words.correction.StoredTrace;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -210,12 +212,17 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   /// Replays a trace on the kernel, and requires that it ends in the violation that its header
-  /// names.
+  /// names, unless a correction of the model has removed that violation.
   @Override
   public Replay.Outcome replay(Trace trace) {
-    var outcome = Replay.run(trace, new KernelMachine(model));
+    var stored = new StoredTrace(trace, model);
+    var outcome = stored.replay();
     if (outcome instanceof Replay.Agreement(var behaviour)) {
-      requireViolation(trace, behaviour);
+      try {
+        requireViolation(trace, behaviour);
+      } catch (BadTrace e) {
+        return stored.withoutViolation(behaviour).orElseThrow(() -> e);
+      }
     }
     return outcome;
   }
@@ -287,6 +294,16 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     return new TraceHead(head.model(), protocol.toString(), repairs, head.set(), head.violates());
   }
 
+  /// Whether the repairs are those that a header names, or that it named in an earlier release.
+  private boolean hasRepairsOf(TraceHead said) {
+    var repairs = Set.copyOf(head.repairs());
+    var protocol = said.protocol() == null ? head.protocol() : Protocol.withoutAlias(said.protocol());
+    return Objects.equals(protocol, head.protocol())
+        ? Set.copyOf(said.repairs()).equals(repairs)
+        : Protocol.SOUND.toString().equals(protocol)
+            && InForce.formerlySound().stream().map(Set::copyOf).anyMatch(repairs::equals);
+  }
+
   /// Throws unless `behaviour` ends in the violation that is named in the header of `trace`. The
   /// check is skipped if command-line options changed the model, since the header describes only
   /// the original model.
@@ -294,9 +311,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
     var said = trace.head();
     boolean same =
         (said.model() == null || fileName(said.model()).equals(fileName(head.model())))
-            && (said.protocol() == null
-                || Protocol.withoutAlias(said.protocol()).equals(head.protocol()))
-            && Set.copyOf(said.repairs()).equals(Set.copyOf(head.repairs()))
+            && hasRepairsOf(said)
             && said.set().equals(head.set());
     var violated = said.violates();
     if (same && violated != null && TraceEnding.properties().contains(violated)) {

@@ -1,5 +1,9 @@
 package tern.checker.scenario;
 
+import java.util.Optional;
+import tern.words.correction.Attribution;
+import tern.words.correction.Corrections;
+import tern.words.story.Actions;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.List;
@@ -86,10 +90,33 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
       case Outcome.Happened(var next) -> new Scenario(model, cluster, next, happened.append(event));
       case Outcome.Disabled(var guard) ->
           throw new AssertionError(
-              "step %d, %s, is not enabled, because it requires %s; enabled: %s"
+              "step %d, %s, is not enabled, because it requires %s; enabled: %s%s"
                   .formatted(
-                      happened.size() + 1, event, guard, cluster.enabled(model).mkString(", ")));
+                      happened.size() + 1, event, guard, cluster.enabled(model).mkString(", "),
+                      hint(corrections().explain(Actions.call(event).toString()))));
     };
+  }
+
+  /// Follows the events so far with all corrections of the model, since a test does not record which
+  /// version of Tern wrote it.
+  private Corrections corrections() {
+    var corrections = new Corrections(model, 0);
+    var state = Cluster.initial(model);
+    for (int i = 0; i < happened.size(); i++) {
+      if (state.apply(model, happened.get(i)) instanceof Outcome.Happened(var next)) {
+        corrections.follow(i + 1, state, new Cluster.Step(happened.get(i), next));
+        state = next;
+      }
+    }
+    return corrections;
+  }
+
+  private static String hint(Optional<Attribution> cause) {
+    return cause.map(it -> "\nIf this test was written for an earlier version of Tern: " + it).orElse("");
+  }
+
+  private AssertionError otherEnding(String message) {
+    return new AssertionError(message + hint(corrections().lastChange()));
   }
 
   /// Asserts that the rank has aborted on this assertion, and returns this scenario.
@@ -104,7 +131,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
 
   private Scenario thenDies(String who, @Nullable Assertion found, Assertion assertion) {
     if (found != assertion) {
-      throw new AssertionError(
+      throw otherEnding(
           "%s should have aborted on %s; found: %s".formatted(who, assertion, wrong()));
     }
     return this;
@@ -114,7 +141,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// scenario.
   public Scenario thenViolates(String property) {
     if (!wrong().contains(property)) {
-      throw new AssertionError(property + " should be violated; found: " + wrong());
+      throw otherEnding(property + " should be violated; found: " + wrong());
     }
     return this;
   }
@@ -123,7 +150,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   /// step violates a property. Returns this scenario.
   public Scenario thenNothingIsWrong() {
     if (!wrong().isEmpty()) {
-      throw new AssertionError(
+      throw otherEnding(
           "no assertion should fail and no property should be violated; found: " + wrong());
     }
     return this;

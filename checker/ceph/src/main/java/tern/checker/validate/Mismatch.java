@@ -1,5 +1,7 @@
 package tern.checker.validate;
 
+import org.jspecify.annotations.Nullable;
+import tern.words.correction.Attribution;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +20,20 @@ import tern.words.story.SpentBudget;
 /// @param allowed the steps that the model allowed instead
 /// @param differences the differences between the state in the line (left) and the most similar
 ///   state that the model allows there (right)
+/// @param correction the name of the correction of the model that explains the mismatch, or null if
+///   none does
 public record Mismatch(
-    int line, int step, String what, List<String> allowed, List<Difference> differences) {
+    int line, int step, String what, List<String> allowed, List<Difference> differences, @Nullable String correction) {
+
+  /// Creates a mismatch that no correction explains.
+  public Mismatch(int line, int step, String what, List<String> allowed, List<Difference> differences) {
+    this(line, step, what, allowed, differences, null);
+  }
+
+  /// Returns a copy that gives a correction of the model as its reason.
+  Mismatch causedBy(Attribution cause) {
+    return new Mismatch(line, step, cause.toString(), allowed, differences, cause.correction().toString());
+  }
 
   /// Explains why the kernel does not allow a line.
   ///

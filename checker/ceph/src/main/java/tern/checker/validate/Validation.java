@@ -126,6 +126,9 @@ public record Validation(
     }
     mismatch.ifPresent(it -> {
       json.put("line", it.line()).put("step", it.step()).put("what", it.what());
+      if (it.correction() != null) {
+        json.put("correction", it.correction());
+      }
       it.allowed().forEach(json.putArray("allowed")::add);
       it.differences().stream().map(Object::toString).forEach(json.putArray("differences")::add);
     });

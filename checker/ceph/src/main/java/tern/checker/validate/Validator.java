@@ -1,5 +1,6 @@
 package tern.checker.validate;
 
+import tern.words.correction.Corrections;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,11 +23,15 @@ public final class Validator {
   /// consistent with more states is rejected as too ambiguous.
   public static final int MOST_CANDIDATES = 10_000;
 
+  /// The maximum number of candidates in which a correction is sought as the cause of a mismatch.
+  private static final int MOST_ATTRIBUTED = 100;
+
   private final Model model;
   private final Mode mode;
   private final Trace header;
   private final LoggedSteps lines;
   private final PropertyCheck properties;
+  private final Corrections corrections;
   private List<Candidate> candidates;
   private int steps;
   private int blank;
@@ -52,6 +57,7 @@ public final class Validator {
     this.header = log.header();
     this.lines = new LoggedSteps(model, log);
     this.properties = new PropertyCheck(model);
+    this.corrections = new Corrections(model, header.head().revision());
     var initial = Candidate.initial(model);
     this.candidates =
         List.of(mode == Mode.GENERATED ? initial : checkedWhole(initial, header.line()));
@@ -129,12 +135,23 @@ public final class Validator {
             ? possible.stream().filter(it -> line.differences(it.cluster()).isEmpty()).toList()
             : possible;
     if (fitting.isEmpty()) {
-      return Optional.of(Mismatch.of(model, line, step, candidates, possible));
+      var mismatch = Mismatch.of(model, line, step, candidates, possible);
+      return Optional.of(init ? mismatch : attributed(mismatch, line));
     }
     keep(fitting, line.line(), step);
     steps = step;
     lastChecked = init && !line.hasState() ? lastChecked : line.line();
     return Optional.empty();
+  }
+
+  /// Names the correction of the model that causes a mismatch in an older log, if one does.
+  private Mismatch attributed(Mismatch mismatch, LoggedStep line) {
+    return candidates.stream()
+        .limit(MOST_ATTRIBUTED)
+        .flatMap(it -> corrections.explain(it.cluster(), line.call(), line::differences).stream())
+        .findFirst()
+        .map(mismatch::causedBy)
+        .orElse(mismatch);
   }
 
   private List<Candidate> successors(LoggedStep line) {
@@ -178,6 +195,10 @@ public final class Validator {
   }
 
   private Candidate checked(Candidate candidate, int line, int step) {
+    var before = candidate.unchecked();
+    if (before != null) {
+      corrections.follow(step, before, new Cluster.Step(candidate.past().head().event(), candidate.cluster()));
+    }
     return mode == Mode.GENERATED ? candidate : candidate.checked(properties, line, step);
   }
 

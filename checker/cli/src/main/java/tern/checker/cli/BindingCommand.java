@@ -1,5 +1,10 @@
 package tern.checker.cli;
 
+import tern.words.why.Ending;
+import tern.checker.ceph.CephBinding;
+import tern.harness.Plain;
+import tern.tla.trace.Replay;
+import tern.words.correction.StoredTrace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +117,27 @@ abstract class BindingCommand extends Subcommand {
     var trace = TraceFile.parse(file.toString(), text);
     name = model != null ? model : trace.head().model();
     return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace));
+  }
+
+  /// Replays a trace, and names on stderr any fields of the state that an older trace lacks.
+  Replay.Outcome replay(Binding<?, ?, ?> binding, Trace trace) {
+    var outcome = binding.replay(trace);
+    if (binding instanceof CephBinding ceph) {
+      var missing = new StoredTrace(trace, ceph.model()).missingFields(outcome.behaviour());
+      if (!missing.isEmpty()) {
+        err().println(Plain.of("tern: %s was written when the state had fewer fields; not comparing %s"
+            .formatted(trace.file(), String.join(", ", missing))));
+      }
+    }
+    return outcome;
+  }
+
+  /// Says on stderr where a correction of the model has cut a trace short, if one has. Call this if
+  /// the trace is written to a file, or in a format that lacks its ending.
+  void noteCorrection(Trace trace, Replay.Outcome outcome) {
+    if (outcome instanceof Replay.Divergence divergence && divergence.correction() != null) {
+      err().println(Plain.of("tern: " + Ending.of(trace, divergence).headline()));
+    }
   }
 
   /// Loads a protocol that the user has written as a Java class. Throws a `UserError` if the

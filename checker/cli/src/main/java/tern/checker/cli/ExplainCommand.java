@@ -40,7 +40,7 @@ import tern.words.why.Reduction;
       "The diagram shows each step with its changes, and explains any violation. Reads "
           + "traces in Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or "
           + "JSON output.",
-      "Exit code: 0 the trace was shown or written; 2 bad input.",
+      "Exit code: 0 the trace was shown or written; 1 only its beginning was, because it predates a correction of the model; 2 bad input.",
     },
     footer = {
       "  tern explain cancel.ndjson",
@@ -51,6 +51,8 @@ import tern.words.why.Reduction;
       "  tern explain cancel.ndjson --format tla --output Cancel.tla",
     })
 final class ExplainCommand extends BindingCommand {
+  private static final String CUT_SHORT = "a correction of the model cuts the trace short";
+
   @Parameters(paramLabel = "FILE", description = "The trace file.")
   private Path file = Path.of("");
 
@@ -107,21 +109,25 @@ final class ExplainCommand extends BindingCommand {
           formats.checkLength(opened.trace());
         }
       }
-      explain(opened.trace(), opened.binding());
-      return true;
+      return explain(opened.trace(), opened.binding());
     } catch (BadTrace e) {
       var message = String.valueOf(e.getMessage());
       throw message.contains(file.toString()) ? e : new UserError(file + ": " + message, e);
     }
   }
 
-  private void explain(Trace trace, @Nullable Binding<?, ?, ?> binding) {
+  /// Shows a trace, and returns false if a correction of the model cuts it short.
+  private boolean explain(Trace trace, @Nullable Binding<?, ?, ?> binding) {
     if (binding == null) {
       formats.print(withoutModel(trace), out());
-      return;
+      return true;
     }
-    var outcome = binding.replay(trace);
-    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, _)) {
+    var outcome = replay(binding, trace);
+    if (outcome instanceof Replay.Divergence cut && cut.correction() != null) {
+      explainBeginning((CephBinding) binding, trace, cut);
+      return false;
+    }
+    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, _, _)) {
       var problem =
           "%s:%d: step %d is not allowed in %s: %s (see tern replay for details)"
               .formatted(trace.file(), line, step, binding.name(), what);
@@ -131,6 +137,22 @@ final class ExplainCommand extends BindingCommand {
       analyse((CephBinding) binding, outcome.behaviour().withoutStuttering());
     } else {
       formats.print(binding.view(trace, outcome), out());
+    }
+    return true;
+  }
+
+  /// Shows the steps of an older trace that the model still allows. These steps have no violation to
+  /// reduce or to search for, so of the analyses only `--waiting` applies.
+  private void explainBeginning(CephBinding ceph, Trace trace, Replay.Divergence cut) {
+    if (waiting.wanted() || !formats.printsDiagram()) {
+      noteCorrection(trace, cut);
+    }
+    ignore("--reduce", CUT_SHORT);
+    ignore("--fewest-faults", CUT_SHORT);
+    if (waiting.wanted()) {
+      waiting.print(ceph, cut.behaviour().withoutStuttering(), formats, json, out());
+    } else {
+      formats.print(ceph.view(trace, cut), out());
     }
   }
 

@@ -1,5 +1,9 @@
 package tern.checker.cli;
 
+import tern.harness.Plain;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephTrace;
+import tern.words.correction.Corrections;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -257,8 +261,15 @@ final class FuzzRun {
       try {
         subject.take(subject.require(schedule, i));
       } catch (IllegalArgumentException e) {
+        var step = schedule.get(i);
+        var taken = schedule.subList(0, i);
+        var cause = corrections(saved, taken).flatMap(it -> it.explain(step));
+        if (cause.isPresent()) {
+          draw("the next step is impossible", taken);
+          throw new UserError("%s: step %d: %s".formatted(file, i + 1, cause.get()), e);
+        }
         var advice =
-            FaultyTarget.fault(List.of(schedule.get(i)))
+            FaultyTarget.fault(List.of(step))
                 .filter(it -> !faults.contains(it))
                 .map(it -> "the step needs --network " + it);
         throw new UserError(
@@ -266,8 +277,25 @@ final class FuzzRun {
       }
     }
     var violated = subject.violated().stream().filter(it -> !target.reachesGoal(it)).findFirst();
-    var trace = target.view(violated.orElse("no violation"), Causes.UNKNOWN, schedule);
-    new FormatOptions().print(trace::diagram, command.out());
+    draw(violated.orElse("no violation"), schedule);
+    if (violated.isEmpty()) {
+      corrections(saved, schedule)
+          .flatMap(Corrections::lastChange)
+          .ifPresent(it -> command.err().println(Plain.of("tern: " + file + ": " + it)));
+    }
     return violated.isPresent();
+  }
+
+  private void draw(String outcome, List<String> schedule) {
+    new FormatOptions().print(target.view(outcome, Causes.UNKNOWN, schedule)::diagram, command.out());
+  }
+
+  /// Follows the steps `taken` of a file with the corrections of Ceph's model that the file
+  /// predates. A class has no corrections.
+  private Optional<Corrections> corrections(StepsFile saved, List<String> taken) {
+    return binding instanceof CephBinding ceph
+            && target.view("", Causes.UNKNOWN, taken) instanceof CephTrace trace
+        ? Optional.of(new Corrections(ceph.model(), saved.head().revision()).follow(trace.account().behaviour()))
+        : Optional.empty();
   }
 }

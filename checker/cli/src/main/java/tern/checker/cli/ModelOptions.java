@@ -27,11 +27,11 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
-import tern.tla.trace.Replay;
+import tern.tla.trace.BadTrace;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 import tern.words.format.InForce;
-import tern.words.story.KernelMachine;
+import tern.words.correction.StoredTrace;
 import tern.words.why.TraceClaims;
 
 /// The options `--protocol`, `--repair` and `--set` of the commands that take a model.
@@ -113,34 +113,48 @@ public final class ModelOptions {
   }
 
   /// Returns the model of a trace that an earlier release may have written. In earlier releases,
-  /// the repaired protocol `sound` had fewer repairs. If the trace replays only with such an
-  /// earlier set of repairs, and `--protocol` is not given, uses that set and prints a note.
+  /// the repaired protocol `sound` had fewer repairs. If the trace gets further with such an earlier
+  /// set of repairs, to its end or to a correction of the model, and `--protocol` is not given, uses
+  /// that set and prints a note.
   CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = choose(name, trace);
     TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());
     var head = trace.head();
-    if (protocol != null || protocol(head) != Protocol.SOUND || agrees(chosen, trace)) {
+    if (protocol != null || protocol(head) != Protocol.SOUND) {
       return chosen;
     }
     var model = String.valueOf(chosen.head().model());
+    var best = chosen;
+    int bestFit = fit(chosen, trace);
     for (var fewer : InForce.formerlySound()) {
+      if (bestFit == Integer.MAX_VALUE) {
+        break;
+      }
       var former =
           choose(
               model,
               new TraceHead(model, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
-      if (agrees(former, trace)) {
-        note(
-            Plain.of(
-                "%s was written when the protocol sound had fewer repairs; reading it as %s"
-                    .formatted(trace.file(), former.protocol())));
-        return former;
+      int fit = fit(former, trace);
+      if (fit > bestFit) {
+        best = former;
+        bestFit = fit;
       }
     }
-    return chosen;
+    if (!best.protocol().equals(chosen.protocol())) {
+      note(
+          Plain.of(
+              "%s was written when the protocol sound had fewer repairs; reading it as %s"
+                  .formatted(trace.file(), best.protocol())));
+    }
+    return best;
   }
 
-  private static boolean agrees(CephBinding chosen, Trace trace) {
-    return Replay.run(trace, new KernelMachine(chosen.model())) instanceof Replay.Agreement;
+  private static int fit(CephBinding chosen, Trace trace) {
+    try {
+      return StoredTrace.fit(chosen.replay(trace));
+    } catch (BadTrace _) { // the command reports it, unless other repairs fit better
+      return 0;
+    }
   }
 
   /// Returns the named model. The settings come from the trace header `trace`, and the command-line

@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import tern.words.correction.Corrections;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,15 @@ final class PageCommand extends Subcommand {
     for (var step : steps.split(";", -1)) {
       if (!step.isBlank()) {
         var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
-        moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
+        try {
+          moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
+        } catch (UserError e) {
+          throw new Corrections(chosen.model(), 0)
+              .follow(new Behaviour(machine.initial(), moves))
+              .explain(step.strip())
+              .map(it -> new UserError("--steps: step " + (moves.size() + 1) + ": " + it, e))
+              .orElse(e);
+        }
       }
     }
     return chosen.view(new Behaviour(machine.initial(), moves), "", List.of());

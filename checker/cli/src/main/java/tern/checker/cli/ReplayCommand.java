@@ -96,7 +96,7 @@ final class ReplayCommand extends BindingCommand {
     if (binding instanceof CephBinding) {
       formats.checkLength(trace);
     }
-    var outcome = binding.replay(trace);
+    var outcome = replay(binding, trace);
     if (json) {
       print(json(trace, binding, outcome).toString());
     } else if (formats.printsDiagram()) {
@@ -106,6 +106,7 @@ final class ReplayCommand extends BindingCommand {
       }
     } else {
       formats.print(binding.view(trace, outcome), out());
+      noteCorrection(trace, outcome);
     }
     if (written != null && outcome instanceof Replay.Agreement(var behaviour)) {
       requireEnd(file, (CephBinding) binding, behaviour);
@@ -126,7 +127,7 @@ final class ReplayCommand extends BindingCommand {
   }
 
   private static List<String> lines(Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
-    if (!(outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences))) {
+    if (!(outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences, var correction))) {
       var steps = Units.count(outcome.behaviour().moves().size(), "step");
       return List.of(
           "%s: %s, %s, all allowed by the %s%s"
@@ -139,6 +140,9 @@ final class ReplayCommand extends BindingCommand {
     }
     var lines = new ArrayList<String>();
     lines.add("%s:%d: %s, step %d: %s".formatted(trace.file(), line, binding.title(), step, what));
+    if (correction != null) {
+      lines.add("  tern explain shows the %s that the model still allows".formatted(Units.count(outcome.behaviour().moves().size(), "step")));
+    }
     for (var it : differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size()))) {
       var place = it.path().isEmpty() ? "the state" : it.path();
       lines.add(
@@ -173,7 +177,10 @@ final class ReplayCommand extends BindingCommand {
     json.put("agrees", outcome instanceof Replay.Agreement)
         .put("steps", outcome.behaviour().moves().size());
     outcome.behaviour().repeated().ifPresent(steps -> json.put("repeated", steps));
-    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences)) {
+    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences, var correction)) {
+      if (correction != null) {
+        json.put("correction", correction);
+      }
       var array =
           json.put("line", line).put("step", step).put("what", what).putArray("differences");
       // Scripts rely on these exact values: "nothing" for Ceph's models, "null" for classes.

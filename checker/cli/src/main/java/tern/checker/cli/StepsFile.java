@@ -59,6 +59,9 @@ record StepsFile(
     if (!predicate.isEmpty()) {
       header.put("predicate", predicate);
     }
+    if (head.revision() > 0) {
+      header.put("revision", head.revision());
+    }
     var lines = steps.stream().map(it -> isPlain(it) ? it : JSON.writeValueAsString(it));
     return CommandResult.text(
         Stream.concat(Stream.of(JSON.writeValueAsString(header)), lines).toList());
@@ -125,7 +128,8 @@ record StepsFile(
             json.path("protocol").stringValue(null),
             json.path("repairs").valueStream().map(JsonNode::asString).toList(),
             set,
-            null);
+            null,
+            json.path("revision").intValue(0));
     var network =
         json.path("network")
             .valueStream()

@@ -95,7 +95,7 @@ public final class Actions {
 
   /// Converts an action name with its parameters to the kernel's event. The result is empty if a
   /// parameter is missing, or if the kernel has no such event.
-  static Optional<Event> event(Call call) {
+  public static Optional<Event> event(Call call) {
     var values =
         parameters(call.action()).stream().map(call.parameters()::get).filter(Objects::nonNull);
     try {

@@ -29,7 +29,7 @@ import tern.words.codec.EventCodec;
 /// An adapter that lets traces be replayed on a kernel model, through the interface [Machine]. It
 /// also converts between a `Path`, whose states are Java objects, and a `Behaviour`, whose states
 /// are TLA+ values.
-public final class KernelMachine implements Machine {
+public class KernelMachine implements Machine {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
   private final Model model;

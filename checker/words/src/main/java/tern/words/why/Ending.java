@@ -40,7 +40,7 @@ public record Ending(
             + divergence.line()
             + ": step "
             + divergence.step()
-            + " cannot be taken: "
+            + (divergence.correction() == null ? " cannot be taken: " : ": ")
             + divergence.what();
     return new Ending(true, headline)
         .with(divergence.differences().stream().limit(20).map(Object::toString).toList());

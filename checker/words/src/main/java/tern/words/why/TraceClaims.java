@@ -66,13 +66,19 @@ public final class TraceClaims {
     }
   }
 
-  private static void requireViolable(Trace trace, Set<String> more) {
-    String violated = trace.head().violates();
-    Set<String> violable = new TreeSet<>(more);
+  private static Set<String> violable() {
+    Set<String> violable = new TreeSet<>();
     Invariants.mustHold().forEach(property -> violable.add(property.name()));
     for (Assertion assertion : Assertion.values()) {
       violable.add(assertion.toString());
     }
+    return violable;
+  }
+
+  private static void requireViolable(Trace trace, Set<String> more) {
+    String violated = trace.head().violates();
+    Set<String> violable = violable();
+    violable.addAll(more);
     if (violated != null && !violable.contains(violated)) {
       throw new BadTrace(
           trace.file(),
@@ -89,7 +95,7 @@ public final class TraceClaims {
     if (violated == null) {
       return;
     }
-    List<Breach> breaches = Breach.at(model, KernelMachine.path(behaviour.withoutStuttering()));
+    List<Breach> breaches = breaches(model, behaviour);
     if (breaches.stream().noneMatch(breach -> isNamed(breach, violated))) {
       throw new BadTrace(
           trace.file(),
@@ -97,6 +103,19 @@ public final class TraceClaims {
           "violates: %s at the end of the trace, after step %d; violated there: %s"
               .formatted(notViolated(violated), behaviour.moves().size(), all(breaches)));
     }
+  }
+
+  /// Whether a trace declares a failed assertion or a violated safety property, and `behaviour`, its
+  /// replay, does not end in it.
+  public static boolean lacksViolation(Trace trace, Model model, Behaviour behaviour) {
+    String violated = trace.head().violates();
+    return violated != null
+        && violable().contains(violated)
+        && breaches(model, behaviour).stream().noneMatch(breach -> isNamed(breach, violated));
+  }
+
+  private static List<Breach> breaches(Model model, Behaviour behaviour) {
+    return Breach.at(model, KernelMachine.path(behaviour.withoutStuttering()));
   }
 
   private static boolean isNamed(Breach breach, String violated) {
