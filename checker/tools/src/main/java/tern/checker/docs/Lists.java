@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static tern.checker.model.Manifest.Protocol.SEED;
 import static tern.checker.model.Manifest.Protocol.SOUND;
 
+import tern.words.correction.Correction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -54,6 +55,15 @@ final class Lists {
                   "%,d".formatted(seconds.of(model.name())))));
     }
     return text.append('\n').append(seconds.how()).append('\n').toString();
+  }
+
+  /// Returns a table of the corrections of the model.
+  static String corrections() {
+    var text = new StringBuilder(Tables.head(List.of("correction", "revision", "Ceph's behaviour")));
+    for (var it : Correction.values()) {
+      text.append(Tables.row(List.of("`" + it + "`", "" + it.revision(), it.sentence())));
+    }
+    return text.toString();
   }
 
   private static String violations(Expected expected) {

@@ -19,7 +19,7 @@ import tern.kernel.recovery.SnapTable;
 /// A change to the model after a release, made because real Ceph behaves differently.
 ///
 /// The kernel does not keep the earlier behaviour. Instead, a correction recognises the steps of an
-/// older trace that it forbids or changes. It needs to recognise none if it only adds steps, or if
+/// older trace that it forbids or changes. It needs to recognise none if it only adds optional steps, or if
 /// another correction stops every older trace before it.
 public enum Correction {
   NEWEST_MAP(
@@ -178,6 +178,13 @@ public enum Correction {
     }
   },
 
+  UNKNOWN_SESSION(1, "A session that its client does not know of goes stale, and the client is evicted.", "", "") {
+    @Override
+    boolean adds(Cluster state, Event event) {
+      return event instanceof Event.FindIdleSessions(_, var c) && !state.clients().get(c).get().gone();
+    }
+  },
+
   REJOIN_NONCES(
       1,
       "A recovering rank raises the nonce of every replica when it answers the rejoins.",
@@ -247,6 +254,12 @@ public enum Correction {
 
   /// Whether `event` can be disabled in `state` because this correction has changed an earlier step.
   boolean disturbs(Cluster state, Event event) {
+    return false;
+  }
+
+  /// Whether this correction has enabled `event`, which must happen eventually. A trace that came to
+  /// rest in `state` is then no longer at its end.
+  boolean adds(Cluster state, Event event) {
     return false;
   }
 

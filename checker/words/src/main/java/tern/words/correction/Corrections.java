@@ -110,6 +110,17 @@ public final class Corrections {
     return changes.headOption().map(it -> it.causing(failure)).toJavaOptional();
   }
 
+  /// Explains why a trace whose steps are all possible does not come to rest in its last state.
+  ///
+  /// @param failure the consequence, as the beginning of a sentence
+  Optional<Attribution> explainUnrest(Cluster state, String failure) {
+    var enabled = state.enabled(model);
+    return later
+        .flatMap(it -> enabled.find(event -> it.adds(state, event)).map(event -> new Attribution(it, failure + ", because " + title(event) + " is added")))
+        .headOption()
+        .toJavaOptional();
+  }
+
   /// Finds a correction that changes a step, if corrections account for all its differences.
   private Optional<Attribution> changed(Cluster before, Cluster.Step step, Vector<Difference> differences) {
     var title = title(step.event());

@@ -1,5 +1,6 @@
 package tern.words.correction;
 
+import tern.kernel.Assertion;
 import io.vavr.collection.Vector;
 import java.util.HashMap;
 import java.util.List;
@@ -68,10 +69,16 @@ public final class StoredTrace {
   }
 
   /// Explains why `behaviour`, the replay of the whole trace, lacks the violation that the trace's
-  /// header names. The result is empty unless a correction has changed one of the steps.
+  /// header names. The result is empty unless a correction has changed one of the steps, or has added a step after the last.
   public Optional<Replay.Outcome> withoutViolation(Behaviour behaviour) {
-    return along(behaviour)
-        .explainEnding("the trace does not end in " + trace.head().violates())
+    var violated = trace.head().violates();
+    var failure = "the trace does not end in " + violated;
+    var corrections = along(behaviour);
+    boolean aborts = Vector.of(Assertion.values()).exists(it -> it.toString().equals(violated));
+    return corrections
+        .explainUnrest(CLUSTERS.decode(behaviour.last()), failure)
+        .filter(_ -> !aborts)
+        .or(() -> corrections.explainEnding(failure))
         .map(it ->
             divergence(
                 new Behaviour(behaviour.initial(), behaviour.moves()),
