@@ -2,7 +2,6 @@ package tern.page;
 
 import static tern.page.Json.object;
 
-import tern.words.correction.Corrections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import tern.kernel.invariant.Property;
 import tern.tla.trace.Behaviour;
 import tern.words.causality.Breach;
 import tern.words.codec.Names;
+import tern.words.correction.Corrections;
 import tern.words.story.Beliefs;
 import tern.words.story.InFlight;
 import tern.words.waiting.WaitingReport;

@@ -3,8 +3,6 @@ package tern.page;
 import static java.util.stream.Collectors.joining;
 import static tern.page.Json.object;
 
-import tern.words.correction.StoredTrace;
-import tern.words.why.TraceClaims;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +15,13 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 import tern.words.codec.ConstantLines;
+import tern.words.correction.StoredTrace;
 import tern.words.format.InForce;
 import tern.words.format.TraceFile;
 import tern.words.format.TraceFormat;
 import tern.words.story.Actions;
 import tern.words.why.Ending;
+import tern.words.why.TraceClaims;
 
 /// Converts the text of a trace into data for the page: a run of the kernel if the trace's model is
 /// known, or else a plain list of steps.

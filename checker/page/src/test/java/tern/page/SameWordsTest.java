@@ -66,6 +66,23 @@ final class SameWordsTest {
   }
 
   @Test
+  void anOlderTraceOpensUpToItsCorrection() throws Exception {
+    var older = RELEASED.resolve("393ba0aa");
+    assertEquals(3, read(older.resolve("discover.itf.json")).required("steps").size());
+    for (var name :
+        List.of("recovered-root.itf.json", "always-reconnect.ndjson", "newest-map.ndjson")) {
+      var trace = read(older.resolve(name));
+      var headline = trace.required("headline").asString();
+      var correction = name.substring(0, name.indexOf('.'));
+      assertTrue(headline.contains("correction of the model, " + correction), headline);
+      assertTrue(
+          headline.contains(": step " + (trace.required("steps").size() + 1) + ": "), headline);
+    }
+    var lost = read(older.resolve("alone-in-doubt.ndjson")).required("headline").asString();
+    assertTrue(lost.contains("does not end in RejoinSendRejoinsFirst"), lost);
+  }
+
+  @Test
   void everyFindingHasTheKernelsStatesAndTheTerminalsTexts() throws Exception {
     for (var witness : Witness.all(SPEC, Findings.of(SPEC))) {
       var finding = witness.finding();

@@ -1,10 +1,9 @@
 package tern.checker.ceph;
 
-import java.util.Objects;
-import tern.words.correction.StoredTrace;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -59,6 +58,7 @@ import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 import tern.words.codec.ModelCodec;
+import tern.words.correction.StoredTrace;
 import tern.words.format.Account;
 import tern.words.format.Dot;
 import tern.words.format.InForce;
@@ -297,7 +297,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// Whether the repairs are those that a header names, or that it named in an earlier release.
   private boolean hasRepairsOf(TraceHead said) {
     var repairs = Set.copyOf(head.repairs());
-    var protocol = said.protocol() == null ? head.protocol() : Protocol.withoutAlias(said.protocol());
+    var protocol =
+        said.protocol() == null ? head.protocol() : Protocol.withoutAlias(said.protocol());
     return Objects.equals(protocol, head.protocol())
         ? Set.copyOf(said.repairs()).equals(repairs)
         : Protocol.SOUND.toString().equals(protocol)

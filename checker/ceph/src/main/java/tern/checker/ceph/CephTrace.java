@@ -72,7 +72,7 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
             head.repairs(),
             head.set(),
             violates ? head.violates() : null,
- head.revision());
+            head.revision());
     return new CephTrace(
         new Account(stored, account.config(), account.behaviour(), account.legend(), ending),
         drawing);

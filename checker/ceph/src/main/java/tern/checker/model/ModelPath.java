@@ -19,7 +19,8 @@ public final class ModelPath {
   /// Returns `head` with its model named as in [#stored(String, Path)].
   public static TraceHead stored(TraceHead head, @Nullable Path file) {
     var model = head.model() == null ? null : stored(head.model(), file);
-    return new TraceHead(model, head.protocol(), head.repairs(), head.set(), head.violates(), head.revision());
+    return new TraceHead(
+        model, head.protocol(), head.repairs(), head.set(), head.violates(), head.revision());
   }
 
   /// Returns the name under which `file` refers to `model`.

@@ -1,12 +1,9 @@
 package tern.checker.scenario;
 
-import java.util.Optional;
-import tern.words.correction.Attribution;
-import tern.words.correction.Corrections;
-import tern.words.story.Actions;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
@@ -21,6 +18,9 @@ import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
 import tern.kernel.session.Client;
 import tern.words.causality.Breach;
+import tern.words.correction.Attribution;
+import tern.words.correction.Corrections;
+import tern.words.story.Actions;
 
 /// A test that applies a fixed sequence of events to the kernel, and checks the resulting state.
 ///
@@ -92,13 +92,16 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
           throw new AssertionError(
               "step %d, %s, is not enabled, because it requires %s; enabled: %s%s"
                   .formatted(
-                      happened.size() + 1, event, guard, cluster.enabled(model).mkString(", "),
+                      happened.size() + 1,
+                      event,
+                      guard,
+                      cluster.enabled(model).mkString(", "),
                       hint(corrections().explain(Actions.call(event).toString()))));
     };
   }
 
-  /// Follows the events so far with all corrections of the model, since a test does not record which
-  /// version of Tern wrote it.
+  /// Follows the events so far with all corrections of the model, since a test does not record
+  /// which version of Tern wrote it.
   private Corrections corrections() {
     var corrections = new Corrections(model, 0);
     var state = Cluster.initial(model);
@@ -112,7 +115,9 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   }
 
   private static String hint(Optional<Attribution> cause) {
-    return cause.map(it -> "\nIf this test was written for an earlier version of Tern: " + it).orElse("");
+    return cause
+        .map(it -> "\nIf this test was written for an earlier version of Tern: " + it)
+        .orElse("");
   }
 
   private AssertionError otherEnding(String message) {

@@ -1,16 +1,16 @@
 package tern.checker.validate;
 
-import org.jspecify.annotations.Nullable;
-import tern.words.correction.Attribution;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tern.checker.check.Units;
 import tern.checker.value.Difference;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.words.correction.Attribution;
 import tern.words.story.Actions;
 import tern.words.story.SpentBudget;
 
@@ -23,16 +23,23 @@ import tern.words.story.SpentBudget;
 /// @param correction the name of the correction of the model that explains the mismatch, or null if
 ///   none does
 public record Mismatch(
-    int line, int step, String what, List<String> allowed, List<Difference> differences, @Nullable String correction) {
+    int line,
+    int step,
+    String what,
+    List<String> allowed,
+    List<Difference> differences,
+    @Nullable String correction) {
 
   /// Creates a mismatch that no correction explains.
-  public Mismatch(int line, int step, String what, List<String> allowed, List<Difference> differences) {
+  public Mismatch(
+      int line, int step, String what, List<String> allowed, List<Difference> differences) {
     this(line, step, what, allowed, differences, null);
   }
 
   /// Returns a copy that gives a correction of the model as its reason.
   Mismatch causedBy(Attribution cause) {
-    return new Mismatch(line, step, cause.toString(), allowed, differences, cause.correction().toString());
+    return new Mismatch(
+        line, step, cause.toString(), allowed, differences, cause.correction().toString());
   }
 
   /// Explains why the kernel does not allow a line.

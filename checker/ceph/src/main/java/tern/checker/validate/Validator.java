@@ -1,6 +1,5 @@
 package tern.checker.validate;
 
-import tern.words.correction.Corrections;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import tern.tla.trace.LogReader;
 import tern.tla.trace.Trace;
 import tern.words.causality.Breach;
 import tern.words.codec.PartialState;
+import tern.words.correction.Corrections;
 
 /// Checks a log against the kernel, line by line. A line that omits its action or parameters can
 /// match several steps, so the validator tracks every state that is consistent with the log so far.
@@ -197,7 +197,8 @@ public final class Validator {
   private Candidate checked(Candidate candidate, int line, int step) {
     var before = candidate.unchecked();
     if (before != null) {
-      corrections.follow(step, before, new Cluster.Step(candidate.past().head().event(), candidate.cluster()));
+      corrections.follow(
+          step, before, new Cluster.Step(candidate.past().head().event(), candidate.cluster()));
     }
     return mode == Mode.GENERATED ? candidate : candidate.checked(properties, line, step);
   }

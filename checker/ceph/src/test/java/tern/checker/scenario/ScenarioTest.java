@@ -32,6 +32,22 @@ final class ScenarioTest {
   }
 
   @Test
+  void anEventThatACorrectionForbidsIsReportedWithTheCorrection() {
+    var behind =
+        Scenario.given("one")
+            .allowing(Kind.STOPS, 1)
+            .allowing(Kind.EPOCHS, 1)
+            .when(new Event.PublishStopping(R1))
+            .when(new Event.HandleMdsMap(R1, 1))
+            .when(new Event.ShutdownTrimDirfrag(R1, Dir.ROOT))
+            .when(new Event.ShutdownPass(R1))
+            .when(new Event.PublishEpoch());
+    var error = assertThrows(AssertionError.class, () -> behind.when(new Event.PublishStopped(R1)));
+    var message = String.valueOf(error.getMessage());
+    assertTrue(message.contains("correction of the model, newest-map: "), message);
+  }
+
+  @Test
   void anExpectationThatIsNotMetIsAnError() {
     var scenario = exported();
     assertEquals(scenario, scenario.thenNothingIsWrong());

@@ -1,10 +1,5 @@
 package tern.checker.cli;
 
-import tern.words.why.Ending;
-import tern.checker.ceph.CephBinding;
-import tern.harness.Plain;
-import tern.tla.trace.Replay;
-import tern.words.correction.StoredTrace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +12,7 @@ import picocli.CommandLine.Option;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.TraceView;
+import tern.checker.ceph.CephBinding;
 import tern.checker.large.Size;
 import tern.checker.model.ModelFile;
 import tern.checker.page.Browser;
@@ -24,13 +20,17 @@ import tern.checker.page.PageHint;
 import tern.checker.userclass.ClassBinding;
 import tern.checker.userclass.ClassPath;
 import tern.checker.userclass.UserCodeErrors;
+import tern.harness.Plain;
 import tern.tla.UserError;
+import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
+import tern.words.correction.StoredTrace;
 import tern.words.format.TraceFile;
 import tern.words.format.TraceFormat;
+import tern.words.why.Ending;
 
 /// A command that works on a [Binding], whether the user names one of Ceph's models or a class.
 abstract class BindingCommand extends Subcommand {
@@ -125,8 +125,11 @@ abstract class BindingCommand extends Subcommand {
     if (binding instanceof CephBinding ceph) {
       var missing = new StoredTrace(trace, ceph.model()).missingFields(outcome.behaviour());
       if (!missing.isEmpty()) {
-        err().println(Plain.of("tern: %s was written when the state had fewer fields; not comparing %s"
-            .formatted(trace.file(), String.join(", ", missing))));
+        err()
+            .println(
+                Plain.of(
+                    "tern: %s was written when the state had fewer fields; not comparing %s"
+                        .formatted(trace.file(), String.join(", ", missing))));
       }
     }
     return outcome;

@@ -141,8 +141,8 @@ final class ExplainCommand extends BindingCommand {
     return true;
   }
 
-  /// Shows the steps of an older trace that the model still allows. These steps have no violation to
-  /// reduce or to search for, so of the analyses only `--waiting` applies.
+  /// Shows the steps of an older trace that the model still allows. These steps have no violation
+  /// to reduce or to search for, so of the analyses only `--waiting` applies.
   private void explainBeginning(CephBinding ceph, Trace trace, Replay.Divergence cut) {
     if (waiting.wanted() || !formats.printsDiagram()) {
       noteCorrection(trace, cut);

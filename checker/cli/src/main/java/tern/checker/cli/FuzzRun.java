@@ -1,9 +1,5 @@
 package tern.checker.cli;
 
-import tern.harness.Plain;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.CephTrace;
-import tern.words.correction.Corrections;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -19,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.CephTrace;
 import tern.checker.cli.FuzzReport.TraceText;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
@@ -29,8 +27,10 @@ import tern.checker.fuzz.FaultyTarget;
 import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
 import tern.harness.Fault;
+import tern.harness.Plain;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
+import tern.words.correction.Corrections;
 
 /// A run of `tern fuzz` on one model or class.
 final class FuzzRun {
@@ -287,7 +287,8 @@ final class FuzzRun {
   }
 
   private void draw(String outcome, List<String> schedule) {
-    new FormatOptions().print(target.view(outcome, Causes.UNKNOWN, schedule)::diagram, command.out());
+    new FormatOptions()
+        .print(target.view(outcome, Causes.UNKNOWN, schedule)::diagram, command.out());
   }
 
   /// Follows the steps `taken` of a file with the corrections of Ceph's model that the file
@@ -295,7 +296,9 @@ final class FuzzRun {
   private Optional<Corrections> corrections(StepsFile saved, List<String> taken) {
     return binding instanceof CephBinding ceph
             && target.view("", Causes.UNKNOWN, taken) instanceof CephTrace trace
-        ? Optional.of(new Corrections(ceph.model(), saved.head().revision()).follow(trace.account().behaviour()))
+        ? Optional.of(
+            new Corrections(ceph.model(), saved.head().revision())
+                .follow(trace.account().behaviour()))
         : Optional.empty();
   }
 }

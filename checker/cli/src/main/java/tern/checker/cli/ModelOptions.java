@@ -30,8 +30,8 @@ import tern.tla.UserError;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
-import tern.words.format.InForce;
 import tern.words.correction.StoredTrace;
+import tern.words.format.InForce;
 import tern.words.why.TraceClaims;
 
 /// The options `--protocol`, `--repair` and `--set` of the commands that take a model.
@@ -113,9 +113,9 @@ public final class ModelOptions {
   }
 
   /// Returns the model of a trace that an earlier release may have written. In earlier releases,
-  /// the repaired protocol `sound` had fewer repairs. If the trace gets further with such an earlier
-  /// set of repairs, to its end or to a correction of the model, and `--protocol` is not given, uses
-  /// that set and prints a note.
+  /// the repaired protocol `sound` had fewer repairs. If the trace gets further with such an
+  /// earlier set of repairs, to its end or to a correction of the model, and `--protocol` is not
+  /// given, uses that set and prints a note.
   CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = choose(name, trace);
     TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());

@@ -1,6 +1,5 @@
 package tern.checker.cli;
 
-import tern.words.correction.Corrections;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
+import tern.words.correction.Corrections;
 import tern.words.story.KernelMachine;
 
 /// The command `tern page`, which writes the browser lessons as one HTML file, or serves them.

@@ -127,7 +127,9 @@ final class ReplayCommand extends BindingCommand {
   }
 
   private static List<String> lines(Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
-    if (!(outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences, var correction))) {
+    if (!(outcome
+        instanceof
+        Replay.Divergence(_, int line, int step, var what, var differences, var correction))) {
       var steps = Units.count(outcome.behaviour().moves().size(), "step");
       return List.of(
           "%s: %s, %s, all allowed by the %s%s"
@@ -141,7 +143,9 @@ final class ReplayCommand extends BindingCommand {
     var lines = new ArrayList<String>();
     lines.add("%s:%d: %s, step %d: %s".formatted(trace.file(), line, binding.title(), step, what));
     if (correction != null) {
-      lines.add("  tern explain shows the %s that the model still allows".formatted(Units.count(outcome.behaviour().moves().size(), "step")));
+      lines.add(
+          "  tern explain shows the %s that the model still allows"
+              .formatted(Units.count(outcome.behaviour().moves().size(), "step")));
     }
     for (var it : differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size()))) {
       var place = it.path().isEmpty() ? "the state" : it.path();
@@ -177,7 +181,9 @@ final class ReplayCommand extends BindingCommand {
     json.put("agrees", outcome instanceof Replay.Agreement)
         .put("steps", outcome.behaviour().moves().size());
     outcome.behaviour().repeated().ifPresent(steps -> json.put("repeated", steps));
-    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, var differences, var correction)) {
+    if (outcome
+        instanceof
+        Replay.Divergence(_, int line, int step, var what, var differences, var correction)) {
       if (correction != null) {
         json.put("correction", correction);
       }

@@ -177,10 +177,16 @@ final class ReleasedFilesTest {
   @CsvSource({
     "validate, cancel-walk, 'cancel (seed), 23 steps'",
     "validate --kernel-only, cancel-HandleExportCancelUnknown, 'cancel (seed), 7 steps'",
-    "replay, client-gather-run, 188 steps",
   })
   void aLogIsAccepted(String command, String log, String summary) {
     assertContains(tern(0, "%s @cd61b71b/log/%s.ndjson".formatted(command, log)).out(), summary);
+  }
+
+  @Test
+  void theTraceOfARunReplaysUpToItsFirstRecovery() {
+    var result = json(1, "replay @cd61b71b/log/client-gather-run.ndjson");
+    assertEquals(38, result.required("steps").asInt());
+    assertEquals("snapshot-table", result.required("correction").asString());
   }
 
   @Test

@@ -12,9 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 /// Reads and writes a [TraceHead] as a JSON object: the header line of Tern's own format, or a part
 /// of ITF's `#meta`.
 ///
-/// An unknown key is rejected, because ignoring it could change the meaning of the trace. The format
-/// version, which is the value of the key `tern`, rises if a release changes the meaning of a key or
-/// requires a new one.
+/// An unknown key is rejected, because ignoring it could change the meaning of the trace. The
+/// format version, which is the value of the key `tern`, rises if a release changes the meaning of
+/// a key or requires a new one.
 final class HeadJson {
   /// The key that every header has. Its value is the version of the format.
   static final String FORMAT = "tern";

@@ -37,10 +37,15 @@ public final class Replay {
   /// @param what the reason for the failure
   /// @param differences the differences between the trace's state (left) and the most similar state
   ///   that the machine offers instead (right)
-  /// @param correction the name of the correction of the model that explains the failure, or null if
-  ///   none does
+  /// @param correction the name of the correction of the model that explains the failure, or null
+  ///   if none does
   public record Divergence(
-      Behaviour behaviour, int line, int step, String what, List<Difference> differences, @Nullable String correction)
+      Behaviour behaviour,
+      int line,
+      int step,
+      String what,
+      List<Difference> differences,
+      @Nullable String correction)
       implements Outcome {
     public Divergence {
       differences = List.copyOf(differences);
@@ -114,7 +119,9 @@ public final class Replay {
   private @Nullable Divergence take(Step step, Value state) {
     Value expected = step.state();
     Call call = step.call();
-    if (expected != null && fits(expected, state) && (call == null || machine.mayStutter(state, call))) {
+    if (expected != null
+        && fits(expected, state)
+        && (call == null || machine.mayStutter(state, call))) {
       done.add(new Behaviour.Move(step.call(), state)); // a step in which nothing happens
       return null;
     }

@@ -30,7 +30,13 @@ public final class Documents {
     var edges = coverage.edges(SEED);
     var contents =
         Map.ofEntries(
-            entry("docs/cli.md", Map.of("situations", "```text\n" + Situation.GRAMMAR + "```\n", "corrections", Lists.corrections())),
+            entry(
+                "docs/cli.md",
+                Map.of(
+                    "situations",
+                    "```text\n" + Situation.GRAMMAR + "```\n",
+                    "corrections",
+                    Lists.corrections())),
             entry(
                 "docs/findings.md",
                 Map.of(

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 import static tern.checker.model.Manifest.Protocol.SEED;
 import static tern.checker.model.Manifest.Protocol.SOUND;
 
-import tern.words.correction.Correction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +12,7 @@ import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Expected;
 import tern.checker.model.Seconds;
 import tern.kernel.Repair;
+import tern.words.correction.Correction;
 
 /// Generates the manual's tables of models and of repairs.
 final class Lists {
@@ -59,7 +59,8 @@ final class Lists {
 
   /// Returns a table of the corrections of the model.
   static String corrections() {
-    var text = new StringBuilder(Tables.head(List.of("correction", "revision", "Ceph's behaviour")));
+    var text =
+        new StringBuilder(Tables.head(List.of("correction", "revision", "the corrected model")));
     for (var it : Correction.values()) {
       text.append(Tables.row(List.of("`" + it + "`", "" + it.revision(), it.sentence())));
     }

@@ -7,6 +7,10 @@ public record Attribution(Correction correction, String subject) {
   /// Returns the whole explanation, with the correction's name and its sentence.
   @Override
   public String toString() {
-    return subject + " by a later correction of the model, " + correction + ": " + correction.sentence();
+    return subject
+        + " by a later correction of the model, "
+        + correction
+        + ": "
+        + correction.sentence();
   }
 }

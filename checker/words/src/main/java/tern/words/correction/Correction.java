@@ -9,6 +9,7 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Enabled;
@@ -19,8 +20,8 @@ import tern.kernel.recovery.SnapTable;
 /// A change to the model after a release, made because real Ceph behaves differently.
 ///
 /// The kernel does not keep the earlier behaviour. Instead, a correction recognises the steps of an
-/// older trace that it forbids or changes. It needs to recognise none if it only adds optional steps, or if
-/// another correction stops every older trace before it.
+/// older trace that it forbids or changes. It needs to recognise none if it only adds optional
+/// steps, or if another correction stops every older trace before it.
 public enum Correction {
   NEWEST_MAP(
       1,
@@ -32,14 +33,18 @@ public enum Correction {
       return requires("~Behind(", model, state, event);
     }
 
-    /// The monitor drops the request of a crashed rank.
+    // The monitor drops the request of a crashed rank.
     @Override
-    boolean changes(Cluster before, Event event, Cluster after) {
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
       var map = after.monitor().map();
-      return before.monitor().asked().keysIterator().exists(r ->
-          !after.monitor().asked().containsKey(r)
-              && map.stateOf(r) == before.monitor().map().stateOf(r)
-              && map.isUp(r));
+      return before
+          .monitor()
+          .asked()
+          .keysIterator()
+          .exists(r ->
+              !after.monitor().asked().containsKey(r)
+                  && map.stateOf(r) == before.monitor().map().stateOf(r)
+                  && map.isUp(r));
     }
 
     @Override
@@ -55,15 +60,15 @@ public enum Correction {
       "resolveDone",
       "monitor.asked") {
     @Override
-    boolean changes(Cluster before, Event event, Cluster after) {
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.AtRank at
           && mds(after, at.r()).recovery().resolveDone()
           && (event instanceof Event.BootStart || !mds(before, at.r()).recovery().resolveDone())
           && mds(after, at.r()).sessionMap().sessions().isEmpty();
     }
 
-    /// The step needs the rank to be one state further. With other ranks, the first such step takes
-    /// a message of the rejoin. A rank that recovers alone may be expected to be active.
+    // The step needs the rank to be one state further. With other ranks, the first such step takes
+    // a message of the rejoin. A rank that recovers alone may be expected to be active.
     @Override
     boolean disturbs(Cluster state, Event event) {
       return switch (event) {
@@ -92,16 +97,23 @@ public enum Correction {
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
       return switch (event) {
-        case Event.PublishWanted(var r) -> mds(state, r).state() == State.RECONNECT && mds(state, r).sessionMap().reconnectGather().isEmpty() && table(state, r).awaited();
+        case Event.PublishWanted(var r) ->
+            mds(state, r).state() == State.RECONNECT
+                && mds(state, r).sessionMap().reconnectGather().isEmpty()
+                && table(state, r).awaited();
         case Event.HandleResolve(var r, var p) when table(state, p).resolves() -> !r.equals(p);
         case Event.Delivery it -> overtakes(state, it, Message.MMDSTableQuery.class);
-        default -> event instanceof Event.SendSnapUpdate && requires("m.map.state[RootRank]", model, state, event);
+        default ->
+            event instanceof Event.SendSnapUpdate
+                && requires("m.map.state[RootRank]", model, state, event);
       };
     }
 
     @Override
-    boolean changes(Cluster before, Event event, Cluster after) {
-      return event instanceof Event.AtRank at && table(after, at.r()).awaited() && !table(after, at.r()).equals(table(before, at.r()));
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.AtRank at
+          && table(after, at.r()).awaited()
+          && !table(after, at.r()).equals(table(before, at.r()));
     }
   },
 
@@ -111,7 +123,7 @@ public enum Correction {
       "",
       ".cache[/]") {
     @Override
-    boolean changes(Cluster before, Event event, Cluster after) {
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.AtRank at
           && mds(after, at.r()).state().isRecovering()
           && !mds(after, at.r()).holds(Dir.ROOT)
@@ -125,11 +137,14 @@ public enum Correction {
       "ReissueCaps",
       "calls .sessionMap") {
     @Override
-    boolean changes(Cluster before, Event event, Cluster after) {
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.AtRank at
           && mds(after, at.r()).state() == State.REJOIN
-          && mds(before, at.r()).sessionMap().reconnected().keysIterator().exists(d ->
-              !mds(after, at.r()).sessionMap().reconnected().containsKey(d));
+          && mds(before, at.r())
+              .sessionMap()
+              .reconnected()
+              .keysIterator()
+              .exists(d -> !mds(after, at.r()).sessionMap().reconnected().containsKey(d));
     }
 
     @Override
@@ -143,22 +158,31 @@ public enum Correction {
       "A rank keeps each discover, and the inode at which it starts, until the reply arrives, and repeats it to a rank that can answer again.",
       "discovers",
       "net") {
-    /// The step trims an inode that only a discover pins.
+    // The step trims an inode that only a discover pins.
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
       var unpinned =
           new Cluster(
               state.mds().mapValues(m -> m.withDiscovers(TreeMap.empty())),
-              state.net(), state.maps(), state.monitor(), state.clients(), state.calls(), state.budget());
+              state.net(),
+              state.maps(),
+              state.monitor(),
+              state.clients(),
+              state.calls(),
+              state.budget());
       return unpinned.apply(model, event) instanceof Outcome.Happened;
     }
 
     @Override
-    boolean changes(Cluster before, Event event, Cluster after) {
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
       return event instanceof Event.HandleMdsMap(var r, _)
-          && mds(before, r).discovers().keysIterator().exists(q ->
-              Network.channel(after.net(), r, q).count(Message.MDiscover.class::isInstance)
-                  > Network.channel(before.net(), r, q).count(Message.MDiscover.class::isInstance));
+          && mds(before, r)
+              .discovers()
+              .keysIterator()
+              .exists(q ->
+                  Network.channel(after.net(), r, q).count(Message.MDiscover.class::isInstance)
+                      > Network.channel(before.net(), r, q)
+                          .count(Message.MDiscover.class::isInstance));
     }
 
     @Override
@@ -168,20 +192,47 @@ public enum Correction {
   },
 
   SPLIT_LOCK(
-      1,
-      "A split waits for an answer from every rank that holds the directory's inode.",
-      "",
-      "") {
+      1, "A split waits for an answer from every rank that holds the directory's inode.", "", "") {
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
       return requires("LocksWithout(", model, state, event);
     }
   },
 
-  UNKNOWN_SESSION(1, "A session that its client does not know of goes stale, and the client is evicted.", "", "") {
+  UNKNOWN_SESSION(
+      1,
+      "A session that its client does not know of goes stale, and the client is evicted.",
+      "",
+      "") {
     @Override
     boolean adds(Cluster state, Event event) {
-      return event instanceof Event.FindIdleSessions(_, var c) && !state.clients().get(c).get().gone();
+      return event instanceof Event.FindIdleSessions(_, var c)
+          && !state.clients().get(c).get().gone();
+    }
+  },
+
+  EMPTY_RESOLVE(
+      1,
+      "A resolve without other ranks ends only with the repair FinishEmptyResolve, which was a part of ForgetStopped.",
+      "",
+      "monitor.asked") {
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.HandleMdsMap(var r, _)
+          && model.repairs().contains(Repair.ForgetStopped)
+          && mds(before, r).state() == State.REPLAY
+          && waitsForNobody(mds(after, r));
+    }
+
+    @Override
+    boolean disturbs(Cluster state, Event event) {
+      return event instanceof Event.PublishWanted(var r) && waitsForNobody(mds(state, r));
+    }
+
+    private static boolean waitsForNobody(Mds m) {
+      return m.state() == State.RESOLVE
+          && m.recovery().resolveGather().isEmpty()
+          && !m.recovery().resolveDone();
     }
   },
 
@@ -191,9 +242,11 @@ public enum Correction {
       "",
       ""),
 
-  REJOIN_ENDS_ONCE(1, "A recovering rank aborts if its rejoin ends a second time.", "rejoinEnded", ""),
+  REJOIN_ENDS_ONCE(
+      1, "A recovering rank aborts if its rejoin ends a second time.", "rejoinEnded", ""),
 
-  LATE_SYNC(1, "A journal entry may complete before an exporter's earlier sync of the journal.", "", ""),
+  LATE_SYNC(
+      1, "A journal entry may complete before an exporter's earlier sync of the journal.", "", ""),
 
   EARLY_TRIM(
       1,
@@ -210,7 +263,8 @@ public enum Correction {
   ///
   /// @param revision the first revision of the model that has the correction
   /// @param additions the optional fields and the actions that it adds, separated by spaces
-  /// @param parts pieces of the paths at which a changed step leaves another state, separated by spaces
+  /// @param parts pieces of the paths at which a changed step leaves another state, separated by
+  ///   spaces
   Correction(int revision, String sentence, String additions, String parts) {
     this.revision = revision;
     this.sentence = sentence;
@@ -227,7 +281,7 @@ public enum Correction {
     return revision;
   }
 
-  /// Returns one sentence that says how Ceph behaves.
+  /// Returns one sentence that says how the corrected model behaves.
   public String sentence() {
     return sentence;
   }
@@ -248,17 +302,18 @@ public enum Correction {
   }
 
   /// Whether a step had another result before this correction, apart from the added fields.
-  boolean changes(Cluster before, Event event, Cluster after) {
+  boolean changes(Model model, Cluster before, Event event, Cluster after) {
     return false;
   }
 
-  /// Whether `event` can be disabled in `state` because this correction has changed an earlier step.
+  /// Whether `event` can be disabled in `state` because this correction has changed an earlier
+  /// step.
   boolean disturbs(Cluster state, Event event) {
     return false;
   }
 
-  /// Whether this correction has enabled `event`, which must happen eventually. A trace that came to
-  /// rest in `state` is then no longer at its end.
+  /// Whether this correction has enabled `event`, which must happen eventually. A trace that came
+  /// to rest in `state` is then no longer at its end.
   boolean adds(Cluster state, Event event) {
     return false;
   }
@@ -275,15 +330,19 @@ public enum Correction {
 
   /// Whether the first false conjunct of an event's guard begins with `guard`.
   private static boolean requires(String guard, Model model, Cluster state, Event event) {
-    return state.apply(model, event) instanceof Outcome.Disabled(var conjunct) && conjunct.startsWith(guard);
+    return state.apply(model, event) instanceof Outcome.Disabled(var conjunct)
+        && conjunct.startsWith(guard);
   }
 
   /// Whether a delivery is that of the first message behind messages of the given type.
-  private static boolean overtakes(Cluster state, Event.Delivery event, Class<? extends Message> type) {
+  private static boolean overtakes(
+      Cluster state, Event.Delivery event, Class<? extends Message> type) {
     var channel = Network.channel(state.net(), event.p(), event.r());
     return channel.headOption().exists(type::isInstance)
-        && channel.dropWhile(type::isInstance).headOption().exists(next ->
-            Enabled.deliveries(event.r(), event.p(), next).contains(event));
+        && channel
+            .dropWhile(type::isInstance)
+            .headOption()
+            .exists(next -> Enabled.deliveries(event.r(), event.p(), next).contains(event));
   }
 
   private static Mds mds(Cluster state, Rank r) {

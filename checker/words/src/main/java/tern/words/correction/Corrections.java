@@ -1,5 +1,7 @@
 package tern.words.correction;
 
+import io.vavr.Tuple;
+import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
+import tern.words.codec.EventCodec;
 import tern.words.codec.Names;
 import tern.words.story.Actions;
 import tern.words.story.KernelMachine;
@@ -19,8 +22,13 @@ import tern.words.story.KernelMachine;
 /// The corrections that one trace predates. Follows the trace's steps, and tells whether a
 /// correction is the reason why the kernel rejects the next one.
 public final class Corrections {
+  /// The correction that has added each action or field.
+  private static final TreeMap<String, Correction> ADDED =
+      TreeMap.ofEntries(
+          Correction.after(0).flatMap(it -> it.additions().map(name -> Tuple.of(name, it))));
+
   private final Model model;
-  private final Vector<Correction> later;
+  private Vector<Correction> later;
 
   /// The last step that each correction has changed, most recent first.
   private Vector<Change> changes = Vector.empty();
@@ -44,7 +52,8 @@ public final class Corrections {
   public Corrections follow(Behaviour behaviour) {
     var states = KernelMachine.states(behaviour);
     for (int step = 1; step < states.size(); step++) {
-      var event = Optional.ofNullable(behaviour.moves().get(step - 1).call()).flatMap(Actions::event);
+      var event =
+          Optional.ofNullable(behaviour.moves().get(step - 1).call()).flatMap(Actions::event);
       last = states.get(step);
       if (event.isPresent()) {
         follow(step, states.get(step - 1), new Cluster.Step(event.get(), last));
@@ -57,15 +66,23 @@ public final class Corrections {
   /// that result, so that a later step fails.
   public void follow(int number, Cluster before, Cluster.Step step) {
     last = step.next();
+    var newer = later.isEmpty() ? null : ADDED.get(EventCodec.name(step.event())).getOrNull();
+    if (newer != null) { // only a newer trace can have this action
+      later = later.filter(it -> it.revision() > newer.revision());
+      changes = changes.filter(it -> later.contains(it.correction));
+    }
     for (var correction : later) {
-      if (correction.changes(before, step.event(), step.next())) {
-        changes = changes.filter(it -> it.correction != correction).prepend(new Change(correction, number));
+      if (correction.changes(model, before, step.event(), step.next())) {
+        changes =
+            changes
+                .filter(it -> it.correction != correction)
+                .prepend(new Change(correction, number));
       }
     }
   }
 
-  /// Explains why the step with this title, such as `PublishWanted(r1)`, cannot follow the
-  /// last step. Spaces in the title are ignored.
+  /// Explains why the step with this title, such as `PublishWanted(r1)`, cannot follow the last
+  /// step. Spaces in the title are ignored.
   public Optional<Attribution> explain(String title) {
     var wanted = title.replace(" ", "");
     return disabled(
@@ -91,16 +108,21 @@ public final class Corrections {
         }
       }
     }
-    var calls = call == null ? Vector.ofAll(Actions.all()).map(it -> new Call(it.name())) : Vector.of(call);
+    var calls =
+        call == null ? Vector.ofAll(Actions.all()).map(it -> new Call(it.name())) : Vector.of(call);
     var events = calls.flatMap(this::events);
     var effects = Vector.ofAll(differences.apply(state)).map(Corrections::path);
     boolean known = call != null && (events.size() == 1 || effects.isEmpty());
-    return disabled(state, events.filter(it -> known || effects.exists(path -> path.startsWith(place(it)))));
+    return disabled(
+        state, events.filter(it -> known || effects.exists(path -> path.startsWith(place(it)))));
   }
 
   /// Returns the last step so far that a correction has changed, if there is one.
   public Optional<Attribution> lastChange() {
-    return changes.headOption().map(it -> new Attribution(it.correction, "step " + it.step + " is changed")).toJavaOptional();
+    return changes
+        .headOption()
+        .map(it -> new Attribution(it.correction, "step " + it.step + " is changed"))
+        .toJavaOptional();
   }
 
   /// Explains why a trace whose steps are all possible ends differently.
@@ -116,18 +138,23 @@ public final class Corrections {
   Optional<Attribution> explainUnrest(Cluster state, String failure) {
     var enabled = state.enabled(model);
     return later
-        .flatMap(it -> enabled.find(event -> it.adds(state, event)).map(event -> new Attribution(it, failure + ", because " + title(event) + " is added")))
+        .flatMap(it ->
+            enabled
+                .find(event -> it.adds(state, event))
+                .map(event ->
+                    new Attribution(it, failure + ", because " + title(event) + " is added")))
         .headOption()
         .toJavaOptional();
   }
 
   /// Finds a correction that changes a step, if corrections account for all its differences.
-  private Optional<Attribution> changed(Cluster before, Cluster.Step step, Vector<Difference> differences) {
+  private Optional<Attribution> changed(
+      Cluster before, Cluster.Step step, Vector<Difference> differences) {
     var title = title(step.event());
     var paths = differences.map(Corrections::path);
     var causes =
         later
-            .filter(it -> it.changes(before, step.event(), step.next()))
+            .filter(it -> it.changes(model, before, step.event(), step.next()))
             .map(it -> new Attribution(it, title + " is changed"))
             .appendAll(changes.map(it -> it.causing(title + " leads to another state")));
     return paths.forAll(path -> causes.exists(it -> it.correction().touches(path)))
@@ -137,13 +164,19 @@ public final class Corrections {
 
   /// Finds a correction that disables one of `events`, directly or through an earlier step.
   private Optional<Attribution> disabled(Cluster state, Vector<Event> events) {
-    var disabled = events.filter(it -> state.affords(it) && state.apply(model, it) instanceof Cluster.Outcome.Disabled);
+    var disabled =
+        events.filter(
+            it -> state.affords(it) && state.apply(model, it) instanceof Cluster.Outcome.Disabled);
     var forbidden =
         later.flatMap(it ->
-            disabled.find(event -> it.forbids(model, state, event)).map(event -> new Attribution(it, title(event) + " is forbidden")));
+            disabled
+                .find(event -> it.forbids(model, state, event))
+                .map(event -> new Attribution(it, title(event) + " is forbidden")));
     var disturbed =
         changes.flatMap(it ->
-            disabled.find(event -> it.correction.disturbs(state, event)).map(event -> it.causing(title(event) + " is not enabled")));
+            disabled
+                .find(event -> it.correction.disturbs(state, event))
+                .map(event -> it.causing(title(event) + " is not enabled")));
     return forbidden.appendAll(disturbed).headOption().toJavaOptional();
   }
 
@@ -164,11 +197,12 @@ public final class Corrections {
               };
       lists = lists.flatMap(list -> values.map(list::append));
     }
-    return lists.flatMap(it -> Actions.event(Actions.call(call.action(), it.toJavaList())).stream().toList());
+    return lists.flatMap(
+        it -> Actions.event(Actions.call(call.action(), it.toJavaList())).stream().toList());
   }
 
-  /// Returns a part of the state that an event always changes. It identifies a step whose action the
-  /// trace does not record.
+  /// Returns a part of the state that an event always changes. It identifies a step whose action
+  /// the trace does not record.
   private static String place(Event event) {
     return switch (event) {
       case Event.Delivery it -> "net[" + it.p() + "][" + it.r() + "]";

@@ -1,6 +1,5 @@
 package tern.words.correction;
 
-import tern.kernel.Assertion;
 import io.vavr.collection.Vector;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
+import tern.kernel.Assertion;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Behaviour;
@@ -46,10 +46,11 @@ public final class StoredTrace {
   }
 
   private static boolean uses(Trace trace, Vector<String> names) {
-    return !names.isEmpty() && trace.steps().stream()
-        .anyMatch(it ->
-            (it.call() != null && names.contains(it.call().action()))
-                || (it.state() != null && !without(names, it.state()).equals(it.state())));
+    return !names.isEmpty()
+        && trace.steps().stream()
+            .anyMatch(it ->
+                (it.call() != null && names.contains(it.call().action()))
+                    || (it.state() != null && !without(names, it.state()).equals(it.state())));
   }
 
   /// Replays the trace on the kernel. If a correction is the reason for a failure, the result names
@@ -65,11 +66,13 @@ public final class StoredTrace {
     }
     var step = trace.steps().get(failed.step() - (trace.hasStates() ? 0 : 1));
     var state = CLUSTERS.decode(behaviour.last());
-    return corrected(failed, along(behaviour).explain(state, step.call(), it -> differences(step.state(), it)));
+    return corrected(
+        failed, along(behaviour).explain(state, step.call(), it -> differences(step.state(), it)));
   }
 
   /// Explains why `behaviour`, the replay of the whole trace, lacks the violation that the trace's
-  /// header names. The result is empty unless a correction has changed one of the steps, or has added a step after the last.
+  /// header names. The result is empty unless a correction has changed one of the steps, or has
+  /// added a step after the last.
   public Optional<Replay.Outcome> withoutViolation(Behaviour behaviour) {
     var violated = trace.head().violates();
     var failure = "the trace does not end in " + violated;
@@ -87,8 +90,8 @@ public final class StoredTrace {
                 it));
   }
 
-  /// Rates how well a model fits a trace: best if it allows every step, and otherwise by the step at
-  /// which a correction stops the trace. Any other failure rates 0.
+  /// Rates how well a model fits a trace: best if it allows every step, and otherwise by the step
+  /// at which a correction stops the trace. Any other failure rates 0.
   public static int fit(Replay.Outcome outcome) {
     return switch (outcome) {
       case Replay.Agreement _ -> Integer.MAX_VALUE;
@@ -101,7 +104,8 @@ public final class StoredTrace {
     return newFields
         .filter(name ->
             trace.hasStates()
-                && behaviour.moves().stream().anyMatch(it -> !without(Vector.of(name), it.next()).equals(it.next())))
+                && behaviour.moves().stream()
+                    .anyMatch(it -> !without(Vector.of(name), it.next()).equals(it.next())))
         .toJavaList();
   }
 
@@ -113,15 +117,22 @@ public final class StoredTrace {
   }
 
   private List<Difference> differences(@Nullable Value recorded, Cluster state) {
-    return recorded == null ? List.of() : Diff.between(recorded, without(newFields, CLUSTERS.encode(state)));
+    return recorded == null
+        ? List.of()
+        : Diff.between(recorded, without(newFields, CLUSTERS.encode(state)));
   }
 
-  private static Replay.Divergence corrected(Replay.Divergence failed, Optional<Attribution> cause) {
-    return cause.map(it -> divergence(failed.behaviour(), failed.line(), failed.step(), it)).orElse(failed);
+  private static Replay.Divergence corrected(
+      Replay.Divergence failed, Optional<Attribution> cause) {
+    return cause
+        .map(it -> divergence(failed.behaviour(), failed.line(), failed.step(), it))
+        .orElse(failed);
   }
 
-  private static Replay.Divergence divergence(Behaviour behaviour, int line, int step, Attribution cause) {
-    return new Replay.Divergence(behaviour, line, step, cause.toString(), List.of(), cause.correction().toString());
+  private static Replay.Divergence divergence(
+      Behaviour behaviour, int line, int step, Attribution cause) {
+    return new Replay.Divergence(
+        behaviour, line, step, cause.toString(), List.of(), cause.correction().toString());
   }
 
   /// Removes the named fields from every record in a value.
@@ -131,7 +142,8 @@ public final class StoredTrace {
     }
     return switch (value) {
       case SetOf set -> Value.set(set.elements().stream().map(it -> without(fields, it)).toList());
-      case Tuple tuple -> Value.tuple(tuple.elements().stream().map(it -> without(fields, it)).toList());
+      case Tuple tuple ->
+          Value.tuple(tuple.elements().stream().map(it -> without(fields, it)).toList());
       case Fn function -> {
         var kept = new HashMap<>(Fields.mappings(function));
         fields.forEach(name -> kept.remove(Value.of(name)));

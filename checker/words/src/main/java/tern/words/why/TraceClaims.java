@@ -105,8 +105,8 @@ public final class TraceClaims {
     }
   }
 
-  /// Whether a trace declares a failed assertion or a violated safety property, and `behaviour`, its
-  /// replay, does not end in it.
+  /// Whether a trace declares a failed assertion or a violated safety property, and `behaviour`,
+  /// its replay, does not end in it.
   public static boolean lacksViolation(Trace trace, Model model, Behaviour behaviour) {
     String violated = trace.head().violates();
     return violated != null

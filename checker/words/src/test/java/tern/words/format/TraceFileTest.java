@@ -53,7 +53,8 @@ final class TraceFileTest {
                 "seed",
                 List.of("MatchCancel"),
                 new TreeMap<>(Map.of("MaxPins", "2", "Shape", "one")),
-                "RestInv"),
+                "RestInv",
+                0),
             List.of(
                 new Step(
                     2,

@@ -1,0 +1,158 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.cli.MainTest.Outcome;
+import tern.words.format.TraceFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Checks the traces that commit 393ba0aa wrote, before the model's first corrections.
+final class OlderTracesTest {
+  private static final Path OLDER = Path.of("src/test/resources/released/393ba0aa");
+  private static final String CORRECTED = "by a later correction of the model, ";
+
+  @TempDir private Path directory = Path.of("");
+
+  private static Outcome tern(int status, String... words) {
+    var outcome = MainTest.tern(words);
+    assertEquals(status, outcome.status(), outcome.toString());
+    return outcome;
+  }
+
+  private static JsonNode json(Outcome outcome) {
+    return JsonMapper.shared().readTree(outcome.out());
+  }
+
+  private static void assertContains(String text, String part) {
+    assertTrue(text.replaceAll("\\s+", " ").contains(part), text);
+  }
+
+  private static String older(String name) {
+    return OLDER.resolve(name).toString();
+  }
+
+  private String edited(String name, UnaryOperator<String> edit) throws IOException {
+    var text = Files.readString(OLDER.resolve(name));
+    var changed = edit.apply(text);
+    assertFalse(changed.equals(text), "the edit changes nothing");
+    return Files.writeString(directory.resolve(name), changed).toString();
+  }
+
+  private static void assertUnexcused(String file) {
+    assertFalse(json(tern(1, "replay", "--json", file)).has("correction"));
+    assertFalse(json(tern(1, "validate", "--kernel-only", "--json", file)).has("correction"));
+  }
+
+  private static String withRevision(String text) {
+    return text.replace("\"tern\":1,", "\"tern\":1,\"revision\":1,");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "newest-map.ndjson, 10, newest-map",
+    "always-reconnect.ndjson, 15, always-reconnect",
+    "snapshot-table.ndjson, 12, snapshot-table",
+    "recovered-root.itf.json, 4, recovered-root",
+    "reconnected-cap.ndjson, 24, reconnected-cap",
+    "split-lock.ndjson, 12, split-lock",
+    "empty-resolve.ndjson, 15, empty-resolve",
+  })
+  void aTraceStopsAtItsCorrection(String name, int step, String correction) throws IOException {
+    for (var outcome :
+        List.of(
+            tern(1, "replay", "--json", older(name)),
+            tern(1, "validate", "--kernel-only", "--json", older(name)))) {
+      assertEquals(correction, json(outcome).required("correction").asString());
+      assertEquals(step, json(outcome).required("step").asInt());
+    }
+    assertContains(tern(1, "explain", older(name)).out(), CORRECTED + correction + ": ");
+    assertUnexcused(edited(name, OlderTracesTest::withRevision));
+  }
+
+  @Test
+  void aConversionHasThePossibleStepsAndSaysSo() {
+    var outcome = tern(1, "explain", "--format", "ndjson", older("newest-map.ndjson"));
+    assertContains(outcome.err(), "step 10: PublishStopped(r1) is forbidden " + CORRECTED);
+    var written = TraceFile.parse("out", outcome.out());
+    assertEquals(9, written.steps().size());
+    assertEquals(1, written.head().revision());
+  }
+
+  @Test
+  void aTraceThatLosesItsViolationIsNotWhole() throws IOException {
+    assertContains(
+        tern(1, "replay", older("alone-in-doubt.ndjson")).out(),
+        "does not end in RejoinSendRejoinsFirst, because step 22 is changed "
+            + CORRECTED
+            + "always-reconnect");
+    tern(2, "replay", edited("alone-in-doubt.ndjson", OlderTracesTest::withRevision));
+  }
+
+  @Test
+  void aMissingFieldIsExcusedOnlyInAnOlderTrace() throws IOException {
+    var name = "discover.itf.json";
+    assertContains(tern(0, "replay", older(name)).err(), "not comparing discovers");
+    assertContains(
+        tern(1, "replay", edited(name, OlderTracesTest::withRevision)).out(), "discovers");
+  }
+
+  @Test
+  void aTraceWithoutARevisionIsNewerIfOneStateHasANewField() throws IOException {
+    var current = tern(0, "explain", "--format", "itf", older("discover.itf.json")).out();
+    var lines = current.replace(",\"revision\":1", "").lines().toList();
+    var old = Files.readAllLines(OLDER.resolve("discover.itf.json"));
+    int last = lines.size() - 2;
+    var mixed = String.join("\n", lines).replace(lines.get(last), old.get(last));
+    var file = Files.writeString(directory.resolve("mixed.itf.json"), mixed).toString();
+    assertContains(tern(1, "replay", file).out(), "step 3: ");
+  }
+
+  @Test
+  void aWrongStepIsNotExcused() throws IOException {
+    assertUnexcused(
+        edited("newest-map.ndjson", it -> it.replace("PublishStopped", "PublishStarting")));
+    assertUnexcused(
+        edited(
+            "always-reconnect.ndjson", it -> it.replace("HandleCacheRejoin", "HandleExportAck")));
+  }
+
+  @Test
+  void aChangedStepDoesNotExcuseAnotherDifference() throws IOException {
+    assertUnexcused(
+        edited(
+            "recovered-root.itf.json",
+            text -> {
+              int last = text.lastIndexOf("\"readonly\":false");
+              return text.substring(0, last)
+                  + text.substring(last).replace("\"readonly\":false", "\"readonly\":true");
+            }));
+  }
+
+  @Test
+  void aListOfStepsIsShownUpToItsCorrection() throws IOException {
+    var steps =
+        TraceFile.read(OLDER.resolve("newest-map.ndjson")).steps().stream()
+            .map(it -> String.valueOf(it.call()))
+            .toList();
+    var file = Files.write(directory.resolve("old.steps"), steps).toString();
+    var outcome = tern(2, "fuzz", "stopping-recovers", "--network", "loss", "--replay", file);
+    assertContains(outcome.out(), "PublishWanted(r0)");
+    assertContains(
+        outcome.err(), "step 10: PublishStopped(r1) is forbidden " + CORRECTED + "newest-map");
+    assertContains(
+        tern(2, "page", "stopping-recovers", "--steps", String.join(";", steps)).err(),
+        CORRECTED + "newest-map");
+  }
+}
