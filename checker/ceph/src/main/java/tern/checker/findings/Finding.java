@@ -22,8 +22,8 @@ import tern.tla.trace.TraceHead;
 /// @param model the model that contains the bug's trace
 /// @param protocol `seed` (the unrepaired protocol); or `sound` if the bug appears only when all
 ///   other repairs are switched on
-/// @param changes overrides of the model's bounds, as `NAME=VALUE`; a model with overrides is too
-///   large to explore, so the trace was found by hand
+/// @param changes overrides of the model's bounds, as `NAME=VALUE`; no check explores a model with
+///   overrides, so the trace was made by hand
 /// @param shortest whether the trace is the model's shortest violation of the property. If not, it
 ///   was chosen to show this bug rather than another, or because real Ceph can follow it
 /// @param seedLines the responsible lines in the source of Ceph Nautilus

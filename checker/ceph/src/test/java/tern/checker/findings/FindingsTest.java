@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -38,6 +40,10 @@ final class FindingsTest {
   /// `OwnershipProp` is about a step whose resulting state violates that invariant. `QuietViewInv`
   /// fails as a consequence when a directory has no authority.
   private static final Set<String> REPORTED_BY_ANOTHER = Set.of("OwnershipProp", "QuietViewInv");
+
+  /// The findings that their own repair prevents only together with a second one.
+  private static final Map<String, List<Repair>> SECOND_REPAIRS =
+      Map.of("ignored-close", List.of(Repair.ReleaseSessions));
 
   private static Stream<Violation> known() {
     return MANIFEST.models().stream()
@@ -83,17 +89,20 @@ final class FindingsTest {
   void eachFindingsRepairPreventsItsViolation() {
     var left = new TreeSet<String>();
     for (var finding : FINDINGS.all()) {
-      if (shows(finding, repaired(finding))) {
+      var second = SECOND_REPAIRS.getOrDefault(finding.name(), List.of());
+      assertTrue(second.isEmpty() || shows(finding, repaired(finding, second)), finding.name());
+      var all = Stream.concat(second.stream(), Stream.of(finding.repair())).toList();
+      if (shows(finding, repaired(finding, all))) {
         left.add(finding.name());
       }
     }
     assertEquals(Set.of(), left);
   }
 
-  /// Returns the model of a finding with the finding's repair added.
-  private static Model repaired(Finding finding) {
+  /// Returns the model of a finding with repairs added.
+  private static Model repaired(Finding finding, List<Repair> added) {
     var repairs = new ArrayList<>(finding.head().repairs());
-    repairs.add(finding.repair().toString());
+    added.forEach(repair -> repairs.add(repair.toString()));
     var file = ModelFile.find(SPEC.resolve("models"), finding.model());
     return file.model(file.changed(finding.changes(), repairs));
   }

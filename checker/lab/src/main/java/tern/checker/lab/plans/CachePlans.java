@@ -5,6 +5,7 @@ import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
+import static tern.checker.lab.relay.Message.EXPORT_ACK;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
 import static tern.checker.lab.relay.Message.EXPORT_NOTIFY;
 import static tern.checker.lab.relay.Message.RESOLVE;
@@ -44,7 +45,7 @@ final class CachePlans {
                 "The exporter dies when its export is durable. Another rank recovers before a bystander learns of the new owner.")
             .control(NEWS_FIRST)
             .delays(delivery(EXPORT_NOTIFY, 1, 2).leftPending())
-            .otherMeans("Rank 3 is no bystander, and fails only when rank 0 is active again."),
+            .otherMeans("Rank 3 is no bystander of the export."),
         Plan.of("laggy-expire", CachePlans::laggyExpire)
             .order("A laggy rank postpones a cache expire until its sender has failed.")
             .control("The rank catches up before the sender fails.")
@@ -55,9 +56,8 @@ final class CachePlans {
                 "The importer dies when its import is durable. A client makes a snapshot while the"
                     + " successor is in the state resolve.")
             .control("The client makes the snapshot after the recovery.")
-            .otherMeans(
-                "Rank 0 exports to rank 1. With the trace's roles, the snapshot waits for a"
-                    + " confirmation to rank 0 that is behind the late resolve."),
+            .delays(
+                delivery(EXPORT_ACK, 1, 0).leftPending(), delivery(RESOLVE, 2, 1).leftPending()),
         Plan.of("overtaken-snapshot", CachePlans::overtakenSnapshot)
             .order("Two migrations overtake the news of a snapshot, the second to its receiver.")
             .control("The news arrives between the migrations.")

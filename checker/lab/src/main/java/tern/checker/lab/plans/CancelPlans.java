@@ -52,15 +52,12 @@ final class CancelPlans {
         Plan.of("split-answer", CancelPlans::splitAnswer)
             .order("The importer's answer to a prep arrives after a cancel and a split.")
             .control("The answer arrives before the split.")
-            .otherMeans(
-                "Rank 1 exports to rank 2, and rank 0 owns the inode. With the trace's roles, the"
-                    + " split waits for a lock message that is behind the late answer."),
+            .delays(delivery("HandleAckAfterSplit", EXPORT_PREP_ACK, 2, 1)),
         Plan.of("cancelled-other", CancelPlans::cancelledOther)
             .order(
                 "The late cancel of a declined export arrives while the importer looks up the directory for another rank's export.")
             .control(NO_CANCEL)
-            .otherMeans(
-                "Rank 2 cancels, and rank 0 exports. The importer declines the first export before it gets the second."),
+            .delays(delivery(EXPORT_CANCEL, 2, 1), delivery(DISCOVER_REPLY, 0, 1)),
         Plan.of("cancelled-prep", c -> cancelOvertakes(c, EXPORT_PREP, "handle_export_prep"))
             .order(
                 "The late cancel of a declined export ends another rank's export before its prep.")

@@ -58,7 +58,7 @@ final class CapPlans {
             .otherMeans("The plan holds no message: the failure of rank 1 is enough."),
         Plan.of("no-auth-cap", CapPlans::noAuthCap)
             .order(
-                "A subtree moves to rank 1 and back. Rank 1's messages reach a client only after rank 0 has recovered.")
+                "A subtree moves to rank 1 and back. Rank 1's messages reach a client only after rank 0 has recovered and revoked a permission.")
             .control("Those messages arrive before rank 0 fails.")
             .delays(capDelivery(CAPS_IMPORT, 1), capDelivery(CAPS_EXPORT, 1)),
         Plan.of("overtaken-cap", CapPlans::overtakenCap)
@@ -70,9 +70,7 @@ final class CapPlans {
             .order(
                 "The exporter's message about a cap reaches a client after the importer has failed and recovered.")
             .control("That message arrives before the importer fails.")
-            .delays(capDelivery(CAPS_EXPORT, 0))
-            .otherMeans(
-                "The client already has a session with the importer, which therefore does not evict it."),
+            .delays(capDelivery(CAPS_EXPORT, 0)),
         Plan.of("denied-cap", CapPlans::deniedCap)
             .order(
                 "A client learns of a rank's recovery only during that rank's next import, and its reconnect is denied.")
@@ -82,7 +80,8 @@ final class CapPlans {
             .order(
                 "A rank denies a client's late reconnect during an import, and then exports the subtree again.")
             .control(MAP_IN_TIME)
-            .delays(delivery(EXPORT_FINISH, 0, 1)),
+            .delays(delivery(EXPORT_FINISH, 0, 1))
+            .otherMeans("The plan ends while the subtree is frozen, before the session times out."),
         Plan.of("gathered-first", CapPlans::gatheredFirst)
             .order(
                 "Just after a migration, a new quota makes the importer gather a client's cap from rank 2. Rank 2's message reaches the client first.")

@@ -35,10 +35,7 @@ final class MapPlans {
         Plan.of("starts-while-failing", MapPlans::startsWhileFailing)
             .order("Rank 0 fails while rank 1 starts, and rank 1 becomes active during the replay.")
             .control("Rank 1 is active before rank 0 fails.")
-            .delays(grant(BEACON_ACTIVE, 1), grant(BEACON_RESOLVE, 0))
-            .otherMeans(
-                "Rank 1 aborts, not rank 0. The trace needs the monitor to activate a rank that has"
-                    + " not seen the newest map, which Ceph's monitor refuses."),
+            .delays(grant(BEACON_ACTIVE, 1), grant(BEACON_RESOLVE, 0)),
         Plan.of("starts-in-resolve", MapPlans::startsInResolve)
             .order(
                 "Rank 0 fails while rank 1 starts, and rank 1 becomes active when rank 0 is in the state resolve.")

@@ -32,9 +32,7 @@ final class RejoinPlans {
                 "While rank 1 recovers, rank 2 fails twice. Its second successor gets a rejoin in"
                     + " the state resolve.")
             .control("The resolve of the first successor arrives.")
-            .otherMeans(
-                "Ranks 1 and 2 fail, and rank 0 stays up. With two ranks, the recovery waits for"
-                    + " rank 0's snapshot table, which is behind the late resolve."),
+            .delays(grant(BEACON_REJOIN, 1), delivery("DropStale", RESOLVE, 2, 1)),
         Plan.of("rejoin-ends-twice", RejoinPlans::rejoinEndsTwice)
             .order("Rank 0 has asked to become active when rank 1 fails and rejoins.")
             .control("Rank 0 is active before rank 1 fails.")

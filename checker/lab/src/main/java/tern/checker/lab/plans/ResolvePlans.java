@@ -1,6 +1,7 @@
 package tern.checker.lab.plans;
 
 import static tern.checker.lab.plans.Delay.delivery;
+import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
 import static tern.checker.lab.plans.Recipes.exportUntil;
@@ -33,9 +34,10 @@ final class ResolvePlans {
             .order(
                 "A discover arrives after the importer's resolve, and its cancel is later still.")
             .control("The cancel is right behind the discover.")
-            .otherMeans(
-                "Rank 1 exports to rank 2, and rank 0 fails. With the trace's roles, the resolve"
-                    + " waits for rank 0's snapshot table, which is behind the late discover."),
+            .delays(
+                delivery(EXPORT_DISCOVER, 1, 2),
+                delivery(EXPORT_CANCEL, 1, 2).leftPending(),
+                grant(BEACON_REJOIN, 0)),
         Plan.of("unsent-resolve", ResolvePlans::unsentResolve)
             .order("An importer postpones its resolve, and a cancel then ends the import.")
             .control("The cancel arrives before rank 0 is in the state resolve.")

@@ -58,12 +58,10 @@ final class StopPlans {
         Plan.of("warned-stopped", StopPlans::warnedStopped)
             .order("A stopping rank's last cache expires are lost, so the next export warns it.")
             .control("The cache expires arrive before the rank has stopped.")
-            .otherMeans(
-                "Rank 1 exports to rank 0, which owns the inode. With the trace's roles, the export"
-                    + " waits for a lock before it warns any rank."),
+            .delays(delivery(CACHE_EXPIRE, 2, 1).leftPending()),
         Plan.of("kept-pin", StopPlans::keptPin)
             .order(
-                "A stopping rank's export takes an auth pin at rank 0, which sees the stop before the release of that pin.")
+                "A stopping rank's export takes an auth pin on a locked ancestor at rank 0, which sees the stop before the release of that pin.")
             .control("The release arrives first.")
             .delays(delivery("HandleExportRequestFinish", PEER_REQUEST, 2, 0).leftPending()),
         Plan.of("stopped-in-recovery", StopPlans::stoppedInRecovery)

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
@@ -21,6 +20,7 @@ import tern.checker.model.Installation;
 import tern.kernel.Event;
 import tern.kernel.cluster.Enabled;
 import tern.tla.TextFiles;
+import tern.words.story.Actions;
 import tools.jackson.databind.json.JsonMapper;
 
 final class PlansTest {
@@ -104,6 +104,7 @@ final class PlansTest {
     var steps = Witness.read(Installation.spec().resolve("findings"), finding, model).steps();
     var events = new ArrayList<Event>();
     for (var step : steps.subList(Math.max(last, 0), steps.size())) {
+      step.next().enabled(model).forEach(events::add);
       step.next().mds().values().forEach(mds -> Enabled.protocol(mds).forEach(events::add));
       step.next()
           .net()
@@ -118,10 +119,6 @@ final class PlansTest {
   }
 
   private static List<String> roles(Event event) {
-    var ranks =
-        event instanceof Event.Delivery delivery
-            ? Stream.of(delivery.r(), delivery.p())
-            : Stream.of(((Event.AtRank) event).r());
-    return ranks.map(rank -> rank.toString().replaceAll("\\D", "")).toList();
+    return Actions.call(event).parameters().values().stream().map(Object::toString).toList();
   }
 }
