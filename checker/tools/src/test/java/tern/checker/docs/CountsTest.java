@@ -54,8 +54,8 @@ final class CountsTest {
         "%d are fixed".formatted(later(Status.FIXED)),
         "%d fails elsewhere".formatted(later(Status.MOVED)),
         "%d were not compared".formatted(later(Status.UNREAD)),
-        "%d findings have a trace with all other repairs"
-            .formatted(findings(it -> it.protocol() == Manifest.Protocol.SOUND)),
+        "%d findings have a trace that was chosen by hand"
+            .formatted(findings(it -> !it.shortest())),
         "%d need improbable timing"
             .formatted(findings(it -> it.production().likelihood() == Likelihood.IMPROBABLE)));
   }
