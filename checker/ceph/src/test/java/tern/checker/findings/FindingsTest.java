@@ -41,6 +41,10 @@ final class FindingsTest {
   /// fails as a consequence when a directory has no authority.
   private static final Set<String> REPORTED_BY_ANOTHER = Set.of("OwnershipProp", "QuietViewInv");
 
+  /// The violations that are a second symptom of a finding. The reused id of `reused-cap` can also
+  /// leave the client without an auth cap.
+  private static final Set<String> SECOND_SYMPTOMS = Set.of("MatchCapImport ClientCapsInv");
+
   /// The findings that their own repair prevents only together with a second one.
   private static final Map<String, List<Repair>> SECOND_REPAIRS =
       Map.of("ignored-close", List.of(Repair.ReleaseSessions));
@@ -57,7 +61,7 @@ final class FindingsTest {
     known()
         .filter(violation -> !REPORTED_BY_ANOTHER.contains(violation.property()))
         .forEach(violation -> violated.add(violation.repair() + " " + violation.property()));
-    var found = new TreeSet<String>();
+    var found = new TreeSet<>(SECOND_SYMPTOMS);
     FINDINGS.all().stream()
         .forEach(finding -> {
           var cause = finding.repair() + " " + finding.property();
