@@ -387,7 +387,7 @@ public final class Labels {
       case Event.FindIdleSessions _ ->
           action(
               "Stop waiting for {c}",
-              "The client has not renewed its session, because it is gone or does not know of it. The session becomes stale, and flushes stop waiting for it.");
+              "The client is gone or does not know of its session, so the session goes stale and flushes stop waiting for it.");
       case Event.KillSession _ ->
           action(
               "End the session of {c}",
