@@ -344,19 +344,21 @@ final class CapPlans {
     c.start(2, 2, "/a/b/f");
     c.client("c1").call("unmount");
     c.mds("a").move("/a/b", 1);
-    // Rank 1 numbers the caps on /, /a and /a/b in a row, and the client reconnects only the first.
-    // The import then gives the next two numbers to the caps of c2 and c1 on /a/b.
+    // Rank 1 numbers the caps on /, /a and /a/b in a row. After its recovery it counts on from the
+    // newest cap that the client still has.
     var client = mountAtRank1(c, "/a/b");
     c.refuse("c1", "a", true);
-    client.call("chdir", "/a/b");
-    long directory = client.stat(".");
+    client.call("chdir", "/a");
+    client.open("b");
+    long directory = client.stat("b");
     if (c.isControl()) {
-      client.open("f");
+      client.open("b/f");
     }
-    c.client("c2").call("chdir", "/a/b");
+    // After this change, the export needs no cap on /a back from c1.
+    c.client("c2").call("mkdir", "/a/new");
     c.client("c2").call("quota", "/a/b");
     c.awaitSent("b", "c1", CAPS_EXPORT);
-    c.pass(1);
+    c.client("c2").call("unmount");
     c.replace(1);
     c.awaitState(1, "active");
     c.settle();
