@@ -13,7 +13,11 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.session.Client;
+import tern.tla.trace.Replay;
 import tern.words.codec.SmallModel;
+import tern.words.format.TraceFile;
+import tern.words.story.KernelMachine;
 import tern.words.story.Node;
 
 final class CausalityTest {
@@ -58,6 +62,26 @@ final class CausalityTest {
             SmallModel.of("away").with("Pins", 2).model(),
             List.of(new Event.AuthPin(R0, Dir.ROOT), new Event.AuthPin(R1, A)));
     assertFalse(Causality.of(path).isBefore(1, 2));
+  }
+
+  @Test
+  void theTimeOutOfALiveClientsSessionComesAfterTheClientHasDroppedIt() {
+    var model =
+        SmallModel.of("clientBack")
+            .with("Exports", 2)
+            .with("Failures", 1)
+            .with("Standbys", 1)
+            .model();
+    var trace = TraceFile.read(SmallModel.SPEC.resolve("findings/denied-flush.ndjson"));
+    var path = KernelMachine.path(Replay.run(trace, new KernelMachine(model)).behaviour());
+    var steps = path.steps().stream().map(it -> it.event()).toList();
+    var c1 = new Client("c1");
+    int closed =
+        Causality.of(path)
+            .sentIn(steps.indexOf(new Event.FindIdleSessions(R1, c1)) + 1)
+            .orElseThrow();
+    assertFalse(path.steps().get(closed - 2).next().clients().get(c1).get().isUnawareOf(R1));
+    assertTrue(path.steps().get(closed - 1).next().clients().get(c1).get().isUnawareOf(R1));
   }
 
   @Test
