@@ -49,9 +49,9 @@ final class SearchTest {
           crossed-requests | 0 | import |  6 |  9 | DEADLOCK | r1's reply to r0 waits for /b to unfreeze
           crossed-requests | 1 | import |  8 |  9 | DEADLOCK | r0's reply to r1 waits for /a to unfreeze
           crossed-requests | 0 | export |  9 |  9 | DEADLOCK | r0's reply to r1 waits for /a to unfreeze
-          cancelled-other  | 2 | export | 21 | 24 | NOBODY   | r1 will never reply
-          denied-flush     | 1 | export | 45 | 50 | NOBODY   | c1 never acks the flush
-          denied-flush     | 0 | import | 46 | 50 | NOBODY   | c1 never acks the flush
+          cancelled-other  | 0 | export | 39 | 42 | NOBODY   | r1 will never reply
+          lost-flush       | 0 | export | 10 | 10 | NOBODY   | c1 never acks the flush
+          lost-flush       | 1 | import | 10 | 10 | NOBODY   | c1 never acks the flush
           """)
   void aWaitIsStuckBeforeTheClusterComesToRest(
       String name, int rank, String kind, int first, int last, Verdict verdict, String reason) {
