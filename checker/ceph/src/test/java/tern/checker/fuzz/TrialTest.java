@@ -19,7 +19,7 @@ final class TrialTest {
 
   /// Findings that need a late fault, each in a small model.
   private static final Set<String> PINNED =
-      Set.of("cancelled-other", "early-ack", "alone-in-doubt", "kept-cap", "kept-pin");
+      Set.of("resumed-discover", "early-ack", "alone-in-doubt", "kept-cap", "kept-pin");
 
   private static Stream<Finding> findings(Set<String> names) {
     return Findings.of(SPEC).all().stream().filter(it -> names.contains(it.name()));

@@ -36,14 +36,14 @@ final class WaitingJsonTest {
   void aStuckWaitHasAReason() {
     var json = json("warned-stopped", 0);
     assertEquals("m", json.get("model").stringValue());
-    assertEquals(20, json.get("step").intValue());
-    var task = json.get("ranks").get(0).get("tasks").get(0);
+    assertEquals(18, json.get("step").intValue());
+    var task = json.get("ranks").get(1).get("tasks").get(0);
     assertEquals("export", task.get("kind").stringValue());
     assertEquals("/a", task.get("dir").stringValue());
-    assertEquals(1, task.get("peer").intValue());
+    assertEquals(0, task.get("peer").intValue());
     assertEquals(1, task.get("attempt").intValue());
     assertEquals("WARNING", task.get("phase").stringValue());
-    assertEquals(19, task.get("since").intValue());
+    assertEquals(17, task.get("since").intValue());
     var missing = task.get("waits").get(0);
     assertEquals("r2's MExportDirNotifyAck for the warning", missing.get("for").stringValue());
     assertEquals("nobody", missing.get("verdict").stringValue());
@@ -55,10 +55,10 @@ final class WaitingJsonTest {
   @Test
   void aWaitThatCanEndNamesTheNextStep() {
     var missing =
-        json("warned-stopped", 2).get("ranks").get(0).get("tasks").get(0).get("waits").get(0);
+        json("warned-stopped", 2).get("ranks").get(1).get("tasks").get(0).get("waits").get(0);
     assertEquals("somebody", missing.get("verdict").stringValue());
     assertEquals("message", missing.get("by").get("kind").stringValue());
-    assertEquals("HandleExportPrepAck(r0, r1)", missing.get("by").get("event").stringValue());
+    assertEquals("HandleExportPrepAck(r1, r0)", missing.get("by").get("event").stringValue());
   }
 
   @Test
