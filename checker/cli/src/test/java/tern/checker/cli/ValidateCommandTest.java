@@ -251,13 +251,13 @@ final class ValidateCommandTest {
   @Test
   void aViolatedInvariantIsReportedEvenIfALaterStepRestoresIt() throws IOException {
     var log = finding("warned-stopped");
-    var violation = "\n  step 20, on line 21, violates RestInv\n";
+    var violation = "\n  step 18, on line 19, violates RestInv\n";
     assertSays(0, violation, validate(log));
     assertSays(0, violation, validate(log + "{'action':'PublishEpoch'}", "--set", "MaxEpochs=1"));
     assertSays(1, violation, validate(log + "{'action':'ExportFrozen'}"));
     assertSays(
         0,
-        json("'violations':[{'property':'RestInv','line':21,'step':20}]"),
+        json("'violations':[{'property':'RestInv','line':19,'step':18}]"),
         validate(log, "--json"));
   }
 

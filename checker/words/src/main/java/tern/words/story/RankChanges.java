@@ -278,6 +278,7 @@ public final class RankChanges extends Changes<Mds> {
     awaited(Recovery::rejoinGather, "rejoins");
     awaited(Recovery::rejoinAckGather, "rejoin acks");
     sayIf(now.snapTable().awaited() && !old.snapTable().awaited(), "waits for the snapshot table");
+    sayIf(old.snapTable().awaited() && !now.snapTable().awaited(), "has the snapshot table");
     sayIf(now.resolvesPending() && !old.resolvesPending(), "delays sending its resolves");
     sayIf(now.rejoinsPending() && !old.rejoinsPending(), "delays sending its rejoins");
     for (var other : now.otherAmbiguousImports()) {
