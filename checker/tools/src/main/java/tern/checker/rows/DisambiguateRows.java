@@ -8,6 +8,7 @@ import tern.kernel.Dir;
 import tern.kernel.Event.AtRank;
 import tern.kernel.Event.Delivery;
 import tern.kernel.Event.HandleResolve;
+import tern.kernel.Event.HandleTableQueryReply;
 import tern.kernel.Input;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message.MMDSResolve;
@@ -49,16 +50,16 @@ final class DisambiguateRows {
                 + " at the end of resolve.",
             Assertion.DisambiguateMyImportsAmbiguous)
         .step(
-            "resolve.finished.asks",
-            "At the end of resolve, a recovering rank asks the monitor for its next state.",
-            HandleResolve.class,
-            step -> step.asksFor(State.REJOIN) || step.asksFor(State.RECONNECT))
-        .step(
             "resolve.finished.reconnect",
             "At the end of resolve, a recovering rank asks for the state reconnect, in which its"
                 + " clients declare their caps.",
             HandleResolve.class,
             step -> step.asksFor(State.RECONNECT))
+        .step(
+            "resolve.finished.snaps",
+            "A recovering rank waits for the snapshot table before it leaves reconnect.",
+            HandleTableQueryReply.class,
+            step -> step.asksFor(State.REJOIN))
         .step(
             "resolve.finished.rejoins",
             "After the last resolve message, a surviving rank sends the rejoins that it had"

@@ -3,6 +3,7 @@ package tern.checker.rows;
 import java.util.List;
 import tern.kernel.Event.HandleExportCancel;
 import tern.kernel.Event.HandleMdsMap;
+import tern.kernel.Event.HandleMdsMapAndTrim;
 import tern.kernel.exporting.Export.Discovering;
 import tern.kernel.exporting.Export.Freezing;
 import tern.kernel.exporting.Export.Locking;
@@ -78,10 +79,14 @@ final class LossRows {
             LoggingStart.class,
             HandleMdsMap.class,
             i -> i.losesPeer() && i.endsUpIn(Aborting.class) && i.logsEnd(false))
-        .none(
+        .imported(
             "reverse.trim",
             "A subtree whose import is reverted in LOGGINGSTART may be trimmed from the cache"
-                + " immediately.")
+                + " immediately.",
+            LoggingStart.class,
+            HandleMdsMapAndTrim.class,
+            i ->
+                i.losesPeer() && i.step().after().cache().size() < i.step().before().cache().size())
         .imported(
             "cancelled.prepped",
             "An importer in PREPPED that gets a cancel unpins, restores the exporter's authority"

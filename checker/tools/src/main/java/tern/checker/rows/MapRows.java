@@ -5,8 +5,10 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event.AtRank;
 import tern.kernel.Event.BootStart;
+import tern.kernel.Event.Completes;
 import tern.kernel.Event.Delivery;
 import tern.kernel.Event.DropStale;
+import tern.kernel.Event.ExportGoSynced;
 import tern.kernel.Event.Halt;
 import tern.kernel.Event.HandleDiscoverReply;
 import tern.kernel.Event.HandleExportDiscover;
@@ -24,6 +26,7 @@ import tern.kernel.Rank;
 import tern.kernel.Waiter;
 import tern.kernel.exporting.Export;
 import tern.kernel.exporting.Export.Prepping;
+import tern.kernel.journal.Entry;
 
 /// The rules for the guarantees of MDS maps, message delivery and the journal. Each [Row] is one
 /// rule that the models should exercise.
@@ -190,6 +193,13 @@ final class MapRows {
             "journal.order",
             "Journal entries become durable in the order in which they were submitted.")
         .step(
+            "journal.overtakes",
+            "A journal entry completes before an earlier sync of export_go.",
+            Completes.class,
+            step ->
+                step.before().journal().head() instanceof Entry.ExportGo
+                    && !(step.event() instanceof ExportGoSynced))
+        .step(
             "journal.kept",
             "A journal entry that a rank submitted just before it crashed turns out to be durable.",
             SurviveJournal.class,
@@ -305,7 +315,12 @@ final class MapRows {
             "map.discovers",
             "A discover that was sent to a lost rank is sent again once that rank can answer.",
             HandleMdsMap.class,
-            step -> !step.sent(Message.MDiscover.class).isEmpty())
+            step -> !step.sent(Message.MDiscover.class).isEmpty() && !addsDiscover(step))
+        .step(
+            "map.root",
+            "A recovered rank that owns no subtree discovers the root when it becomes active.",
+            HandleMdsMap.class,
+            step -> step.state() == State.REJOIN && addsDiscover(step))
         .step(
             "map.waiters.active",
             "When a rank becomes active, the operations that waited for that resume.",
@@ -320,6 +335,10 @@ final class MapRows {
             step ->
                 step.before().waiting().exists(w -> w.on() == Waiter.On.Map)
                     && !step.after().waiting().exists(w -> w.on() == Waiter.On.Map));
+  }
+
+  private static boolean addsDiscover(RankStep step) {
+    return !step.after().discovers().equals(step.before().discovers());
   }
 
   /// Adds the coverage rules for the ways in which a rank can fail.

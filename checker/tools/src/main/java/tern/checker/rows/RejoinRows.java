@@ -100,8 +100,8 @@ final class RejoinRows {
                     && learns(step))
         .step(
             "rejoin.gathered",
-            "When the last rejoin arrives, a rejoining rank sends each rank an ack with the nonces"
-                + " of that rank's replicas.",
+            "When the last rejoin arrives, a rejoining rank sends each rank an ack with new nonces"
+                + " for that rank's replicas.",
             HandleCacheRejoin.class,
             step ->
                 step.state() == State.REJOIN
@@ -121,6 +121,11 @@ final class RejoinRows {
                                     .cache()
                                     .get(d._1)
                                     .exists(f -> !f.auth() && f.nonce() == d._2))))
+        .step(
+            "rejoin.acked.trimmed",
+            "A rank that gets a rejoin ack recreates a replica that it has trimmed since its rejoin.",
+            HandleCacheRejoinAck.class,
+            step -> step.after().cache().size() > step.before().cache().size())
         .step(
             "rejoin.acked.survivor",
             "A surviving rank that gets a rejoin ack may again trim its replicas of the sender's"

@@ -8,6 +8,7 @@ import tern.kernel.Dir;
 import tern.kernel.Event.AtRank;
 import tern.kernel.Event.BootStart;
 import tern.kernel.Event.HandleMdsMap;
+import tern.kernel.Event.HandleTableQueryReply;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message.MMDSResolve;
 import tern.kernel.Rank;
@@ -93,9 +94,11 @@ final class ResolveSentRows {
             "resolve.slaves",
             "A rank settles requests that span ranks before it sends its subtrees in a resolve"
                 + " message.")
-        .none(
+        .step(
             "resolve.snaps",
-            "A surviving rank waits for the snapshot table before it sends its resolve messages.");
+            "A surviving rank waits for the snapshot table before it sends its resolve messages.",
+            HandleTableQueryReply.class,
+            step -> step.serves() && !step.sent(MMDSResolve.class).isEmpty());
   }
 
   private static Table sent(Table table) {
