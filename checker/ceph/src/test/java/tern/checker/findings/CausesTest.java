@@ -32,15 +32,15 @@ final class CausesTest {
     assertEquals(
         """
         Why: r1 has cap 1 on the file in /a for c1; c1 has no cap from r1. r1 has had its cap for c1
-        since step 34 (ImportLoggedStart). The reason for step 34: "The start of the import is
+        since step 41 (ImportLoggedStart). The reason for step 41: "The start of the import is
         durable, so a crash cannot lose the subtree. The importer acknowledges." c1 had cap 1 from
-        r1 since step 37 (ClientHandleCaps), which received CapExport (/a: cap 1 is now cap 1 of r1)
-        from r0, sent in step 36 (ExportLoggedFinish). It has had no cap since step 42
-        (ClientHandleSession), which received SessionClose from r1, sent in step 39
-        (HandleClientReconnect). The reason for step 39: "The client reconnects with its caps. The
+        r1 since step 44 (ClientHandleCaps), which received CapExport (/a: cap 1 is now cap 1 of r1)
+        from r0, sent in step 43 (ExportLoggedFinish). It has had no cap since step 49
+        (ClientHandleSession), which received SessionClose from r1, sent in step 46
+        (HandleClientReconnect). The reason for step 46: "The client reconnects with its caps. The
         rank accepts it only while it is in the reconnect state." In that step, r1 received
-        ClientReconnect from c1, sent in step 38 (ClientReconnect). The last chance to correct this
-        was step 43 (ClientHandleCaps) at c1, which changed nothing.
+        ClientReconnect from c1, sent in step 45 (ClientReconnect). The last chance to correct this
+        was step 50 (ClientHandleCaps) at c1, which changed nothing.
         """
             .replace('\n', ' ')
             .strip(),
@@ -54,18 +54,18 @@ final class CausesTest {
         """
         No rank has a cap on the file in /a for c1, and c1 has none. r0, the authority of /a, has
         never had a session with c1. r1 had cap 1 for c1 since the start. It has had no cap since
-        step 21 (Halt).
+        step 20 (Halt).
         """);
   }
 
   @Test
   void anEarlyRejoinIsExplainedWithTheStatesOfSenderAndReceiver() {
-    assertSays("early-rejoin", "r1 has been in resolve since step 27 (HandleMdsMap).");
+    assertSays("early-rejoin", "r2 has been in resolve since step 43 (HandleMdsMap).");
     assertSays(
         "early-rejoin",
         """
-        As of step 28, r0 has been in rejoin since step 15 (HandleMdsMap) and has known since step
-        25 (HandleMdsMap) that r1 is in resolve.
+        As of step 46, r1 has been in rejoin since step 37 (HandleMdsMap) and has known since step
+        44 (HandleMdsMap) that r2 is in resolve.
         """);
   }
 
@@ -74,8 +74,8 @@ final class CausesTest {
     assertSays(
         "served-early",
         """
-        It was in rejoin at that time, but has been active since step 34 (HandleMdsMap), as it had
-        requested in step 15 (HandleCacheRejoinAck).
+        It was in rejoin at that time, but has been active since step 40 (HandleMdsMap), as it had
+        requested in step 19 (HandleCacheRejoinAck).
         """);
   }
 
@@ -89,7 +89,7 @@ final class CausesTest {
     assertSays(
         "early-ack",
         """
-        The journal of r1 claimed it until step 42 (JournalSafe). That step made EImportFinish /a,
+        The journal of r1 claimed it until step 46 (JournalSafe). That step made EImportFinish /a,
         failed durable, which the rank had submitted in step 18 (HandleMdsMap).
         """);
   }
