@@ -82,7 +82,10 @@ final class Inbox {
     return all;
   }
 
-  Input input(Event.AtRank event) {
+  /// Returns the input of an event.
+  ///
+  /// @param led whether a trace dictates the event
+  Input input(Event.AtRank event, boolean led) {
     return switch (event) {
       case Event.Delivery e when !from(e.p()).isEmpty() ->
           new Input.Mail(from(e.p()).element().message());
@@ -90,12 +93,19 @@ final class Inbox {
           new Input.Published(maps.get(e.k() - 1));
       case Event.ReconnectTick(_, var c) when gone.contains(c) -> new Input.Lease(true);
       case Event.Hearing e when !from(e.c()).isEmpty() -> new Input.Said(from(e.c()).element());
-      case Event.FindIdleSessions(_, var c) -> new Input.Lease(gone.contains(c));
+      case Event.FindIdleSessions(_, var c) -> lease(c, led);
+      case Event.KillSession(_, var c) -> lease(c, led);
       // A server keeps no list of blacklisted clients. It takes an `ApplyBlacklist` step only on
       // request from the embedding application, so the client is assumed to be blacklisted.
       case Event.ApplyBlacklist _ -> new Input.Blacklisted();
       default -> Input.NOTHING;
     };
+  }
+
+  /// Returns the state of a client's lease. A running server times out only the clients that the
+  /// monitor has evicted. A trace also times out a live client that does not know of its session.
+  private Input lease(Client c, boolean led) {
+    return led && !gone.contains(c) ? new Input.Unaware() : new Input.Lease(gone.contains(c));
   }
 
   void consume(Event.AtRank event) {

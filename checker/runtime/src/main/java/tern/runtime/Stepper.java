@@ -57,7 +57,8 @@ final class Stepper {
     if (!completed.forAll(journalQueue::isDurable)) {
       return Option.some("the entry is durable");
     }
-    switch (Kernel.step(Node.allowing(shared.rules, event), before, event, inbox.input(event))) {
+    switch (Kernel.step(
+        Node.allowing(shared.rules, event), before, event, inbox.input(event, shared.led))) {
       case Transition.Disabled(var guard) -> {
         return Option.some(guard);
       }

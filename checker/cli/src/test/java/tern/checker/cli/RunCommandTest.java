@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.tla.TextFiles;
@@ -98,6 +99,12 @@ class RunCommandTest {
   @Test
   void aFindingWithAKillAndAClientIsReproduced() {
     says(tern(0, "run --lead refused-cap"), "BootStart", "1 of 1");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theEvictionOfALiveClientIsReproduced() {
+    says(tern(0, "run --lead denied-flush"), "KillSession", "1 of 1");
   }
 
   @Test
