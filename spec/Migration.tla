@@ -62,7 +62,7 @@
 (*               that wrote it has halted.                                 *)
 (*   Monitor     It never fails. Ranks see its maps in order, and may skip *)
 (*               some.                                                     *)
-(*   Time        There are no clocks: a timeout may expire at any time.    *)
+(*   Time        There are no clocks: most timeouts may fire at any time.  *)
 (*   Tree        Directories are not created, removed or renamed. Of their *)
 (*               contents the model keeps only whether they are empty.     *)
 (*   Assertions  The first assertion failure ends the behaviour.           *)

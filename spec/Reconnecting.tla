@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* The recovery state reconnect. After a failure the new incarnation waits *)
 (* for every client whose session is in its journal. Each client lists the *)
-(* caps that the old incarnation issued. The new incarnation reissues the  *)
+(* caps that the old incarnation issued. The new incarnation recreates the *)
 (* caps on its own dirfrags, and sends the others to their owners with its *)
 (* rejoin. An owner that is also in rejoin records them, and opens         *)
 (* sessions for their clients before it answers.                           *)

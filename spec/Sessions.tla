@@ -354,7 +354,7 @@ FindIdleSessions(r, c) ==
 (* KillSession(r, c)      WHO: any rank      CEPH: Server::kill_session    *)
 (* The client of a stale session does not return. The rank journals the    *)
 (* end of the session, unless the session is marked as importing. If the   *)
-(* client is alive, this evicts it from the whole cluster.                 *)
+(* client is alive, the rank records the eviction for EvictionInv.         *)
 (***************************************************************************)
 MayKill(m, c) == HasSession(m, c) /\ Sessions(m)[c].state = "stale" /\ Sessions(m)[c].importing = 0
 
