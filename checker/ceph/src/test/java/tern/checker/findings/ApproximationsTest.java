@@ -1,6 +1,7 @@
 package tern.checker.findings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,9 +17,11 @@ import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
+import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cluster.Cluster;
@@ -28,8 +31,8 @@ import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
 
-/// Tests that the events that approximate a laggy period or a changed path distort no result; see
-/// `scope.md`.
+/// Tests that the events that approximate a laggy period, a changed path or a split distort no
+/// result; see `scope.md`.
 final class ApproximationsTest {
   private static Model model(String name, Protocol protocol) {
     return ModelFile.find(SmallModel.SPEC.resolve("models"), name).model(protocol);
@@ -64,14 +67,33 @@ final class ApproximationsTest {
     }
   }
 
+  private static Finding finding(String name) {
+    return Findings.of(SmallModel.SPEC).all().stream()
+        .filter(it -> it.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"late-answer", "split-answer"})
+  void aThirdRankOwnsTheInodeOfTheSplitDirectory(String name) {
+    var spec = SmallModel.SPEC;
+    var finding = finding(name);
+    var model = Witness.model(spec, finding);
+    var witness = Witness.read(spec.resolve("findings"), finding, model);
+    var steps = KernelMachine.path(witness.behaviour()).steps();
+    var last = (Event.HandleAckAfterSplit) steps.getLast().event();
+    var exporter = steps.get(steps.size() - 2).next().mds().get(last.r()).get();
+    var tree = model.rules().tree();
+    var owner = Authority.inodeAuthority(tree, exporter, tree.childrenOf(Dir.ROOT).single());
+    assertEquals(DirAuth.sole(Rank.ROOT), owner);
+    assertFalse(List.of(last.r(), last.p()).contains(owner.first()));
+  }
+
   @Test
   void theExpireOfTheFindingIsInFlightBeforeItsReceiverSeesTheFailure() {
     var spec = SmallModel.SPEC;
-    var finding =
-        Findings.of(spec).all().stream()
-            .filter(it -> it.name().equals("laggy-expire"))
-            .findFirst()
-            .orElseThrow();
+    var finding = finding("laggy-expire");
     var witness = Witness.read(spec.resolve("findings"), finding, Witness.model(spec, finding));
     var steps = KernelMachine.path(witness.behaviour()).steps();
     var last = (Event.AdvanceQueues) steps.getLast().event();
