@@ -110,11 +110,9 @@ final class WaitPlans {
     c.start(3, 2, "/a/x/f", "/a/y/f", "/b/x/f", "/b/y/f");
     c.mds("a").move("/a", 1);
     c.mds("a").move("/b", 2);
-    // A first rename in each direction gives each rank the replicas that it needs.
-    c.client("c1").rename("/a/x/f", "/b/y/g");
-    c.client("c1").create("/a/x/f");
-    c.client("c2").rename("/b/x/f", "/a/y/g");
-    c.client("c2").create("/b/x/f");
+    // A rename onto a directory fails, but leaves each rank with the replicas that it needs.
+    c.client("c1").begin("rename", "/a/x/f", "/b/y").error();
+    c.client("c2").begin("rename", "/b/x/f", "/a/y").error();
     c.pass(1);
     var pins = List.of(c.hold("b", "c", PEER_REQUEST), c.hold("c", "b", PEER_REQUEST));
     var one = c.client("c1").begin("rename", "/a/x/f", "/b/y/h");
