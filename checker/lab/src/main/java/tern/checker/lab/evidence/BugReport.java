@@ -52,7 +52,7 @@ public final class BugReport {
     add("Evidence: **%s.**", evidence.summary());
     section("Symptom");
     blocks.add(finding.consequence());
-    blocks.add(finding.seen());
+    add("An operator would see: %s", finding.seen());
     add("Preconditions: %s", finding.production().circumstances());
     if (!evidence.crashes().isEmpty()) {
       blocks.add("Ceph's own crash line, by version:");
@@ -92,9 +92,10 @@ public final class BugReport {
     var reproduced = evidence.reproducedOn();
     var release = reproduced.isEmpty() ? Release.NAUTILUS : reproduced.getLast();
     blocks.add(
-        "Tern is a model checker for subtree migration. These commands unpack Debian's Ceph"
-            + " packages, start a throw-away cluster, and force the order of events with a relay"
-            + " that delays messages. They keep the daemons' logs and crash reports in `logs`.");
+        "Tern is a model checker for subtree migration; in a clone of it, `tern` is `checker/tern`."
+            + " These commands unpack Debian's Ceph packages without installing them, start a"
+            + " throw-away cluster, and force the order of events with a relay that delays"
+            + " messages. They keep the daemons' logs and crash reports in `logs`.");
     code(
         "sh",
         List.of(

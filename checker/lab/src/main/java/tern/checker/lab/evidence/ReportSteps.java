@@ -156,7 +156,7 @@ final class ReportSteps {
                 instanceof Breach.Death(var assertion)
             ? "In step %d, %s dies in `%s`. %s"
                 .formatted(last.number(), last.actor(), assertion.ceph(), assertion.sentence())
-            : "Step %d leaves the cluster as the symptom describes (%s)."
+            : "Step %d leaves the cluster as the symptom describes. Phases at that moment: %s."
                 .formatted(last.number(), witness.phases());
     var late =
         story.inFlight().stream()

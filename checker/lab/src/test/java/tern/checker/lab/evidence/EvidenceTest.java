@@ -70,6 +70,7 @@ final class EvidenceTest {
     assertHas(
         report(FINDINGS.named("alone-in-doubt")),
         "# mds: the file system is offline (MDCache::rejoin_send_rejoins)\n",
+        "\nAn operator would see: A rank aborts at every start",
         "\n18.2.7: MDCache.cc: 4061: FAILED ceph_assert(rejoins.count(dir->authority().first))\n",
         "\n| Pacific 16.2.15 | reproduced | Three standbys in a row",
         "\ntern ceph reproduce alone-in-doubt --release reef --output logs\n",
