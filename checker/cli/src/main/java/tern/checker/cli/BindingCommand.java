@@ -125,11 +125,10 @@ abstract class BindingCommand extends Subcommand {
     if (binding instanceof CephBinding ceph) {
       var missing = new StoredTrace(trace, ceph.model()).missingFields(outcome.behaviour());
       if (!missing.isEmpty()) {
-        err()
-            .println(
-                Plain.of(
-                    "tern: %s was written when the state had fewer fields; not comparing %s"
-                        .formatted(trace.file(), String.join(", ", missing))));
+        note(
+            Plain.of(
+                "%s was written when the state had fewer fields; not comparing %s"
+                    .formatted(trace.file(), String.join(", ", missing))));
       }
     }
     return outcome;
@@ -139,7 +138,7 @@ abstract class BindingCommand extends Subcommand {
   /// the trace is written to a file, or in a format that lacks its ending.
   void noteCorrection(Trace trace, Replay.Outcome outcome) {
     if (outcome instanceof Replay.Divergence divergence && divergence.correction() != null) {
-      err().println(Plain.of("tern: " + Ending.of(trace, divergence).headline()));
+      note(Plain.of(Ending.of(trace, divergence).headline()));
     }
   }
 

@@ -281,7 +281,7 @@ final class FuzzRun {
     if (violated.isEmpty()) {
       corrections(saved, schedule)
           .flatMap(Corrections::lastChange)
-          .ifPresent(it -> command.err().println(Plain.of("tern: " + file + ": " + it)));
+          .ifPresent(it -> command.note(Plain.of(file + ": " + it)));
     }
     return violated.isPresent();
   }
@@ -291,8 +291,8 @@ final class FuzzRun {
         .print(target.view(outcome, Causes.UNKNOWN, schedule)::diagram, command.out());
   }
 
-  /// Follows the steps `taken` of a file with the corrections of Ceph's model that the file
-  /// predates. A class has no corrections.
+  /// Returns the corrections of Ceph's model that a file predates, after its steps `taken`. The
+  /// result is empty for a user's class.
   private Optional<Corrections> corrections(StepsFile saved, List<String> taken) {
     return binding instanceof CephBinding ceph
             && target.view("", Causes.UNKNOWN, taken) instanceof CephTrace trace
