@@ -417,7 +417,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `mvn -Pkills -pl checker/cli -am test` kills 1,000 real servers and reproduces every finding on them, instead of the tests. -->
+    <!-- `mvn -Pkills -pl checker/cli -am test` kills 1,000 servers of Tern's runtime and replays every finding on them, instead of the tests. -->
     <profile>
       <id>kills</id>
       <properties>

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
@@ -168,7 +167,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         () ->
             report
                 .story()
-                .shortest(report.liveness(), repairs())
+                .shortest(report.liveness(), listedRepairs())
                 .map(it -> view(it.behaviour(), it.ending()));
     Function<Paper, String> text =
         paper ->
@@ -234,7 +233,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         behaviour,
         outcome instanceof Replay.Divergence divergence
             ? Ending.of(trace, divergence)
-            : new TraceEnding(model, Set.of(), repairs()).of(behaviour));
+            : new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour));
   }
 
   @Override
@@ -246,7 +245,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// behaviour's violation, or with `headline` if there is no violation. The lines in `notes` come
   /// last.
   public CephTrace view(Behaviour behaviour, String headline, List<String> notes) {
-    return view(behaviour, Endings.of(model, behaviour, repairs(), headline).with(notes));
+    return view(behaviour, Endings.of(model, behaviour, repairs(behaviour), headline).with(notes));
   }
 
   /// Explains a behaviour, ending with the given conclusion.
@@ -316,7 +315,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
             && said.set().equals(head.set());
     var violated = said.violates();
     if (same && violated != null && TraceEnding.properties().contains(violated)) {
-      var found = new TraceEnding(model, Set.of(), repairs()).of(behaviour.withoutStuttering());
+      var found =
+          new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour.withoutStuttering());
       if (!found.violated().contains(violated)) {
         throw new BadTrace(
             trace.file(), trace.line(), "violates: " + violated + " holds: " + found.headline());
@@ -380,27 +380,12 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         : new Manifest(List.of());
   }
 
-  /// Returns a function that finds the repair for a violated property. The function searches the
-  /// expected violations in `manifest.json`: first those of this model, then those of all models.
-  /// It ignores repairs that are already switched on, and gives an answer only if exactly one
-  /// repair remains.
-  public Endings.Repairs repairs() {
-    var manifest = manifest();
-    return violated ->
-        only(violated, manifest.entry(file.name()).stream())
-            .or(() -> only(violated, manifest.models().stream()));
+  /// Returns a function that names the repair for each violation of a behaviour.
+  public Endings.Repairs repairs(Behaviour behaviour) {
+    return listedRepairs().checkedOn(behaviour);
   }
 
-  private Optional<String> only(String violated, Stream<Manifest.Entry> entries) {
-    var repairs =
-        entries
-            .flatMap(entry -> Stream.ofNullable(entry.protocols().get(Protocol.SEED)))
-            .flatMap(seed -> seed.violations().stream())
-            .filter(violation -> violation.property().equals(violated))
-            .map(Manifest.Violation::repair)
-            .distinct()
-            .filter(repair -> !model.repairs().exists(r -> r.toString().equals(repair)))
-            .toList();
-    return repairs.size() == 1 ? Optional.of(repairs.getFirst()) : Optional.empty();
+  private ListedRepairs listedRepairs() {
+    return new ListedRepairs(manifest(), file.name(), model);
   }
 }

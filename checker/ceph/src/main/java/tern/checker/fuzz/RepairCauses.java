@@ -18,7 +18,7 @@ import tern.words.causality.Breach;
 /// Finds the repair that removes a violation, by replaying the violation's events with each repair
 /// switched on. A repair may add or disable steps. The replay therefore skips disabled events, and
 /// finishes by taking the weakly fair steps that are still enabled.
-final class RepairCauses implements Causes {
+public final class RepairCauses implements Causes {
   private static final int MOST_FAIR_STEPS = 60;
 
   private final Model model;
@@ -27,7 +27,8 @@ final class RepairCauses implements Causes {
   private final Function<List<String>, List<Event>> events;
   private final Map<Repair, Model> repaired = new EnumMap<>(Repair.class);
 
-  RepairCauses(Model model, List<Finding> findings, Function<List<String>, List<Event>> events) {
+  public RepairCauses(
+      Model model, List<Finding> findings, Function<List<String>, List<Event>> events) {
     this.model = model;
     this.initial = Cluster.initial(model);
     this.findings = findings;

@@ -189,7 +189,8 @@ final class ExplainCommand extends BindingCommand {
       waiting.print(ceph, behaviour, formats, json, out());
       return;
     }
-    var ending = new TraceEnding(ceph.model(), Set.copyOf(without), ceph.repairs()).of(behaviour);
+    var ending =
+        new TraceEnding(ceph.model(), Set.copyOf(without), ceph.repairs(behaviour)).of(behaviour);
     if (fewestFaults) {
       notes.add(fewestFaults(ceph, behaviour, ending));
     }

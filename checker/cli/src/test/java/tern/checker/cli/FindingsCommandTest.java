@@ -32,6 +32,12 @@ final class FindingsCommandTest {
   }
 
   @Test
+  void aTraceThatIsNotTheShortestIsExplainedWithItsOwnRepair() {
+    var out = MainTest.tern("explain", ModelOptions.spec() + "/findings/late-cap.ndjson").out();
+    assertTrue(out.contains("Repair MatchCapExport"), out);
+  }
+
+  @Test
   void everyStoredFileBelongsToAFinding() throws IOException {
     var names = Findings.of(ModelOptions.spec()).all().stream().map(f -> f.name()).toList();
     try (var files = Files.list(ModelOptions.spec().resolve("findings"))) {
