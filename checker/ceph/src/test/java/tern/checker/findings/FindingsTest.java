@@ -42,8 +42,10 @@ final class FindingsTest {
   private static final Set<String> REPORTED_BY_ANOTHER = Set.of("OwnershipProp", "QuietViewInv");
 
   /// The violations that are a second symptom of a finding. The reused id of `reused-cap` can also
-  /// leave the client without an auth cap.
-  private static final Set<String> SECOND_SYMPTOMS = Set.of("MatchCapImport ClientCapsInv");
+  /// leave the client without an auth cap, and the denial of `denied-cap` also leaves the rank with
+  /// a session that the client has closed.
+  private static final Set<String> SECOND_SYMPTOMS =
+      Set.of("MatchCapImport ClientCapsInv", "AwaitInstance SessionsAgreeInv");
 
   /// The findings that their own repair prevents only together with a second one.
   private static final Map<String, List<Repair>> SECOND_REPAIRS =

@@ -564,7 +564,7 @@ public final class Labels {
       case Event.GatherCaps _ ->
           action(
               "Gather the caps on {d}",
-              "Something has changed below a directory with a quota, so its authority asks for the caps that other ranks have issued on replicas.");
+              "After a change under a quota, the authority asks for the caps that other ranks have issued on replicas.");
       case Event.ReissueCaps _ ->
           action(
               "Reissue the reconnected caps",
