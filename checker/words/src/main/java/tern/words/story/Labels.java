@@ -516,7 +516,7 @@ public final class Labels {
       case Event.HandleResolveAndTrim _ ->
           action(
               "Settle who owns what, and drop unused copies",
-              "The exporter claims the subtree. The importer reverses the import, and drops its unused replicas before it notifies the bystanders.");
+              "The importer reverses the import, and drops its unused replicas before it notifies the bystanders.");
       case Event.HandleMdsMapAndTrim _ ->
           action(
               "Read the monitor's news, and drop unused copies",
