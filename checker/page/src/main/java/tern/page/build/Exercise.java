@@ -63,10 +63,12 @@ public record Exercise(
   /// Returns the names of all findings, withdrawn ones included, that have the same repair.
   private static Map<String, String> aliases(Finding shown, Findings findings) {
     var aliases = new TreeMap<String, String>();
-    var other = "%s has no exercise of its own. This is %s, which has the same repair.";
     for (var it : findings.all()) {
       if (it.repair() == shown.repair()) {
-        aliases.put(it.name(), it.equals(shown) ? "" : other.formatted(it.name(), shown.name()));
+        var notice =
+            "%s has no exercise of its own. This is %s, which has the same repair."
+                .formatted(it.name(), shown.name());
+        aliases.put(it.name(), it.equals(shown) ? "" : notice);
       }
     }
     for (var it : findings.withdrawn()) {
