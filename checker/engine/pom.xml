@@ -13,6 +13,11 @@
   <name>Tern engine</name>
   <description>A model checker and fuzzer for any protocol of pure state machines and channels; depends only on the JDK</description>
 
+  <properties>
+    <!-- A user's project may still be on Java 21. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <build>
     <plugins>
       <!-- Adds the test systems that other modules' tests also use. -->

@@ -13,6 +13,11 @@
   <name>Tern for jqwik</name>
   <description>Random schedules of a protocol as a jqwik Arbitrary; the only artifact with a compile dependency on jqwik</description>
 
+  <properties>
+    <!-- A user's project may still be on Java 21. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <!-- Generates and shrinks the schedules. -->
     <dependency>

@@ -13,6 +13,11 @@
   <name>Tern TLA+</name>
   <description>TLA+ values, TLC and its configurations, and the comparison of a state machine's graph with its spec's</description>
 
+  <properties>
+    <!-- A user's project may still be on Java 21. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <!-- The state machine that a spec is compared with. -->
     <dependency>

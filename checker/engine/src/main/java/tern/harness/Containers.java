@@ -25,7 +25,11 @@ final class Containers {
   static @Nullable Object toJdk(@Nullable Object value) {
     return switch (value) {
       case null -> null;
-      case Record _, Collection<?> _, Map<?, ?> _, CharSequence _, Path _ -> value;
+      case Record unused -> value;
+      case Collection<?> unused -> value;
+      case Map<?, ?> unused -> value;
+      case CharSequence unused -> value;
+      case Path unused -> value;
       case Iterable<?> iterable -> ofIterable(iterable);
       default -> is(value, "Tuple") ? components(value) : value;
     };
@@ -71,7 +75,7 @@ final class Containers {
       while (true) {
         values.add(tuple.getClass().getField("_" + (values.size() + 1)).get(tuple));
       }
-    } catch (ReflectiveOperationException _) {
+    } catch (ReflectiveOperationException ignored) {
       return values.isEmpty() ? tuple : values;
     }
   }

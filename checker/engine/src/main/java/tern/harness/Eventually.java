@@ -37,7 +37,7 @@ final class Eventually<S, E> {
   private List<Ends<S, E>> check() {
     var names = wanted.stream().map(Property::name).toList();
     var demands = new Demands<S, E>(names, this::tasks, Guard.of(system)::action);
-    return Liveness.check(graph, demands, _ -> true).orElseThrow().ends();
+    return Liveness.check(graph, demands, unused -> true).orElseThrow().ends();
   }
 
   private List<Task> tasks(S state) {
@@ -88,7 +88,7 @@ final class Eventually<S, E> {
     for (int number = 0; number < graph.size(); number++) {
       var state = graph.state(number);
       try {
-        var _ = Guard.test(property.name(), property.test(), state);
+        var unused = Guard.test(property.name(), property.test(), state);
       } catch (Throwable e) {
         if (!Thrown.isViolation(e)) {
           throw e;

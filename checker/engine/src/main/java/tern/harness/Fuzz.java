@@ -52,7 +52,7 @@ public final class Fuzz<S, E> {
   private int steps = Plan.STEPS;
   private Strategy strategy = Strategy.GUIDED;
   private boolean untilFirst;
-  private LongConsumer progress = _ -> {};
+  private LongConsumer progress = unused -> {};
 
   private Fuzz(Function<List<Property<S>>, Replayer<S, E>> protocol, List<Property<S>> properties) {
     this.protocol = protocol;
@@ -242,7 +242,7 @@ public final class Fuzz<S, E> {
   }
 
   private Replayer<S, E> replayer() {
-    return replayer(goal -> goal.or(_ -> true)); // a goal is violated only if it throws
+    return replayer(goal -> goal.or(unused -> true)); // a goal is violated only if it throws
   }
 
   /// Returns a replayer that checks the `always` properties, and for each `sometimes` property the

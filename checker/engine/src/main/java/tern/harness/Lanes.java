@@ -95,7 +95,7 @@ public final class Lanes {
   /// Announces that a step sends a message. Call this for every message before drawing any row.
   public void sent(int step, int from, int to) {
     if (from != to) {
-      flights.computeIfAbsent(step, _ -> new ArrayList<>()).add(new Flight(from, to));
+      flights.computeIfAbsent(step, unused -> new ArrayList<>()).add(new Flight(from, to));
     }
   }
 

@@ -72,7 +72,7 @@ public final class Sampler<S, E> {
         schedule.violations.stream()
             .limit(1)
             .map(name -> {
-              var shrinker = new Shrinker(subject, name, steps, _ -> true);
+              var shrinker = new Shrinker(subject, name, steps, unused -> true);
               shrinker.shrink(Shrinker.STATES);
               return shrinker.schedule();
             });
@@ -83,7 +83,7 @@ public final class Sampler<S, E> {
                     .map(end -> Shrinker.without(steps, end, size)))
             .map(rest -> Shrinker.follow(subject, rest, this::isViolated));
     return Stream.concat(reduced, dropped)
-        .peek(_ -> subject.end())
+        .peek(unused -> subject.end())
         .filter(it -> it.size() < steps.size())
         .distinct()
         .map(rest -> replayer.observe(() -> Shrinker.follow(subject, rest, () -> false)));

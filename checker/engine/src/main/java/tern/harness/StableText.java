@@ -45,7 +45,7 @@ final class StableText<E> implements StepTexts<E> {
 
   static <N, M, E> Outline<N, M, E> outline() {
     return new Outline<>(
-        StableText::words, _ -> "", StableText::words, event -> oneLine(name(event)));
+        StableText::words, unused -> "", StableText::words, event -> oneLine(name(event)));
   }
 
   /// Returns an event's name. It equals [Names#stored] wherever that cannot depend on the JVM.
@@ -109,13 +109,15 @@ final class StableText<E> implements StepTexts<E> {
     Function<@Nullable Object, String> part = it -> format(it, own, depth);
     var value = Containers.toJdk(given);
     return switch (value) {
-      case Unreliable.OfProtocol<?>(var event, _) when own -> part.apply(event);
+      case Unreliable.OfProtocol<?> step when own -> part.apply(step.event());
       case Optional<?> optional -> optional.map(part).toString();
       case Record record when !own ->
           ComparedFields.isHandWritten(record.getClass())
               ? object(record, false, depth)
               : Names.call(record, part);
-      case Record _, Collection<?> _, Map<?, ?> _ -> Names.format(value, part);
+      case Record unused -> Names.format(value, part);
+      case Collection<?> unused -> Names.format(value, part);
+      case Map<?, ?> unused -> Names.format(value, part);
       case null -> Names.format(null, part);
       default -> object(value, own, depth);
     };

@@ -265,8 +265,8 @@ public final class Unreliable<S, N, M, E>
   @Override
   public String action(Act<E> act) {
     return switch (act) {
-      case OfProtocol<E>(var event, _) -> protocol.action(event);
-      case OfNetwork<E>(var fault, _, _) -> fault.action();
+      case OfProtocol<E> step -> protocol.action(step.event());
+      case OfNetwork<E> step -> step.fault().action();
     };
   }
 

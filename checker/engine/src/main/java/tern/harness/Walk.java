@@ -57,7 +57,7 @@ public final class Walk<S, N, M, E> {
   private Walk(NodeSystem<S, N, M, E> system, List<N> nodes) {
     this.system = Guard.of(system);
     this.nodes = List.copyOf(nodes);
-    this.links = this.system.links().stream().map(_ -> List.<Sent<M>>of()).toList();
+    this.links = this.system.links().stream().map(unused -> List.<Sent<M>>of()).toList();
     this.budget = List.copyOf(this.system.purse());
     this.initial = state();
   }

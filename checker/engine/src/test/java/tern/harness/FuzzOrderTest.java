@@ -154,7 +154,7 @@ class FuzzOrderTest {
     @Override
     public List<Move<String, Integer, String>> moves(int node, String value) {
       return shuffled(List.of(3, 1, 2), salt).stream()
-          .filter(_ -> node < 2 && value.isEmpty())
+          .filter(unused -> node < 2 && value.isEmpty())
           .map(it ->
               Move.<String, Integer, String>owed(
                   "Send", "sent", List.of(new Effect.Send<>(node, it + 3 * node))))
@@ -199,7 +199,7 @@ class FuzzOrderTest {
     @Override
     public List<Step<String, String>> steps(String now) {
       return List.of("di", "cy", "ann", "bob").stream()
-          .filter(_ -> now.length() < 10)
+          .filter(unused -> now.length() < 10)
           .map(it -> new Step<>("Elect", now + " " + it))
           .toList();
     }

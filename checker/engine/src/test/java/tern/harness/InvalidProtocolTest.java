@@ -29,7 +29,7 @@ class InvalidProtocolTest {
         BOTH_WAYS,
         List.of(),
         (node, value) -> node == 1 && value == 0 ? List.of(move) : List.of(),
-        _ -> List.of());
+        unused -> List.of());
   }
 
   private static TwoNodes causing(Effect<Object> effect) {
@@ -37,7 +37,7 @@ class InvalidProtocolTest {
   }
 
   private static TwoNodes idle(List<Link> links, List<Integer> purse) {
-    return new TwoNodes(links, purse, (_, _) -> List.of(), _ -> List.of());
+    return new TwoNodes(links, purse, (node, value) -> List.of(), unused -> List.of());
   }
 
   private static void assertMistake(String expected, Executable use) {
@@ -94,7 +94,7 @@ class InvalidProtocolTest {
             node + value == 0
                 ? List.of(Move.owed("Ask", 1, List.of(new Effect.Send<>(0, "ask"))))
                 : List.of(),
-        _ -> List.of(Move.owed("Answer", 1, List.of(new Effect.Send<>(0, answer)))));
+        unused -> List.of(Move.owed("Answer", 1, List.of(new Effect.Send<>(0, answer)))));
   }
 
   @Test
@@ -116,11 +116,11 @@ class InvalidProtocolTest {
   @Test
   @SuppressWarnings("NullAway") // that is the mistake
   void nullIsRefused() {
-    assertRefused("Machine returns null from steps()", new Machine<>(0, _ -> null));
-    assertRefused("Machine returns null from initial()", new Machine<>(null, _ -> List.of()));
+    assertRefused("Machine returns null from steps()", new Machine<>(0, unused -> null));
+    assertRefused("Machine returns null from initial()", new Machine<>(null, unused -> List.of()));
     assertRefused(
         "in Machine, the step Go has null as its next state",
-        new Machine<>(0, _ -> Machine.go(null)));
+        new Machine<>(0, unused -> Machine.go(null)));
     assertRefused("TwoNodes has a step whose event is null", moving(Move.owed(null, 1, List.of())));
     assertRefused("in TwoNodes, the step Warn sends null", causing(new Effect.Send<>(1, null)));
     assertRefused("TwoNodes returns null from purse()", idle(BOTH_WAYS, null));
@@ -128,7 +128,7 @@ class InvalidProtocolTest {
 
   @Test
   void twoPropertiesMustNotHaveOneName() {
-    var machine = new Machine<>(0, _ -> List.of());
+    var machine = new Machine<>(0, unused -> List.of());
     var expected = "two properties are named Sum";
     Property<Integer> small = always("Sum", n -> n < 9);
     var question = Question.<Integer, Integer>ofState("Sum", Question.Kind.REACH, n -> n == 0);

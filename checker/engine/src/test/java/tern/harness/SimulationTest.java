@@ -28,7 +28,7 @@ class SimulationTest {
   private final class Adder implements Simulation, AutoCloseable {
     private final IntConsumer effect;
     private Supplier<List<String>> steps = () -> List.of("One", "Hundred");
-    private IntPredicate leaks = _ -> false;
+    private IntPredicate leaks = unused -> false;
     private int sum;
 
     Adder(IntConsumer effect) {
@@ -66,7 +66,7 @@ class SimulationTest {
 
   private Fuzz<Adder, String> listing(Supplier<List<String>> steps) {
     return of(() -> {
-      var adder = new Adder(_ -> {});
+      var adder = new Adder(unused -> {});
       adder.steps = steps;
       return adder;
     });
@@ -94,7 +94,7 @@ class SimulationTest {
 
   @Test
   void aFailureThatDoesNotRecurIsReportedWithItsException() {
-    var result = adding(_ -> failOnce(100)).run();
+    var result = adding(unused -> failOnce(100)).run();
     assertFalse(found(result, "throws AssertionError").holds());
     assertSays(result, "AssertionError: lost update", "✗ throws", "is not deterministic");
   }
@@ -107,7 +107,7 @@ class SimulationTest {
 
   @Test
   void aSamplerKeepsAFailureThatDoesNotRecur() {
-    var schedule = adding(_ -> failOnce(3)).sampler().draw(1, 8);
+    var schedule = adding(unused -> failOnce(3)).sampler().draw(1, 8);
     assertEquals(List.of("throws AssertionError"), schedule.violated());
     assertSays(schedule, "lost update", "is not deterministic");
   }
@@ -158,7 +158,7 @@ class SimulationTest {
   @Test
   void aPropertyThatThrowsHidesNoOther() {
     var result =
-        adding(_ -> {})
+        adding(unused -> {})
             .check(
                 always("Ratio", it -> 1 / (it.sum - 1) < 2),
                 sometimes("Goal", it -> 1 / (it.sum - 100) > 1),
@@ -188,7 +188,7 @@ class SimulationTest {
         of(
                 () -> {
                   assertTrue(calls.incrementAndGet() < 20, "too many files");
-                  return new Adder(_ -> {});
+                  return new Adder(unused -> {});
                 })
             .run();
     assertSays(result, "too many files", "3,000 events");
@@ -198,7 +198,7 @@ class SimulationTest {
   void anExceptionFromCloseIsAViolationWithShrunkSteps() {
     var fuzz =
         of(() -> {
-          var adder = new Adder(_ -> {});
+          var adder = new Adder(unused -> {});
           adder.leaks = sum -> sum >= 200;
           return adder;
         });
@@ -225,7 +225,7 @@ class SimulationTest {
   @Test
   void runningOutOfMemoryKeepsTheViolationsOfTheSameRound() {
     var fuzz =
-        adding(_ -> {
+        adding(unused -> {
           if (calls.incrementAndGet() == 100) {
             throw new OutOfMemoryError("planted");
           }
@@ -241,7 +241,7 @@ class SimulationTest {
   @Test
   void aViolationIsKeptIfMemoryRunsOutWhileItIsShrunk() {
     var fuzz =
-        adding(_ -> {
+        adding(unused -> {
           if (calls.incrementAndGet() > 100) {
             throw new OutOfMemoryError("planted");
           }
@@ -259,9 +259,10 @@ class SimulationTest {
 
   @Test
   void twoPropertiesOfOneNameAreRefused() {
-    var fuzz = adding(_ -> {}).check(always("Sum", it -> it.sum < 300));
+    var fuzz = adding(unused -> {}).check(always("Sum", it -> it.sum < 300));
     for (Property<Adder> twin :
-        List.<Property<Adder>>of(sometimes("Sum", _ -> true), eventually("Sum", _ -> true))) {
+        List.<Property<Adder>>of(
+            sometimes("Sum", unused -> true), eventually("Sum", unused -> true))) {
       assertSays(assertThrows(IllegalArgumentException.class, () -> fuzz.check(twin)), "Sum");
     }
   }

@@ -15,7 +15,7 @@ class UnreliableTest {
     var ends = new TreeSet<String>();
     for (int state = 0; state < graph.size(); state++) {
       var successors = new ArrayList<Integer>();
-      graph.forEachStep(state, (_, next) -> successors.add(next));
+      graph.forEachStep(state, (event, next) -> successors.add(next));
       if (successors.isEmpty()) {
         ends.add(graph.state(state));
       }

@@ -50,7 +50,7 @@ public final class Cleanup {
     requireRunning();
     var process = builder.start();
     CHILDREN.add(process);
-    var _ = process.onExit().thenRun(() -> CHILDREN.remove(process));
+    var unused = process.onExit().thenRun(() -> CHILDREN.remove(process));
     return process;
   }
 
@@ -102,7 +102,7 @@ public final class Cleanup {
     try {
       deleteTree(temporary);
       TEMPORARY.remove(temporary);
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The final clean-up tries again, and reports a failure.
     }
   }
@@ -163,8 +163,8 @@ public final class Cleanup {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
     try {
-      var _ = process.waitFor(2, TimeUnit.SECONDS);
-    } catch (InterruptedException _) {
+      var unused = process.waitFor(2, TimeUnit.SECONDS);
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }

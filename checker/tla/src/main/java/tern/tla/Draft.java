@@ -46,7 +46,7 @@ public record Draft(Path file, Path draft) implements AutoCloseable {
   private void keepPermissions() throws IOException {
     try {
       Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(file));
-    } catch (UnsupportedOperationException _) {
+    } catch (UnsupportedOperationException ignored) {
       // The file system has no POSIX permissions.
     }
   }

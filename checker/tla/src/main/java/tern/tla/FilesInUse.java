@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Tracks the input and output files of one command, so that the command never overwrites an input,
 /// and two options never write the same file. The second of two conflicting uses throws a
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
 /// Files are tracked only on the command's thread. Pipes and other non-regular files never
 /// conflict.
 public final class FilesInUse {
-  private static final ScopedValue<FilesInUse> CURRENT = ScopedValue.newInstance();
+  private static final ThreadLocal<@Nullable FilesInUse> CURRENT = new ThreadLocal<>();
 
   private final List<Path> read = new ArrayList<>();
   private final List<Path> written = new ArrayList<>();
@@ -24,13 +25,20 @@ public final class FilesInUse {
   /// Runs `command` while tracking the files that it reads and writes, and returns its result.
   /// Files that other commands have used do not count.
   public static <T> T during(Supplier<T> command) {
-    return ScopedValue.where(CURRENT, new FilesInUse()).call(command::get);
+    var outer = CURRENT.get();
+    CURRENT.set(new FilesInUse());
+    try {
+      return command.get();
+    } finally {
+      CURRENT.set(outer);
+    }
   }
 
   /// Records a file that the command reads.
   public static void reading(Path file) {
-    if (CURRENT.isBound()) {
-      CURRENT.get().addRead(file);
+    var current = CURRENT.get();
+    if (current != null) {
+      current.addRead(file);
     }
   }
 
@@ -38,22 +46,24 @@ public final class FilesInUse {
   public static void reading(Path directory, String suffix) {
     try (var files = Files.newDirectoryStream(directory, "*" + suffix)) {
       files.forEach(FilesInUse::reading);
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The code that reads the files will report the error.
     }
   }
 
   /// Records a file that an option names as an output.
   public static void writing(Path file) {
-    if (CURRENT.isBound()) {
-      CURRENT.get().addWritten(file);
+    var current = CURRENT.get();
+    if (current != null) {
+      current.addWritten(file);
     }
   }
 
   /// Throws a [UserError] if the command has read `file`.
   public static void requireUnread(Path file) {
-    if (CURRENT.isBound()) {
-      CURRENT.get().read.forEach(input -> requireOther(input, file));
+    var current = CURRENT.get();
+    if (current != null) {
+      current.read.forEach(input -> requireOther(input, file));
     }
   }
 
@@ -95,7 +105,7 @@ public final class FilesInUse {
       return (Files.exists(first) && Files.exists(second) && Files.isSameFile(first, second))
           || (OutputFile.name(first).equalsIgnoreCase(OutputFile.name(second))
               && Files.isSameFile(OutputFile.directory(first), OutputFile.directory(second)));
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return false; // one of the paths cannot be resolved
     }
   }

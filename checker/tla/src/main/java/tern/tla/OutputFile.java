@@ -123,8 +123,8 @@ public final class OutputFile {
       var target = target(file);
       Cleanup.delete(Cleanup.temporaryFile(directory(target)));
       try {
-        var _ = Files.size(target);
-      } catch (NoSuchFileException _) {
+        var unused = Files.size(target);
+      } catch (NoSuchFileException ignored) {
         // The name is valid.
       }
     } catch (IOException e) {

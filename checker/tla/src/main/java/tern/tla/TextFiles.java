@@ -130,7 +130,7 @@ public final class TextFiles {
   public static String peek(Path file) {
     try {
       return new String(Files.readAllBytes(file), UTF_8);
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return "";
     }
   }
@@ -138,8 +138,8 @@ public final class TextFiles {
   /// Returns the reason for an I/O error, for use in a message that already names the file.
   public static String reason(IOException e) {
     return switch (e) {
-      case NoSuchFileException _ -> "it does not exist";
-      case AccessDeniedException _ -> "permission denied";
+      case NoSuchFileException unused -> "it does not exist";
+      case AccessDeniedException unused -> "permission denied";
       case FileSystemException f when f.getReason() != null -> f.getReason();
       default -> String.valueOf(e.getMessage());
     };

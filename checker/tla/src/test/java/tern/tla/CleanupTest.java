@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.RepeatedTest;
@@ -65,7 +67,7 @@ final class CleanupTest {
         var left = Files.newDirectoryStream(directory)) {
       assertEquals("", out.readLine());
       assertTrue(run.toHandle().destroy());
-      assertEquals("tern: interrupted\n", err.readAllAsString());
+      assertEquals("tern: interrupted\n", rest(err));
       assertTrue(run.waitFor(20, SECONDS));
       assertFalse(left.iterator().hasNext());
     }
@@ -97,9 +99,15 @@ final class CleanupTest {
       }
       assertTrue(run.waitFor(20, SECONDS));
       assertEquals(status, run.exitValue());
-      assertEquals(message, err.readAllAsString());
+      assertEquals(message, rest(err));
       assertFalse(Files.exists(directory));
       assertFalse(ProcessHandle.of(child).map(ProcessHandle::isAlive).orElse(false));
     }
+  }
+
+  private static String rest(Reader reader) throws IOException {
+    var text = new StringWriter();
+    reader.transferTo(text);
+    return text.toString();
   }
 }

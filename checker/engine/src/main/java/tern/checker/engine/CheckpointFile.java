@@ -123,7 +123,7 @@ public final class CheckpointFile implements AutoCloseable {
   private static boolean lock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock() != null;
-    } catch (OverlappingFileLockException _) {
+    } catch (OverlappingFileLockException ignored) {
       return false;
     }
   }
@@ -250,7 +250,7 @@ public final class CheckpointFile implements AutoCloseable {
   void rollBack() {
     try {
       channel.truncate(end);
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // Harmless: the next commit overwrites the leftover bytes.
     }
   }
@@ -264,7 +264,7 @@ public final class CheckpointFile implements AutoCloseable {
     close(channel);
     try {
       Files.deleteIfExists(path);
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The file stays, and a later attempt to resume from it is refused.
     }
   }
@@ -277,7 +277,7 @@ public final class CheckpointFile implements AutoCloseable {
   private static void close(FileChannel channel) {
     try {
       channel.close();
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // Nothing is lost: every commit was already synced.
     }
   }
@@ -289,9 +289,9 @@ public final class CheckpointFile implements AutoCloseable {
   /// Returns the reason for an I/O failure as a short phrase, for an error message.
   static String reason(IOException e) {
     return switch (e) {
-      case NoSuchFileException _ -> "no such file or directory";
-      case AccessDeniedException _ -> "permission denied";
-      case FileAlreadyExistsException _ -> "the file already exists";
+      case NoSuchFileException unused -> "no such file or directory";
+      case AccessDeniedException unused -> "permission denied";
+      case FileAlreadyExistsException unused -> "the file already exists";
       case FileSystemException f when f.getReason() != null -> String.valueOf(f.getReason());
       default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     };

@@ -150,7 +150,7 @@ public final class Checkpoints<N, M, E> {
       }
     } catch (IOException e) {
       fail(CheckpointFile.reason(e));
-    } catch (OutOfMemoryError _) {
+    } catch (OutOfMemoryError ignored) {
       fail("out of memory");
     } finally {
       synchronized (this) {
@@ -191,7 +191,7 @@ public final class Checkpoints<N, M, E> {
       while (ended < number && (open || begun >= number)) {
         wait();
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }

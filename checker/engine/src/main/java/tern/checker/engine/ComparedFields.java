@@ -1,12 +1,6 @@
 package tern.checker.engine;
 
 import java.io.IOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.CodeModel;
-import java.lang.classfile.MethodModel;
-import java.lang.classfile.Opcode;
-import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -21,7 +15,7 @@ import java.util.Set;
 /// Internal: this class may change with any release.
 public final class ComparedFields {
   private final Set<String> classes = new HashSet<>();
-  private final List<MethodModel> methods = new ArrayList<>();
+  private final List<MemberUses.Use> uses = new ArrayList<>();
   private final Set<String> called = new HashSet<>();
   private final Set<String> read = new HashSet<>();
 
@@ -60,29 +54,23 @@ public final class ComparedFields {
     var name = type.getName().replace('.', '/');
     classes.add(name);
     try (var file = type.getResourceAsStream("/" + name + ".class")) {
-      return file != null && methods.addAll(ClassFile.of().parse(file.readAllBytes()).methods());
-    } catch (IOException _) {
+      return file != null && uses.addAll(MemberUses.of(file.readAllBytes()));
+    } catch (IOException | RuntimeException ignored) {
       return false;
     }
   }
 
-  private void follow(String name) {
-    if (called.add(name)) {
-      methods.stream()
-          .filter(method -> method.methodName().equalsString(name))
-          .forEach(method -> method.code().ifPresent(this::scan));
+  private void follow(String method) {
+    if (!called.add(method)) {
+      return;
     }
-  }
-
-  private void scan(CodeModel code) {
-    for (var element : code) {
-      if (element instanceof FieldInstruction it
-          && it.opcode() == Opcode.GETFIELD
-          && classes.contains(it.owner().asInternalName())) {
-        read.add(it.name().stringValue());
-      } else if (element instanceof InvokeInstruction it
-          && classes.contains(it.owner().asInternalName())) {
-        follow(it.name().stringValue());
+    for (var use : uses) {
+      if (use.method().equals(method) && classes.contains(use.owner())) {
+        if (use.isField()) {
+          read.add(use.member());
+        } else {
+          follow(use.member());
+        }
       }
     }
   }

@@ -82,7 +82,7 @@ public final class Cursor<S, E> {
     if (!cache.isCatching()) {
       return false;
     }
-    expander.forEachStep((_, _, _, _) -> {});
+    expander.forEachStep((event, owed, next, changed) -> {});
     return !expander.thrown().isEmpty();
   }
 

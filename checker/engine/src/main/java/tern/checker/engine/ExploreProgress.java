@@ -5,7 +5,7 @@ package tern.checker.engine;
 @FunctionalInterface
 public interface ExploreProgress {
   /// A listener that ignores all reports.
-  ExploreProgress NONE = (_, _, _, _) -> {};
+  ExploreProgress NONE = (states, queued, transitions, depth) -> {};
 
   /// Reports the current counts.
   ///

@@ -40,7 +40,7 @@ final class Fingerprint {
     try {
       long hash = fingerprint.hash(value);
       return hash << FLAGS | fingerprint.flags | MODIFIABLE;
-    } catch (ConcurrentModificationException _) {
+    } catch (ConcurrentModificationException ignored) {
       throw changed("a collection that several states share is changed in place");
     }
   }

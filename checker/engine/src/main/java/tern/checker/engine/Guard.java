@@ -127,7 +127,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Trusted 
   @Override
   public List<Move<N, M, E>> moves(int node, N value) {
     var moves = watched("moves()", () -> system.moves(node, value), value, null);
-    moves.forEach(move -> check(node, move, _ -> false));
+    moves.forEach(move -> check(node, move, unused -> false));
     return moves;
   }
 

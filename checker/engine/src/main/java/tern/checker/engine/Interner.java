@@ -59,7 +59,7 @@ final class Interner<T> {
   /// Throws an [InvalidProtocolException] if any watched value has changed.
   void requireUnchanged() {
     for (int number = watched == null ? 0 : size(); number > 0; number--) {
-      var _ = value(number - 1);
+      var unused = value(number - 1);
     }
   }
 

@@ -19,7 +19,7 @@ final class PagedArray<T> {
   private final Object[] locks = new Object[LOCKS];
 
   PagedArray() {
-    Arrays.setAll(locks, _ -> new Object());
+    Arrays.setAll(locks, unused -> new Object());
   }
 
   @SuppressWarnings("unchecked")

@@ -60,16 +60,16 @@ final class PropertyEvaluator<S, N> {
 
   private void sort(Question<S, N> question, int place) {
     switch (question.scope()) {
-      case Question.OfNode<S, N> _ -> ofSome.set(place, question.kind() == Kind.REACH);
+      case Question.OfNode<S, N> unused -> ofSome.set(place, question.kind() == Kind.REACH);
       case Question.OfNodes<S, N>(var view) ->
           ofNodes.add(asked(place, new ViewAnswers<>(view, null)));
       case Question.WhenQuiet<S, N>(var view) ->
           whenQuiet.add(asked(place, new ViewAnswers<>(view, null)));
       case Question.OfSteps<S, N>(var start, var allows) ->
           ofSteps.add(asked(place, new ViewAnswers<>(start, allows)));
-      case Question.AtRest<S, N> _ -> atRest.set(place);
-      case Question.OfNodeAtRest<S, N> _ -> ofEachAtRest.set(place);
-      case Question.OfState<S, N> _ -> ofState.set(place);
+      case Question.AtRest<S, N> unused -> atRest.set(place);
+      case Question.OfNodeAtRest<S, N> unused -> ofEachAtRest.set(place);
+      case Question.OfState<S, N> unused -> ofState.set(place);
     }
   }
 

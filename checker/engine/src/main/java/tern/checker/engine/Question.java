@@ -95,7 +95,7 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
           case OfNodes<S, N>(var view) -> new OfNodes<>(seen.apply(view));
           case WhenQuiet<S, N>(var view) -> new WhenQuiet<>(seen.apply(view));
           case OfSteps<S, N>(var start, var allows) -> new OfSteps<>(seen.apply(start), allows);
-          case AtRest<S, N> _ -> new AtRest<>();
+          case AtRest<S, N> unused -> new AtRest<>();
           case OfState<S, N>(var test) -> new OfState<>(test);
         };
     return new Question<>(name, kind, wider);

@@ -35,7 +35,7 @@ final class Successors {
   Successors(VectorTree tree) {
     this.tree = tree;
     this.pairCaches = new PairCache[tree.places - 1];
-    Arrays.setAll(pairCaches, _ -> new PairCache());
+    Arrays.setAll(pairCaches, unused -> new PairCache());
     this.vectors = new int[PairBatch.MAX][tree.cells()];
   }
 

@@ -14,7 +14,7 @@ final class ThreadCache {
   ThreadCache(TransitionCache<?, ?, ?, ?> cache) {
     this.cache = cache;
     this.nodes = cache.nodeCount();
-    cache.links().forEach(_ -> receipts.add(new ResultCache<>()));
+    cache.links().forEach(unused -> receipts.add(new ResultCache<>()));
   }
 
   /// Returns the transitions that a channel's receiver can take when it receives a given message.

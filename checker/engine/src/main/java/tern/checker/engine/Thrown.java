@@ -23,9 +23,10 @@ public record Thrown(String property, Throwable exception, String origin) {
   /// if a class cannot be loaded, or if the JVM has run out of memory.
   public static boolean isViolation(Throwable e) {
     return switch (e) {
-      case InvalidProtocolException _ -> false;
-      case StackOverflowError _, ExceptionInInitializerError _ -> true;
-      case LinkageError _ -> e.getCause() instanceof ExceptionInInitializerError;
+      case InvalidProtocolException unused -> false;
+      case StackOverflowError unused -> true;
+      case ExceptionInInitializerError unused -> true;
+      case LinkageError unused -> e.getCause() instanceof ExceptionInInitializerError;
       default -> !(e instanceof VirtualMachineError);
     };
   }
@@ -45,7 +46,7 @@ public record Thrown(String property, Throwable exception, String origin) {
         + (shown.getMessage() == null ? "" : ": " + shown.getMessage())
         + Origin.frames(shown).stream()
             .filter(frame -> frame.getLineNumber() > 0)
-            .reduce((_, caller) -> caller)
+            .reduce((callee, caller) -> caller)
             .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
             .orElse("");
   }

@@ -74,7 +74,7 @@ final class TransitionCache<S, N, M, E> {
       moves.add(new PagedArray<>());
       told.add(new Table<>());
     }
-    links.forEach(_ -> receipts.add(new Table<>()));
+    links.forEach(unused -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
     tree = new VectorTree(nodeCount, nodeCount + links.size() + 1);
   }
@@ -276,7 +276,7 @@ final class TransitionCache<S, N, M, E> {
   /// messages ([Link#skips]). Channels that allow skipping are excluded, because a message sent on
   /// one can enable a transition of the receiver even while earlier messages are waiting.
   private boolean isSentFrom(int node, Effect<M> effect) {
-    return effect instanceof Effect.Send<M>(int link, _)
+    return effect instanceof Effect.Send<M>(int link, M unused)
         && links.get(link).from() == node
         && !skips(link);
   }

@@ -11,7 +11,7 @@ final class VectorWriter {
   VectorWriter(VectorTree tree) {
     this.tree = tree;
     this.pairCaches = new PairCache[tree.places - 1];
-    Arrays.setAll(pairCaches, _ -> new PairCache());
+    Arrays.setAll(pairCaches, unused -> new PairCache());
   }
 
   /// Compresses a state vector in which some elements have changed, and returns its root pair; see

@@ -290,7 +290,7 @@ public final class Walker<S, N, M, E> implements Subject {
   private boolean throwsInTold(Candidate step, int[] cells) {
     try {
       if (step.tells(shared.tables.cache.nodeCount())) {
-        var _ = step.next(shared.tables.cache, cells);
+        var unused = step.next(shared.tables.cache, cells);
       }
       return false;
     } catch (Throwable e) {

@@ -74,7 +74,7 @@ final class Worker<S, N, M, E> {
   /// Returns the questions that are false in a state.
   BitSet falses(long root, boolean initial) {
     expander.load(root);
-    check(initial, (_, _, next, _) -> judgeStep(next));
+    check(initial, (event, owed, next, changed) -> judgeStep(next));
     return falses.get(0, evaluator.size());
   }
 
@@ -138,7 +138,7 @@ final class Worker<S, N, M, E> {
   void forEachStep(long root, StepVisitor visitor) {
     expander.load(root);
     expander.forEachStep(
-        (event, _, next, changed) -> visitor.step(event, expander.root(next, changed)));
+        (event, owed, next, changed) -> visitor.step(event, expander.root(next, changed)));
   }
 
   /// Returns the first event that leads from one state to another. Both states are in compressed

@@ -197,7 +197,7 @@ class CheckpointTest {
   @Test
   void twoRunsDoNotShareAFile() {
     save(100);
-    try (var _ = CheckpointFile.open(file())) {
+    try (var unused = CheckpointFile.open(file())) {
       var e = assertThrows(CheckpointException.class, this::resume);
       assertEquals(file() + " is in use by another run", e.getMessage());
     }

@@ -47,7 +47,7 @@ class LostMessagesTest {
     var cursor = explore(List.of()).cursor();
     cursor.go(StateGraph.INITIAL);
     var owed = new TreeSet<String>();
-    cursor.forEachStep((event, isOwed, _) -> owed.add(cursor.event(event) + " " + isOwed));
+    cursor.forEachStep((event, isOwed, next) -> owed.add(cursor.event(event) + " " + isOwed));
     assertEquals(List.of("break false", "flip true"), List.copyOf(owed));
   }
 

@@ -34,7 +34,9 @@ class ManyQuestionsTest {
       case 5 -> new Question<>(name, INVARIANT, new Question.OfNodeAtRest<>(value::equals));
       case 6 ->
           new Question<>(
-              name, STEP, new Question.OfSteps<>(absent, (_, after) -> !after.contains(value)));
+              name,
+              STEP,
+              new Question.OfSteps<>(absent, (before, after) -> !after.contains(value)));
       default -> Question.ofState(name, INVARIANT, state -> !state.contains(value));
     };
   }
@@ -64,7 +66,8 @@ class ManyQuestionsTest {
   }
 
   private static StateGraph<List<Integer>, Integer> explore(CheckpointFile file, Limits limits) {
-    var checkpoints = new Checkpoints<>(file, TextEncoding.COUNTERS, Duration.ofDays(1), _ -> {});
+    var checkpoints =
+        new Checkpoints<>(file, TextEncoding.COUNTERS, Duration.ofDays(1), unused -> {});
     return new Explorer(1).explore(SYSTEM, QUESTIONS, limits, ExploreProgress.NONE, checkpoints);
   }
 
@@ -73,7 +76,8 @@ class ManyQuestionsTest {
     var questions = QUESTIONS.stream().filter(Question::isOfStates).toList();
     var graph = explore(questions);
     var outline =
-        new Outline<Integer, Void, Integer>(String::valueOf, _ -> "", _ -> "", String::valueOf);
+        new Outline<Integer, Void, Integer>(
+            String::valueOf, unused -> "", unused -> "", String::valueOf);
     assertEquals(
         IntStream.range(0, questions.size())
             .filter(i -> !graph.isTrue(i, StateGraph.INITIAL))

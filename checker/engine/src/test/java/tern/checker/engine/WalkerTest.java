@@ -13,7 +13,7 @@ import tern.checker.engine.fuzz.Plan;
 /// Compares the fuzzer with the explorer on random systems.
 class WalkerTest {
   private static final Outline<Integer, Integer, Integer> OUTLINE =
-      new Outline<>(String::valueOf, _ -> "", String::valueOf, String::valueOf);
+      new Outline<>(String::valueOf, unused -> "", String::valueOf, String::valueOf);
 
   @Test
   void aWalkerHasTheStatesAndStepsOfTheExplorer() {

@@ -75,7 +75,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
   }
 
   private static ExploreProgress progressLine(String name, Progress progress) {
-    return (states, queued, _, depth) ->
+    return (states, queued, transitions, depth) ->
         progress.show(
             () -> "%s: %,d states, %,d queued, depth %d".formatted(name, states, queued, depth));
   }

@@ -47,7 +47,7 @@ public record ApartFromClasses(Path module, @Nullable Path copies) implements Au
   private static boolean isUtf16(Path module) {
     try (var in = Files.newInputStream(module)) {
       return in.read() >= 0xfe; // both byte order marks begin with a byte that UTF-8 lacks
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return false; // TLC reports the error if it needs the module
     }
   }

@@ -111,7 +111,7 @@ final class ClassSide<S, E> implements GraphListener {
     if (graph.stopped().orElseThrow() != Stop.STATES || graph.size() > limits.get().states()) {
       return false;
     }
-    var _ = stages.apply(upTo(2L * graph.size()));
+    var unused = stages.apply(upTo(2L * graph.size()));
     return true;
   }
 
@@ -145,7 +145,7 @@ final class ClassSide<S, E> implements GraphListener {
 
   /// Returns the outcome of the comparison, given the verdict with which TLC ended.
   Outcome outcome(Verdict verdict) {
-    if (conformance == null && verdict instanceof Verdict.Failed(var fault, _)) {
+    if (conformance == null && verdict instanceof Verdict.Failed(var fault, var unused)) {
       throw new TlcException(fault, null);
     }
     return conformance == null && verdict instanceof Verdict.Cancelled

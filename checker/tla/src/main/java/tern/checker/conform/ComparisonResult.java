@@ -32,15 +32,17 @@ public record ComparisonResult(
   public long states() {
     return switch (graphs) {
       case Outcome.Equal(var certificate) -> certificate.states();
-      case Outcome.Different(_, int states) -> states;
+      case Outcome.Different(var unused, int states) -> states;
       case Outcome.Unfinished(int states) -> states;
-      case Outcome.Alone _ -> 0;
+      case Outcome.Alone unused -> 0;
     };
   }
 
   /// Returns the lines that describe the first difference; empty if none was found.
   public List<String> difference() {
-    return graphs instanceof Outcome.Different(var mismatch, _) ? story(mismatch) : List.of();
+    return graphs instanceof Outcome.Different(var mismatch, var unused)
+        ? story(mismatch)
+        : List.of();
   }
 
   /// Returns the lines that describe the spec's violation; empty if none was found.

@@ -5,7 +5,7 @@ package tern.checker.conform;
 @FunctionalInterface
 public interface ConformProgress {
   /// A callback that ignores the progress and never cancels.
-  ConformProgress NONE = (_, _) -> true;
+  ConformProgress NONE = (states, total) -> true;
 
   /// Reports progress, and returns whether the comparison should continue.
   ///

@@ -59,9 +59,9 @@ public final class Constants {
       Value value;
       Value other;
       try {
-        other = new ConfigParser(_ -> "", assignment.value()).parseValue();
+        other = new ConfigParser(unused -> "", assignment.value()).parseValue();
         value = new ByName<>().fields(record).getOrDefault(assignment.name(), other);
-      } catch (UserError | IllegalArgumentException _) {
+      } catch (UserError | IllegalArgumentException ignored) {
         continue; // Tern has no value for an operator, a model value, or some Java types
       }
       if (!other.equals(value)) {
@@ -86,11 +86,12 @@ public final class Constants {
   /// TLC rejects a minus sign and does not decode the backslash escapes of a string.
   private static boolean isLiteral(Value value) {
     return switch (value) {
-      case Bool _ -> true;
+      case Bool unused -> true;
       case Int integer -> integer.number() >= 0;
       case Str string -> !string.toString().contains("\\");
       case SetOf set -> set.elements().stream().allMatch(Constants::isLiteral);
-      case Tuple _, Fn _ -> false;
+      case Tuple unused -> false;
+      case Fn unused -> false;
     };
   }
 

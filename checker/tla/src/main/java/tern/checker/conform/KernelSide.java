@@ -85,7 +85,7 @@ final class KernelSide<S, E> {
   /// Adds the state with this number, and its outgoing steps, to the graph's hash. Use this instead
   /// of `takeSteps` when only the hash is needed.
   void addToHash(int number) {
-    take(number, (_, _) -> {});
+    take(number, (call, next) -> {});
   }
 
   private void take(int number, StateGraph.StepVisitor<E> visitor) {
@@ -162,7 +162,7 @@ final class KernelSide<S, E> {
   }
 
   private String label(E event) {
-    return labels.computeIfAbsent(event, _ -> action(event).toString());
+    return labels.computeIfAbsent(event, unused -> action(event).toString());
   }
 
   private Value translate(int number) {

@@ -48,11 +48,11 @@ public final class MismatchStory {
     switch (mismatch) {
       case Mismatch.Beginning beginning -> story.beginning(beginning);
       case Mismatch.Violation violation -> story.violation(violation);
-      case Mismatch.Steps(var path, _, var extra) -> {
+      case Mismatch.Steps(var path, var unused, var extra) -> {
         story.path(start, path);
         extra.forEach(story::extra);
       }
-      case Mismatch.Truth(var path, _, var predicate, var spec, var kernel) -> {
+      case Mismatch.Truth(var path, var unused, var predicate, var spec, var kernel) -> {
         story.path(start, path);
         story.lines.add(
             predicate
@@ -64,7 +64,7 @@ public final class MismatchStory {
                 + java
                 + ".");
       }
-      case Mismatch.Unevaluated(var path, _, var problem) -> {
+      case Mismatch.Unevaluated(var path, var unused, var problem) -> {
         story.path(start, path);
         story.lines.add("TLC cannot evaluate the spec in this state:");
         problem.lines().forEach(line -> story.lines.add("  " + line.strip()));

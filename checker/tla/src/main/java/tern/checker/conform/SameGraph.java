@@ -46,8 +46,8 @@ public final class SameGraph {
     var sides = protocol.getClass().getSimpleName() + " and " + module.getFileName();
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
-      case Outcome.Different _ -> throw new AssertionError(result.text(sides));
-      case Outcome.Alone _, Outcome.Unfinished _ ->
+      case Outcome.Different unused -> throw new AssertionError(result.text(sides));
+      default ->
           throw new IllegalStateException(
               "%s fill the heap after %,d equal states: bound every counter and list on both sides"
                   .formatted(sides, result.states()));

@@ -44,7 +44,7 @@ public final class SpecComparison<S, E> {
       Path module,
       Translation<S, E> translation,
       List<Property<S>> required) {
-    var _ = Check.of(protocol); // throws if the protocol is not pure
+    var unused = Check.of(protocol); // throws if the protocol is not pure
     this.protocol = protocol;
     this.module = module;
     this.translation = translation;
@@ -108,7 +108,7 @@ public final class SpecComparison<S, E> {
     var timer = new CompletableFuture<Boolean>();
     var spec = new TlcSpec(module, config.text());
     try (var run = TlcRun.start(tlc, spec, side, config.checksDeadlock())) {
-      var _ =
+      var unused =
           timer
               .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
               .thenRun(run::cancel);
@@ -133,7 +133,9 @@ public final class SpecComparison<S, E> {
       case Verdict.TemporalViolated(var names, var behaviour) ->
           new Mismatch.Violation(names, behaviour);
       case Verdict.Deadlock(var behaviour) -> new Mismatch.Violation(List.of(), behaviour);
-      case Verdict.Holds _, Verdict.Failed _, Verdict.Cancelled _ -> null;
+      case Verdict.Holds unused -> null;
+      case Verdict.Failed unused -> null;
+      case Verdict.Cancelled unused -> null;
     };
   }
 }

@@ -34,14 +34,16 @@ final class BugProbes {
     return suspects.stream()
         .filter(it ->
             jar.equals(TlcJar.bundled())
-                || ANSWERS.computeIfAbsent(new Question(jar, it.bug()), _ -> has(jar, it.bug())))
+                || ANSWERS.computeIfAbsent(
+                    new Question(jar, it.bug()), unused -> has(jar, it.bug())))
         .map(it -> new TlcWarning(it.module(), it.line(), it.bug().construct(), it.bug().issue()))
         .toList();
   }
 
   private static boolean has(TlcJar jar, KnownBug bug) {
     Path directory = Cleanup.temporaryDirectory();
-    try (TlcRun run = TlcRun.start(jar, spec(bug, directory), TlcOptions.workers(1), _ -> {})) {
+    try (TlcRun run =
+        TlcRun.start(jar, spec(bug, directory), TlcOptions.workers(1), unused -> {})) {
       Verdict verdict = run.awaitVerdict();
       // An unexpected failure does not show that TLC has the fix.
       return isWrong(bug, verdict) || (verdict instanceof Verdict.Failed && !REFUSED.contains(bug));

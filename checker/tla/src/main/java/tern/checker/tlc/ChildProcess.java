@@ -108,7 +108,7 @@ final class ChildProcess implements AutoCloseable {
     try {
       process.waitFor();
       stderrReader.join();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
     return new Fault(Fault.Kind.SYSTEM, errors.explain(process.exitValue()), List.of());
@@ -125,7 +125,7 @@ final class ChildProcess implements AutoCloseable {
     while (process.isAlive()) {
       try {
         process.waitFor();
-      } catch (InterruptedException _) {
+      } catch (InterruptedException ignored) {
         interrupted = true;
       }
     }

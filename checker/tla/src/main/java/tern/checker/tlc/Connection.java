@@ -39,7 +39,7 @@ final class Connection {
     open.put(number, question);
     try {
       child.frames().send(head, body);
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The child has exited. The receiving thread then fails all open requests with the reason.
     }
     TlcException ended = end;
@@ -70,7 +70,7 @@ final class Connection {
                   new TlcException(fault, state < 0 ? null : question.states().get(state)));
         }
       }
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The child was killed in the middle of a frame.
     }
     TlcException ended = new TlcException(child.exitFault(), null);

@@ -29,7 +29,7 @@ final class ErrorOutput {
   void read(BufferedReader stderr) {
     try (stderr) {
       stderr.lines().filter(NOISE.asMatchPredicate().negate()).forEach(this::add);
-    } catch (IOException | UncheckedIOException _) {
+    } catch (IOException | UncheckedIOException ignored) {
       // The child was killed; the lines read so far are enough.
     }
   }

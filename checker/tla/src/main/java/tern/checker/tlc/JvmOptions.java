@@ -72,7 +72,9 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     // Objects that survive a collection belong to the spec or to a state, so promote them
     // immediately.
     arguments.add("-XX:MaxTenuringThreshold=0");
-    arguments.add("--sun-misc-unsafe-memory-access=allow");
+    if (Runtime.version().feature() >= 23) { // earlier JVMs refuse the option
+      arguments.add("--sun-misc-unsafe-memory-access=allow");
+    }
     if (megabytes > 0) {
       // A caller's limit may exceed the machine's memory, so the heap does not start at the limit.
       arguments.add("-Xms" + Math.min(megabytes, HEAP_MEGABYTES) + "m");
@@ -99,7 +101,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     try {
       return Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"))
           .contains("[madvise]");
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return false;
     }
   }

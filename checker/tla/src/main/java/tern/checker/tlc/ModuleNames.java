@@ -36,7 +36,7 @@ public final class ModuleNames {
       return name.kind == TLAplusParserConstants.IDENTIFIER
           && name.image.equals(word)
           && !BUILT_IN.contains(word);
-    } catch (TokenMgrError _) {
+    } catch (TokenMgrError ignored) {
       return false;
     }
   }

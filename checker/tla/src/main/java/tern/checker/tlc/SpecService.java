@@ -59,7 +59,7 @@ public final class SpecService implements AutoCloseable {
         throw new TlcException(Fault.read(reply), null);
       }
       return new SpecService(child, threads, SpecHeading.read(reply), Suspect.read(reply));
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       Fault fault = child.exitFault();
       child.close();
       throw new TlcException(fault, null);

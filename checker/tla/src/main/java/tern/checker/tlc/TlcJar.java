@@ -63,7 +63,7 @@ public record TlcJar(Path path) {
         new URLClassLoader(
             new URL[] {path.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
       return String.valueOf(version(loader)).replaceFirst("^Version ", "");
-    } catch (IOException | ReflectiveOperationException | LinkageError _) {
+    } catch (IOException | ReflectiveOperationException | LinkageError ignored) {
       return "unknown";
     }
   }
@@ -71,7 +71,7 @@ public record TlcJar(Path path) {
   private static Object version(ClassLoader tlc) throws ReflectiveOperationException {
     try {
       return tlc.loadClass("tlc2.TLCGlobals$Version").getMethod("get").invoke(null);
-    } catch (ClassNotFoundException _) {
+    } catch (ClassNotFoundException ignored) {
       return tlc.loadClass("tlc2.TLCGlobals").getField("versionOfTLC").get(null);
     }
   }

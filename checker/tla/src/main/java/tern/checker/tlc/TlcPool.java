@@ -41,7 +41,7 @@ public final class TlcPool implements AutoCloseable {
 
   /// Starts TLC with one worker in a pooled JVM, and streams the state graph to `graph`.
   public TlcRun start(TlcSpec spec, GraphListener graph) {
-    return start(spec, TlcOptions.workers(1), _ -> {}, graph);
+    return start(spec, TlcOptions.workers(1), unused -> {}, graph);
   }
 
   /// Starts TLC with one worker in a pooled JVM, whose heap is sized for a model with `states`
@@ -49,7 +49,7 @@ public final class TlcPool implements AutoCloseable {
   ///
   /// @param graph receives the state graph; null if the graph is not needed
   public TlcRun startSized(TlcSpec spec, long states, @Nullable GraphListener graph) {
-    return start(spec, new TlcOptions(1, false, JvmOptions.heapFor(states)), _ -> {}, graph);
+    return start(spec, new TlcOptions(1, false, JvmOptions.heapFor(states)), unused -> {}, graph);
   }
 
   private TlcRun start(

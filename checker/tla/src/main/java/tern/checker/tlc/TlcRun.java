@@ -59,7 +59,8 @@ public final class TlcRun implements AutoCloseable {
   /// @param deadlocks whether a state without successors is an error
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph, boolean deadlocks) {
     ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(1, 0, false));
-    return start(child, ChildProcess::close, spec, new TlcOptions(1, deadlocks, 0), _ -> {}, graph);
+    return start(
+        child, ChildProcess::close, spec, new TlcOptions(1, deadlocks, 0), unused -> {}, graph);
   }
 
   /// Starts TLC in a child JVM whose working directory already holds the spec's configuration. When
@@ -82,7 +83,7 @@ public final class TlcRun implements AutoCloseable {
 
   /// Runs TLC to completion and returns its result.
   public static TlcResult run(TlcJar jar, TlcSpec spec, TlcOptions options) {
-    try (TlcRun run = start(jar, spec, options, _ -> {})) {
+    try (TlcRun run = start(jar, spec, options, unused -> {})) {
       return run.await();
     }
   }
@@ -177,7 +178,7 @@ public final class TlcRun implements AutoCloseable {
           return partialResult(new Verdict.Cancelled());
         }
       }
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The child exited in the middle of a frame.
     }
     return partialResult(

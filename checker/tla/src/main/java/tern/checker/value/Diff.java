@@ -74,8 +74,7 @@ public final class Diff {
           mappings.put(fn.shape().key(i), fn.value(i));
         }
       }
-      case Bool _, Int _, Str _, SetOf _ ->
-          throw new IllegalArgumentException("not a function: " + function);
+      default -> throw new IllegalArgumentException("not a function: " + function);
     }
     return mappings;
   }

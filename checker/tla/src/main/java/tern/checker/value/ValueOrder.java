@@ -16,18 +16,18 @@ final class ValueOrder {
       case SetOf x when b instanceof SetOf y -> sets(x, y);
       case Tuple x when b instanceof Tuple y -> tuples(x, y);
       case Fn x when b instanceof Fn y -> functions(x, y);
-      case Bool _, Int _, Str _, SetOf _, Tuple _, Fn _ -> Integer.compare(kind(a), kind(b));
+      default -> Integer.compare(kind(a), kind(b));
     };
   }
 
   private static int kind(Value value) {
     return switch (value) {
-      case Bool _ -> 0;
-      case Int _ -> 1;
-      case Str _ -> 2;
-      case SetOf _ -> 3;
-      case Tuple _ -> 4;
-      case Fn _ -> 5;
+      case Bool unused -> 0;
+      case Int unused -> 1;
+      case Str unused -> 2;
+      case SetOf unused -> 3;
+      case Tuple unused -> 4;
+      case Fn unused -> 5;
     };
   }
 

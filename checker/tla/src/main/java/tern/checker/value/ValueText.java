@@ -12,7 +12,8 @@ final class ValueText {
 
   private static void write(Value value, StringBuilder text) {
     switch (value) {
-      case Bool _, Int _ -> text.append(value);
+      case Bool unused -> text.append(value);
+      case Int unused -> text.append(value);
       case Str string -> quote(string.text(), text);
       case SetOf set -> {
         text.append('{');

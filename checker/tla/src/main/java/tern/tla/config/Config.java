@@ -109,7 +109,9 @@ public record Config(
     boolean word = (old instanceof Str || old instanceof Fn) && !text.startsWith("\"");
     return with(
         name,
-        word ? Value.of(text) : new ConfigParser(_ -> Excerpt.of(assignment), text).parseValue());
+        word
+            ? Value.of(text)
+            : new ConfigParser(unused -> Excerpt.of(assignment), text).parseValue());
   }
 
   /// Returns a copy in which missing constants take their values from `defaults`. In the copy, the
@@ -177,9 +179,12 @@ public record Config(
   /// Whether a value can be written directly in a `.cfg` file.
   private static boolean isPlain(Value value) {
     return switch (value) {
-      case Bool _, Int _, Str _ -> true;
+      case Bool unused -> true;
+      case Int unused -> true;
+      case Str unused -> true;
       case SetOf set -> set.elements().stream().allMatch(Config::isPlain);
-      case Tuple _, Fn _ -> false;
+      case Tuple unused -> false;
+      case Fn unused -> false;
     };
   }
 
@@ -206,12 +211,13 @@ public record Config(
 
   private static String type(Value value) {
     return switch (value) {
-      case Bool _ -> "a boolean";
-      case Int _ -> "a number";
-      case Str _ -> "a string";
+      case Bool unused -> "a boolean";
+      case Int unused -> "a number";
+      case Str unused -> "a string";
       case SetOf set when set.size() == 0 -> "a set";
       case SetOf set -> "a set containing " + type(set.elements().getFirst());
-      case Tuple _, Fn _ -> "a function";
+      case Tuple unused -> "a function";
+      case Fn unused -> "a function";
     };
   }
 }

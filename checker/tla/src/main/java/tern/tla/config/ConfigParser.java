@@ -35,7 +35,7 @@ public final class ConfigParser {
   /// @param place maps a line number to the location that begins an error message; line 0 stands
   ///   for the whole file
   public ConfigParser(IntFunction<String> place, String text) {
-    this(place, text, _ -> null);
+    this(place, text, unused -> null);
   }
 
   /// Creates a parser that accepts substitutions, `Constant <- Operator`, and gives the constant
@@ -206,7 +206,7 @@ public final class ConfigParser {
   private Value number(ConfigToken token) {
     try {
       return Value.of(Integer.parseInt(token.text()));
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       throw error(token, "not a 32-bit integer: " + token.shown());
     }
   }

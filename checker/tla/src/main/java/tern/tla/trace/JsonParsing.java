@@ -120,7 +120,7 @@ record JsonParsing(String file, String text) {
     try {
       JSON.readTree(line);
       return true;
-    } catch (JacksonException _) {
+    } catch (JacksonException ignored) {
       return false;
     }
   }

@@ -76,7 +76,7 @@ public final class LogReader {
     }
     try {
       in.reset();
-    } catch (IOException _) { // only white space can exhaust the lookahead
+    } catch (IOException ignored) { // only white space can exhaust the lookahead
       throw new BadTrace(file, 1, "the file is empty");
     }
     in.mark(0); // lets the stream drop what it has read

@@ -34,7 +34,7 @@ public final class LooseValue {
         yield fitting.equals(list.elements()) ? value : Value.tuple(fitting);
       }
       case Form.MapOf(Form keys, Form values) when Fields.isFunction(value) ->
-          function(value, key -> key(keys, key), (_, mapped) -> fit(values, mapped));
+          function(value, key -> key(keys, key), (key, mapped) -> fit(values, mapped));
       case Form.RecordOf fields when StateForm.isRecord(value) ->
           function(value, name -> name, (name, field) -> fit(StateForm.field(fields, name), field));
       case Form.OneOf union when StateForm.isRecord(value) ->

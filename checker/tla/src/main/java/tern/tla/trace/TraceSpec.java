@@ -27,7 +27,7 @@ public record TraceSpec(
 
   /// Creates a description of a spec whose parameter names are unknown.
   public TraceSpec(Map<String, Form> variables, Predicate<String> actions) {
-    this(variables, actions, _ -> List.of());
+    this(variables, actions, unused -> List.of());
   }
 
   boolean isVariable(String name) {

@@ -220,7 +220,7 @@ public final class ValueReader {
     String digits = text.substring(start, Math.min(position, start + 40));
     try {
       return Value.of(Integer.parseInt(digits));
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       String rest = position > start + 40 ? "..." : "";
       throw new BadText(start, "not a 32-bit integer: " + digits + rest);
     }

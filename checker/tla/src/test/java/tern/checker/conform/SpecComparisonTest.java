@@ -104,7 +104,7 @@ final class SpecComparisonTest {
     var module = spec(UP_TO_THREE + "Small == x < 3", "");
     Files.delete(directory.resolve("Count.cfg"));
     Property<State> right = always("Small", state -> state.x() < 3);
-    var weak = count(3, List.of(always("Small", _ -> true)));
+    var weak = count(3, List.of(always("Small", unused -> true)));
     var outcome = SameGraph.of(weak, module, new ByName<>(), List.of(right));
     assertEquals(
         List.of(
@@ -165,7 +165,7 @@ final class SpecComparisonTest {
         "the spec defines no state predicate Small",
         assertThrows(
                 TlcException.class,
-                () -> SameGraph.require(count(3), module, always("Small", _ -> true)))
+                () -> SameGraph.require(count(3), module, always("Small", unused -> true)))
             .getMessage());
   }
 

@@ -77,7 +77,7 @@ public final class Campaign {
       fuzzers.forEach(fuzzer -> fuzzer.corpus.clear());
       replay.clear();
       subject.tidy();
-      var _ = handOver(enough);
+      var unused = handOver(enough);
       throw e;
     } finally {
       subject.end();

@@ -144,7 +144,8 @@ final class CorpusReplay {
     steps++;
     current = trail;
     for (var name : subject.violated()) {
-      hits.computeIfAbsent(name, _ -> new Hit(name, trail.schedule(), 0, subject.exception(name)));
+      hits.computeIfAbsent(
+          name, unused -> new Hit(name, trail.schedule(), 0, subject.exception(name)));
     }
     return new Position(trail, subject.save());
   }

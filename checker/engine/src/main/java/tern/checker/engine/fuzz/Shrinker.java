@@ -135,7 +135,7 @@ public final class Shrinker {
     }
     var events = Set.copyOf(best);
     search(choice -> choice.owed() || events.contains(choice.name()), costs(), states);
-    return search(_ -> true, null, states);
+    return search(unused -> true, null, states);
   }
 
   /// Mutates the schedule at random, keeping variants that still violate the property, until many

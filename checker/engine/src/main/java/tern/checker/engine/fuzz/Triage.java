@@ -77,7 +77,7 @@ public final class Triage {
     spent.merge(name, (long) REDUCTION, Long::sum);
     // First shorten the schedule without regard to the violation's cause. Otherwise, steps might be
     // kept only because they avoid a known cause, and a duplicate would look like a new violation.
-    var dropping = new Shrinker(subject, name, hit.schedule(), _ -> true);
+    var dropping = new Shrinker(subject, name, hit.schedule(), unused -> true);
     dropping.drop();
     var needed = dropping.schedule();
     if (!other.test(needed)

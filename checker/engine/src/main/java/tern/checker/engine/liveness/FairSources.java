@@ -49,6 +49,6 @@ final class FairSources {
               + MAX
               + " weak fairness conditions: use fewer actions or ranks");
     }
-    return bits.computeIfAbsent(of, _ -> 1L << bits.size());
+    return bits.computeIfAbsent(of, unused -> 1L << bits.size());
   }
 }

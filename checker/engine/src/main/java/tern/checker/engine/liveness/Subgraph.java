@@ -67,7 +67,7 @@ final class Subgraph {
     for (int node = 0; node < states.length; node++) {
       cursor.go(states[node]);
       for (var task : tasks.apply(cursor.state())) {
-        nodes.computeIfAbsent(task, _ -> new BitSet()).set(node);
+        nodes.computeIfAbsent(task, unused -> new BitSet()).set(node);
       }
     }
     return nodes;

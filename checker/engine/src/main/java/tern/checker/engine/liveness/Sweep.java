@@ -40,7 +40,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     try {
       Components.find(this, this);
       return true;
-    } catch (Stopped _) {
+    } catch (Stopped ignored) {
       return false;
     }
   }

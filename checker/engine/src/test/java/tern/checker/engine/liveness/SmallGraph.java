@@ -50,7 +50,8 @@ record SmallGraph(
   SmallGraph with(Map<String, List<Integer>> statesOfTasks) {
     var byState = new TreeMap<Integer, List<String>>();
     statesOfTasks.forEach((task, states) ->
-        states.forEach(state -> byState.computeIfAbsent(state, _ -> new ArrayList<>()).add(task)));
+        states.forEach(
+            state -> byState.computeIfAbsent(state, unused -> new ArrayList<>()).add(task)));
     return new SmallGraph(edges, byState, quiet, dead);
   }
 
@@ -113,7 +114,7 @@ record SmallGraph(
   }
 
   Liveness<Integer, Edge> check() {
-    return Liveness.check(explore(), demands(), _ -> true).orElseThrow();
+    return Liveness.check(explore(), demands(), unused -> true).orElseThrow();
   }
 
   Ends<Integer, Edge> ends(String property) {

@@ -111,7 +111,7 @@ final class ActionSplitter {
       for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
         bindings.add(next);
       }
-    } catch (TLCRuntimeException | EvalException _) {
+    } catch (TLCRuntimeException | EvalException ignored) {
       // The quantified set depends on the state, so this disjunct cannot be split.
       whole(exists, scope);
       return;

@@ -90,7 +90,7 @@ final class Answers {
 
   private void evaluate(String name, ByteWriter out) {
     encoder.begin(out);
-    encoder.write(guarded(-1, _ -> spec.constant(name)));
+    encoder.write(guarded(-1, unused -> spec.constant(name)));
   }
 
   /// Writes a random behaviour from a random initial state. Each step tries the actions in cyclic

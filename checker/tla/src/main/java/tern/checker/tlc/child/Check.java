@@ -68,7 +68,7 @@ final class Check {
     Thread progress =
         Thread.ofPlatform()
             .daemon()
-            .uncaughtExceptionHandler((_, _) -> {})
+            .uncaughtExceptionHandler((failed, cause) -> {})
             .start(this::sendProgress);
     int code = tlc.process();
     end(progress);
@@ -125,7 +125,7 @@ final class Check {
           frames.send(out);
         }
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       // The check has ended.
     } catch (IOException gone) {
       throw new UncheckedIOException("cannot write to the parent process", gone);
@@ -176,7 +176,7 @@ final class Check {
   private FaultException unreadable() {
     FaultException reported = failure("TLC read the spec but did not start to check it");
     try {
-      LoadedSpec _ = LoadedSpec.read(head, workers);
+      LoadedSpec unused = LoadedSpec.read(head, workers);
       return reported;
     } catch (FaultException failure) {
       return failure;

@@ -39,7 +39,7 @@ public final class ChildMain {
         .addShutdownHook(
             new Thread(() -> Console.error().ifPresent(System.err::println), "report"));
     // The parent would wait for ever for the results of a thread that has died.
-    Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
       System.err.println(failure);
       exit(1);
     });
@@ -68,7 +68,7 @@ public final class ChildMain {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);
       }
-    } catch (IOException | UncheckedIOException _) {
+    } catch (IOException | UncheckedIOException ignored) {
       // The parent is deleting the directory too, or it cannot be deleted. Neither can be helped.
     }
   }

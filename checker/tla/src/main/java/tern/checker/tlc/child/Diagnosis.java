@@ -80,7 +80,7 @@ final class Diagnosis {
 
   private Optional<Fault> faultOf(Function<ITool, ?> evaluation) {
     try {
-      Object _ = evaluation.apply(tool);
+      Object unused = evaluation.apply(tool);
       return Optional.empty();
     } catch (RuntimeException | StackOverflowError failure) {
       return Optional.of(Faults.evaluating(failure, Faults.stackOf(tool, evaluation)));

@@ -40,7 +40,7 @@ final class Faults {
     String message = message(failure);
     Kind kind =
         switch (failure) {
-          case OutOfMemoryError _ -> Kind.SYSTEM;
+          case OutOfMemoryError unused -> Kind.SYSTEM;
           default -> isAssertion(code(failure)) ? Kind.ASSERTION : Kind.EVALUATION;
         };
     return new Fault(kind, message, spots.isEmpty() ? spots(message) : spots);
@@ -51,9 +51,9 @@ final class Faults {
   static List<Spot> stackOf(ITool tool, Function<ITool, ?> failing) {
     CallStackTool recorder = new CallStackTool(tool);
     try {
-      Object _ = failing.apply(recorder);
+      Object unused = failing.apply(recorder);
       return List.of();
-    } catch (TLCRuntimeException | EvalException | StackOverflowError _) {
+    } catch (TLCRuntimeException | EvalException | StackOverflowError ignored) {
       // The failure is expected; the recorded call stack is the result.
     }
     return spots(recorder.toString());
@@ -112,9 +112,9 @@ final class Faults {
   static String message(Throwable failure) {
     String message = failure.getMessage();
     return switch (failure) {
-      case StackOverflowError _ ->
+      case StackOverflowError unused ->
           "stack overflow while evaluating the spec: a recursion is too deep or does not end";
-      case OutOfMemoryError _ -> "out of memory";
+      case OutOfMemoryError unused -> "out of memory";
       default ->
           message == null || message.isBlank() ? failure.toString() : simplify(message.strip());
     };

@@ -31,7 +31,7 @@ final class Inbox {
       for (ByteReader next = frames.receive(); next != null; next = frames.receive()) {
         unread.add(next);
       }
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The parent exited in the middle of a frame.
     }
     ChildMain.exit(0);

@@ -27,7 +27,7 @@ final class Messages {
     }
     try {
       BundledRecorder.install();
-    } catch (LinkageError _) {
+    } catch (LinkageError ignored) {
       OtherRecorder.install();
     }
   }
@@ -58,7 +58,7 @@ final class Messages {
   /// such message.
   private static List<String> last(int code) {
     return with(code)
-        .reduce((_, later) -> later)
+        .reduce((earlier, later) -> later)
         .map(message -> message.parameters().stream().map(String::valueOf).toList())
         .orElse(List.of());
   }

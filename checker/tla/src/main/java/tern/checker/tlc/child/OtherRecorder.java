@@ -17,7 +17,7 @@ final class OtherRecorder implements InvocationHandler {
       Class<?> type = Class.forName("tlc2.output.IMessagePrinterRecorder");
       Object recorder =
           Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new OtherRecorder());
-      Object _ = MP.class.getMethod("setRecorder", type).invoke(null, recorder);
+      Object unused = MP.class.getMethod("setRecorder", type).invoke(null, recorder);
     } catch (ReflectiveOperationException failure) {
       throw new LinkageError("a message recorder (" + failure + ")", failure);
     }

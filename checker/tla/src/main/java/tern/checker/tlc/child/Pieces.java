@@ -42,7 +42,7 @@ final class Pieces {
         case OpApplNode call -> ofCall(call, bound);
         default -> List.of(node);
       };
-    } catch (RuntimeException | StackOverflowError _) {
+    } catch (RuntimeException | StackOverflowError ignored) {
       // A set or an argument depends on the state, or the operator is recursive.
       return List.of(node);
     }

@@ -82,7 +82,7 @@ final class Sany {
           Kind.PARSE,
           simplify((output.size() > 0 ? output : log).toString(StandardCharsets.UTF_8)),
           List.of(new Spot(module, at.beginLine, at.beginColumn)));
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return null;
     } finally {
       ToolIO.out = out;
@@ -93,7 +93,7 @@ final class Sany {
   private static boolean beginsModule(File file) {
     try {
       return Files.readString(file.toPath(), StandardCharsets.ISO_8859_1).contains("MODULE");
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return true;
     }
   }
@@ -136,7 +136,7 @@ final class Sany {
   private static String[] aborts(Errors errors) {
     try {
       return errors.getAborts();
-    } catch (NoSuchMethodError _) {
+    } catch (NoSuchMethodError ignored) {
       return new String[0];
     }
   }

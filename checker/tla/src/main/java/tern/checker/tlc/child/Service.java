@@ -52,7 +52,7 @@ final class Service {
       }
     } catch (IOException gone) {
       throw new UncheckedIOException("cannot write to the parent process", gone);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }

@@ -53,7 +53,7 @@ final class SpecTree {
 
   private void note(OpApplNode call) {
     calls.add(call);
-    byOpcode.computeIfAbsent(opcode(call), _ -> new ArrayList<>()).add(call);
+    byOpcode.computeIfAbsent(opcode(call), unused -> new ArrayList<>()).add(call);
     var arguments = call.getArgs();
     if (call.getOperator() instanceof OpDefNode operator && operator.getBody() != null) {
       for (int i = 0; i < arguments.length; i++) {
@@ -63,7 +63,7 @@ final class SpecTree {
   }
 
   private void pass(SymbolNode name, SemanticNode value) {
-    passed.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
+    passed.computeIfAbsent(name, unused -> new ArrayList<>()).add(value);
   }
 
   /// Returns the code of a built-in operator, or 0 for any other.

@@ -207,7 +207,7 @@ final class Suspects {
         }
         default -> 0;
       };
-    } catch (RuntimeException | StackOverflowError _) {
+    } catch (RuntimeException | StackOverflowError ignored) {
       // The quantified set depends on a parameter.
       return 0;
     }

@@ -89,7 +89,7 @@ final class ValueFlow {
 
   private static void add(
       IdentityHashMap<SemanticNode, List<SemanticNode>> edges, SemanticNode from, SemanticNode to) {
-    edges.computeIfAbsent(from, _ -> new ArrayList<>()).add(to);
+    edges.computeIfAbsent(from, unused -> new ArrayList<>()).add(to);
   }
 
   /// Returns the expressions that may have the value of one of `origins`.

@@ -49,7 +49,7 @@ public final class Frames {
       byte[] bytes = new byte[in.readInt()];
       in.readFully(bytes);
       return new ByteReader(bytes);
-    } catch (EOFException _) {
+    } catch (EOFException ignored) {
       return null;
     }
   }
