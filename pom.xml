@@ -22,12 +22,12 @@
     <module>checker/engine</module>
     <module>checker/jqwik</module>
     <module>checker/tla</module>
+    <module>checker/examples</module>
     <module>checker/words</module>
     <module>checker/ceph</module>
     <module>checker/lab</module>
     <module>checker/cli</module>
     <module>checker/tools</module>
-    <module>checker/examples</module>
   </modules>
 
   <properties>

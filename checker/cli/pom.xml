@@ -32,6 +32,12 @@
       <artifactId>lab</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The protocols that a command takes by a short name, as in `tern explore paxos`. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>examples</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- The command line. -->
     <dependency>
       <groupId>info.picocli</groupId>

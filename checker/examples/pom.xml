@@ -14,17 +14,37 @@
   <description>Textbook protocols in Java and TLA+, and an example server built on the runtime</description>
 
   <dependencies>
-    <!-- Explores the examples, and compares them with their TLA+ specs. -->
+    <!-- The harness in which the protocols are written. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
-      <artifactId>checker</artifactId>
+      <artifactId>engine</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <!-- Runs the example server. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>runtime</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- Compares the examples with their TLA+ specs. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>tla</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
     <!-- Generates schedules of the examples for jqwik properties. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>jqwik</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- A real implementation of Raft, which one example fuzzes. -->
+    <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft</artifactId>
+      <version>0.7</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
